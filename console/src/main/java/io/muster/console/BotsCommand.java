@@ -20,6 +20,7 @@ import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.report.SocialSummary;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
 import io.muster.node.error.CodedException;
@@ -54,6 +55,7 @@ import java.util.stream.Stream;
         "  ./muster bots --game arena --players 300 --json bots.json",
         "  ./muster bots --games my-game/target/my-game.jar --players 4",
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
+        "  ./muster bots --profile social --report social.html     guilds, parties, chat and scores",
         "  ./muster bots --from-capture data/session-1,data/session-2 --speed 2",
         "  ./muster bots --nodes 10.0.0.5:7000,10.0.0.6:7000     session nodes of any cluster",
         "  ./muster bots --nodes play.example.com:7000 --tls"
@@ -134,12 +136,13 @@ public final class BotsCommand implements MusterCommand
         settings.games = games;
         settings.tls = tls.context();
         load.applyTo(settings);
-        OpenFileLimit.ofThisProcess().require(settings.players);
+        OpenFileLimit.ofThisProcess().require(settings.players + settings.channelReaders);
         final LocalCluster cluster = nodes == null ? options.data().map(BackgroundCluster::find).orElse(null) : null;
         settings.games = gamesOf(cluster, settings.games);
         settings.inputs = inputs;
-        settings.hasAccounts = hasAccounts;
-        settings.queues = !isMatched ? List.of() : games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
+        settings.hasAccounts = hasAccounts || settings.isSocial;
+        settings.queues =
+            !isMatched && !settings.isSocial ? List.of() : games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
         // Only for these games the players know when one is finished.
         settings.gamesMin = settings.scripts.isEmpty() &&
             settings.games.stream().anyMatch(PlayerSimulation.KNOWN_GAMES::contains) ? 1 : 0;
@@ -223,7 +226,8 @@ public final class BotsCommand implements MusterCommand
             final PlayerSimulationResult result = simulate(settings);
             final Verdict verdict = new Verdict(result, List.of());
             json.write(verdict.json());
-            report.add(recorder.finish("bots", LoadSource.of(load.describe(settings), verdict.text(), result)));
+            final String facts = (load.describe(settings) + " " + SocialSummary.textOf(result.social())).strip();
+            report.add(recorder.finish("bots", LoadSource.of(facts, verdict.text(), result)));
             return verdict;
         }
     }

@@ -68,12 +68,13 @@ class DemoIT
         assertEquals("ok", json.path("verdict").asText(), out);
         assertEquals(60, json.path("players").asInt());
         for (final String name : List.of("gamesFinished", "commandsAcknowledged", "inputsSent", "inputP50Us",
-            "coinsGranted"))
+            "coinsGranted", "guilds", "partyMatches", "chatDelivered", "scoresEarned"))
         {
             assertTrue(json.path(name).asLong() > 0, json::toPrettyString);
         }
         for (final String name : List.of("gamesDisputed", "commandsAcknowledgedLost", "eventsDuplicated", "inputsLost",
-            "inputsDuplicated", "coinsLost", "coinsDuplicated"))
+            "inputsDuplicated", "coinsLost", "coinsDuplicated", "chatLost", "chatDuplicated", "chatReordered",
+            "scoresLost"))
         {
             assertEquals(0, json.path(name).asLong(-1), json::toPrettyString);
         }

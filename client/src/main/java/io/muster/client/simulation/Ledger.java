@@ -4,16 +4,18 @@ import io.muster.client.simulation.load.InputTimer;
 import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.ClosingDecoder;
-import io.muster.codecs.CreateEncoder;
-import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.DescribeUserEncoder;
+import io.muster.codecs.GuildOfferChangedDecoder;
+import io.muster.codecs.GuildRequestAppliedDecoder;
 import io.muster.codecs.InputEncoder;
-import io.muster.codecs.JoinEncoder;
-import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.PartyChangedDecoder;
+import io.muster.codecs.PartyInvitationsChangedDecoder;
+import io.muster.codecs.PartyMembersNamedDecoder;
+import io.muster.codecs.PartyRequestAppliedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResumeEncoder;
@@ -22,11 +24,14 @@ import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.TicketEndedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.frame.Flow;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Records what one player has sent and received, from the frames of its connections, and checks later messages against
@@ -36,6 +41,7 @@ import java.util.List;
 final class Ledger implements FrameListener
 {
     private static final int SENTENCES_MAX = 3;
+    private static final Flow REQUESTS = Flow.of("player>master");
 
     private final String name;
     private final PlayerMetrics metrics;
@@ -94,13 +100,14 @@ final class Ledger implements FrameListener
         {
             case LoginEncoder.TEMPLATE_ID -> onEntering(true);
             case ResumeEncoder.TEMPLATE_ID -> onEntering(false);
-            case CreateEncoder.TEMPLATE_ID, CreateRoomEncoder.TEMPLATE_ID, JoinEncoder.TEMPLATE_ID,
-                LeaveEncoder.TEMPLATE_ID -> onRequestSent(seq);
             case DescribeUserEncoder.TEMPLATE_ID -> onQuerySent(seq);
             case InputEncoder.TEMPLATE_ID -> onInputSent(seq, nowNs);
             default ->
             {
-                // No numbered acknowledgement follows.
+                if (REQUESTS.admits(FRAMES.flowOf(templateId)))
+                {
+                    onRequestSent(seq);
+                }
             }
         }
     }
@@ -118,8 +125,11 @@ final class Ledger implements FrameListener
             case SeatGrantedDecoder.TEMPLATE_ID -> on(seatGranted.wrapAndApplyHeader(frame, 0, header));
             case SeatClosedDecoder.TEMPLATE_ID -> on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
-            case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID -> // Both begin with eventSeq.
-                onEvent(frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN), 0);
+            case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID, PartyChangedDecoder.TEMPLATE_ID,
+                PartyMembersNamedDecoder.TEMPLATE_ID, PartyInvitationsChangedDecoder.TEMPLATE_ID,
+                GuildOfferChangedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 0), 0);
+            case PartyRequestAppliedDecoder.TEMPLATE_ID, GuildRequestAppliedDecoder.TEMPLATE_ID ->
+                onEvent(numberAt(frame, 1), numberAt(frame, 0));
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);
             default ->
             {
@@ -130,6 +140,12 @@ final class Ledger implements FrameListener
         {
             receivedNs = nowNs;
         }
+    }
+
+    /** Returns one of the first fields. A notification begins with eventSeq, a reply with requestSeq and eventSeq. */
+    private static long numberAt(final DirectBuffer frame, final int field)
+    {
+        return frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH + field * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Compares the inputs that the game applied for a seat with those that were sent. */

@@ -16,6 +16,8 @@ import io.muster.client.simulation.load.LoadProfile;
 import io.muster.client.simulation.load.ScriptStep;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.client.simulation.phase.InputLatency;
+import io.muster.client.simulation.social.Community;
+import io.muster.client.simulation.social.SocialPlayer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
 
@@ -63,6 +65,8 @@ public final class PlayerSimulation implements AutoCloseable
     private final List<Ledger> ledgers = new ArrayList<>();
     private final List<ScriptedPlayer> scriptedPlayers = new ArrayList<>();
     private final List<Player> connections = new ArrayList<>();
+    /** Null unless the players are social. */
+    private final Community community;
     private long intervalEpochS;
     private long intervalEndNs;
     private long replacements;
@@ -89,6 +93,11 @@ public final class PlayerSimulation implements AutoCloseable
         require(settings.inputsPerSecond >= 0, "inputsPerSecond must not be negative");
         require(settings.scripts.isEmpty() || settings.scripts.size() == settings.players,
             "scripts must be as many as players");
+        require(!settings.isSocial || settings.hasAccounts && settings.profile != LoadProfile.SOAK,
+            "social players need accounts, and stay for the whole run");
+        require(settings.channelRate >= 1, "channelRate must be at least 1");
+        require(settings.channelReaders >= 0 && settings.channelReaders <= PLAYERS_MAX,
+            "channelReaders must be 0 to 100,000");
         this.settings = settings;
         random = new Random(settings.seed);
         final ClientSettings clientSettings = new ClientSettings();
@@ -98,6 +107,7 @@ public final class PlayerSimulation implements AutoCloseable
         client = new Client(clientSettings);
         // Short, since a name has at most 16 characters.
         final String run = Long.toString(settings.seed & 0x3FFFFFFF, Character.MAX_RADIX);
+        community = settings.isSocial ? communityOf(run) : null;
         for (int i = 0; i < settings.players; i++)
         {
             addPlayer("bot-" + run + "-" + i, i);
@@ -109,6 +119,14 @@ public final class PlayerSimulation implements AutoCloseable
             ledgers.add(ledger);
             loadPlayers.add(new RequestLoadPlayer(name, client, this, settings.requestPauseNs, ledger));
         }
+    }
+
+    private Community communityOf(final String run)
+    {
+        final Ledger ofReaders = new Ledger("readers", metrics, settings.graceNs, false);
+        ledgers.add(ofReaders);
+
+        return new Community(settings, client, random, run, ofReaders::addProblem);
     }
 
     private void addPlayer(final String name, final int index)
@@ -146,6 +164,10 @@ public final class PlayerSimulation implements AutoCloseable
         }
         this.nowNs = nowNs;
         metrics.onPoll(nowNs);
+        if (community != null)
+        {
+            community.onTime(nowNs, isStopping);
+        }
         while (nowNs - intervalEndNs >= 0)
         {
             endInterval();
@@ -209,7 +231,7 @@ public final class PlayerSimulation implements AutoCloseable
     {
         return isStopping && players.stream().allMatch(SimulatedPlayer::isDone) &&
             loadPlayers.stream().allMatch(RequestLoadPlayer::isDone) &&
-            scriptedPlayers.stream().allMatch(ScriptedPlayer::isDone);
+            scriptedPlayers.stream().allMatch(ScriptedPlayer::isDone) && (community == null || community.isDone());
     }
 
     /** Returns the present state. Rates and round trips cover the time since the last call. */
@@ -234,7 +256,8 @@ public final class PlayerSimulation implements AutoCloseable
         players.forEach(SimulatedPlayer::closeWaits);
         loadPlayers.forEach(RequestLoadPlayer::closeWaits);
         return new Verdict(settings, ledgers, results).result(
-            metrics, players.stream().map(SimulatedPlayer::coins).reduce(CoinCounts.NONE, CoinCounts::plus));
+            metrics, players.stream().map(SimulatedPlayer::coins).reduce(CoinCounts.NONE, CoinCounts::plus),
+            community == null ? null : community.counts);
     }
 
     /** Ends the last interval, and closes all connections without a logout. */
@@ -263,6 +286,12 @@ public final class PlayerSimulation implements AutoCloseable
     GameResults results()
     {
         return results;
+    }
+
+    /** Returns null unless the players are social. */
+    SocialPlayer socialOf(final Player player, final String game, final Ledger ledger)
+    {
+        return community == null ? null : community.add(player, game, ledger::addProblem);
     }
 
     boolean hasAccounts()
@@ -340,6 +369,10 @@ public final class PlayerSimulation implements AutoCloseable
             {
                 loadPlayers.get(i).poll(nowNs);
             }
+        }
+        if (community != null)
+        {
+            community.poll();
         }
         return 0;
     }

@@ -2,6 +2,7 @@ package io.muster.client.simulation;
 
 import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.match.TicketCounts;
+import io.muster.client.simulation.social.SocialCounts;
 
 /**
  * The result of a run from the view of its players. The names are the keys of the JSON report.
@@ -22,6 +23,7 @@ import io.muster.client.simulation.match.TicketCounts;
  * @param inputP99Us               the same, 99th percentile.
  * @param tickets the outcomes of matchmaking.
  * @param coins                    of the players with accounts.
+ * @param social                   the outcomes of guilds, parties, chat and scores; null if the players had none.
  * @param verdict                  {@code ok}, or sentences about all errors.
  */
 public record PlayerSimulationResult(
@@ -40,6 +42,7 @@ public record PlayerSimulationResult(
     long inputP99Us,
     TicketCounts tickets,
     CoinCounts coins,
+    SocialCounts social,
     String verdict)
 {
     /** The verdict of a run without errors. */
@@ -65,19 +68,21 @@ public record PlayerSimulationResult(
     {
         this(players, gamesFinished, gamesDisputed, commandsAcknowledged, commandsAcknowledgedLost, eventsDuplicated,
             inputsSent, inputsLost, inputsDuplicated, controlGapMs, playGapMs, inputP50Us, inputP99Us, tickets,
-            CoinCounts.NONE, verdict);
+            CoinCounts.NONE, null, verdict);
     }
 
-    /** Returns the number of acknowledged commands, inputs, tickets and coins that were lost. */
+    /** Returns the number of acknowledged commands, inputs, tickets, coins, chat messages and points that were lost. */
     public long lost()
     {
-        return commandsAcknowledgedLost + inputsLost + tickets.lost + coins.lost();
+        return commandsAcknowledgedLost + inputsLost + tickets.lost + coins.lost() +
+            (social == null ? 0 : social.chatLost + social.scoresLost);
     }
 
-    /** Returns the number of events, inputs, tickets and coins that took effect twice. */
+    /** Returns the number of events, inputs, tickets, coins, chat messages and points that took effect twice. */
     public long duplicated()
     {
-        return eventsDuplicated + inputsDuplicated + tickets.twice + coins.duplicated();
+        return eventsDuplicated + inputsDuplicated + tickets.twice + coins.duplicated() +
+            (social == null ? 0 : social.chatDuplicated + social.scoresDuplicated);
     }
 
     /** True if the run had no errors. */

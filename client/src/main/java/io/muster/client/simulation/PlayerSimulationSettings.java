@@ -30,6 +30,15 @@ public final class PlayerSimulationSettings
     /** True if the players log in to new guest accounts, and check the coins that the sample games grant them. */
     public boolean hasAccounts;
 
+    /** True if the players form guilds and parties, chat, and check their scores. Needs {@link #hasAccounts}. */
+    public boolean isSocial;
+
+    /** Messages a second that social players write to their common channel; each player at most one in two seconds. */
+    public int channelRate = 2;
+
+    /** Additional visitors that read the common channel. With any, one more floods it in the second half of the run. */
+    public int channelReaders;
+
     /** True if a database may be away during the run, so that logins, joins and reads may be refused for that. */
     public boolean mayLackDatabases;
 

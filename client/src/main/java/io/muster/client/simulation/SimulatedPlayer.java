@@ -13,6 +13,7 @@ import io.muster.client.simulation.account.SimulatedAccount;
 import io.muster.client.simulation.games.GameStrategy;
 import io.muster.client.simulation.games.InstanceChoice;
 import io.muster.client.simulation.match.SimulatedTicket;
+import io.muster.client.simulation.social.SocialPlayer;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.Causes;
@@ -52,6 +53,8 @@ final class SimulatedPlayer implements PlayerListener
     private final SimulatedTicket ticket;
     /** Null for a visitor. */
     private final SimulatedAccount account;
+    /** Null unless the player is social. */
+    private final SocialPlayer social;
     private PlayerStep step = PlayerStep.IDLE;
     private long stepNs;
     private long restNs;
@@ -86,6 +89,7 @@ final class SimulatedPlayer implements PlayerListener
         ticket = new SimulatedTicket(player, simulation.measures().tickets, ledger::addProblem);
         account = !simulation.hasAccounts() ? null : new SimulatedAccount(player, name, (refusal) ->
             checkRefusal(false, "a read of the balance was refused", refusal.code(), refusal.getMessage()));
+        social = simulation.socialOf(player, strategy.gameType(), ledger);
     }
 
     /** Logs in; after a logout as a new user. */
@@ -122,8 +126,8 @@ final class SimulatedPlayer implements PlayerListener
     {
         switch (step)
         {
-            case PAUSING -> findInstance(nowNs);
-            case QUEUED -> step = ticket.poll(nowNs, isStopping) ? step : PlayerStep.PAUSING;
+            case PAUSING -> findInstanceWhenPrepared(nowNs);
+            case QUEUED -> step = isQueued(nowNs) ? step : PlayerStep.PAUSING;
             case PLAYING -> play(nowNs);
             case CHECKING_STATE -> logOutWhenChecked(nowNs);
             default ->
@@ -139,6 +143,16 @@ final class SimulatedPlayer implements PlayerListener
             }
             giveUpAfterTimeout(nowNs);
         }
+    }
+
+    private boolean isQueued(final long nowNs)
+    {
+        return hasParty() ? social.isQueued(nowNs, isStopping) : ticket.poll(nowNs, isStopping);
+    }
+
+    private boolean hasParty()
+    {
+        return social != null && social.hasParty();
     }
 
     boolean isDone()
@@ -165,6 +179,10 @@ final class SimulatedPlayer implements PlayerListener
     void closeWaits()
     {
         timers.close(simulation.nowNs());
+        if (social != null && isStopping)
+        {
+            social.conclude();
+        }
     }
 
     @Override
@@ -213,9 +231,13 @@ final class SimulatedPlayer implements PlayerListener
     public void onSeatGranted(final Player player, final long requestSeq)
     {
         onEvent(requestSeq);
-        if (requestSeq == 0)
+        if (requestSeq == 0 && !hasParty())
         {
             ticket.onSeatGranted();
+        }
+        if (social != null)
+        {
+            social.onSeatGranted();
         }
         strategy.begin(player, simulation.nowNs());
         isResultReported = false;
@@ -235,6 +257,10 @@ final class SimulatedPlayer implements PlayerListener
         if (account != null)
         {
             account.onSeatClosed(strategy);
+        }
+        if (social != null)
+        {
+            social.onSeatClosed(strategy);
         }
         ledger.onInputCheck(instanceId, strategy.inputsLost(), strategy.inputsDuplicated());
         final SeatReason kind = Causes.earlier(reason);
@@ -260,6 +286,10 @@ final class SimulatedPlayer implements PlayerListener
     {
         final RefusalCode code = cause.code();
         final boolean isLeaving = step == PlayerStep.LEAVING;
+        if (social != null && social.onRequestRefused(requestSeq))
+        {
+            return;
+        }
         onEvent(requestSeq);
         if (code == RefusalCode.TEMPLATE_UNKNOWN && !mustSearch)
         {
@@ -364,12 +394,25 @@ final class SimulatedPlayer implements PlayerListener
         stateCheck.request();
     }
 
+    private void findInstanceWhenPrepared(final long nowNs)
+    {
+        if (isStopping || social == null || social.prepare(nowNs))
+        {
+            findInstance(nowNs);
+        }
+    }
+
     private void findInstance(final long nowNs)
     {
         if (isStopping)
         {
             stateCheck.request();
             become(PlayerStep.CHECKING_STATE);
+        }
+        else if (nowNs - stepNs >= restNs && hasParty())
+        {
+            social.onIdle();
+            become(PlayerStep.QUEUED);
         }
         else if (nowNs - stepNs >= restNs && simulation.hasQueue(strategy.gameType()))
         {
@@ -417,12 +460,17 @@ final class SimulatedPlayer implements PlayerListener
         {
             timers.onRequestSent(nowNs);
             become(PlayerStep.LEAVING);
+            if (social != null)
+            {
+                social.onLeaveSent(nowNs);
+            }
         }
     }
 
     private void logOutWhenChecked(final long nowNs)
     {
-        if (stateCheck.isSettled() && (account == null || account.isSettled(nowNs, stepNs)))
+        if (stateCheck.isSettled() && (account == null || account.isSettled(nowNs, stepNs)) &&
+            (social == null || social.isSettled(nowNs, stepNs)))
         {
             timers.onRequestSent(nowNs);
             become(PlayerStep.LOGGING_OUT);

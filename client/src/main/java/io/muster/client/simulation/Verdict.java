@@ -1,6 +1,7 @@
 package io.muster.client.simulation;
 
 import io.muster.client.simulation.account.CoinCounts;
+import io.muster.client.simulation.social.SocialCounts;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +26,16 @@ final class Verdict
         ledgers.forEach((ledger) -> counts.add(ledger.counts));
     }
 
-    PlayerSimulationResult result(final PlayerMetrics metrics, final CoinCounts coins)
+    PlayerSimulationResult result(final PlayerMetrics metrics, final CoinCounts coins, final SocialCounts social)
     {
         checkActivity();
         require(counts.inputsSent == 0 || metrics.hasRoundTrips(), "void: no input got a reply");
         checkErrors();
         checkCoins(coins);
+        if (social != null)
+        {
+            errors.addAll(social.errors());
+        }
         ledgers.stream().flatMap((ledger) -> ledger.sentences().stream()).limit(EXAMPLES_MAX).forEach(errors::add);
         return new PlayerSimulationResult(
             settings.players,
@@ -48,6 +53,7 @@ final class Verdict
             metrics.inputUs(99),
             metrics.tickets,
             coins,
+            social,
             errors.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", errors));
     }
 

@@ -124,6 +124,9 @@ final class Demo
     {
         print("Read API for web sites: " + cluster.nodes(ProcessKind.WORLD).stream()
             .map((node) -> node.spec().readApiUrl()).collect(Collectors.joining(" and ")));
+        // The first world node is the one that is killed.
+        print("The leaderboard, while the demo runs: curl '" +
+            cluster.nodes(ProcessKind.WORLD).get(1).spec().readApiUrl() + "/v1/leaderboards/arena/entries?limit=5'");
         tracker = new LeaderTracker(cluster, cluster.awaitLeader());
         worldKill = new DemoWorldKill(cluster, settings, isSupervised, (event) ->
         {
@@ -218,6 +221,7 @@ final class Demo
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = players;
         settings.hasAccounts = true;
+        settings.isSocial = true;
         settings.queues = PlayerSimulation.KNOWN_GAMES;
         // Three in ten players play Connect Four.
         settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",

@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
     header = "See a whole cluster, 200 players, the failover of a killed leader and a promotion.",
     description = {
         "Starts ${bundle:kinds.counts}, as processes on this machine." +
-            " Simulated players log in to accounts, and earn coins in Connect Four and a 20 Hz arena. A world node" +
+            " Simulated players log in to accounts, form guilds and parties, chat, and earn coins and points on a" +
+            " leaderboard in Connect Four and a 20 Hz arena. A world node" +
             " and the leading master are killed and restarted. Then another master is promoted, as an operator does" +
             " before maintenance. At the end the command prints what the players observed, adds up the ledger, and" +
             " removes all files."

@@ -1,5 +1,6 @@
 package io.muster.console.load;
 
+import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.client.simulation.load.LoadProfile;
 import io.muster.console.command.OptionRange;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 public final class LoadOptions
 {
     private static final int USUAL_S = 20;
+    private static final int CHANNEL_RATE = 20;
     private static final int SOAK_S = 3_600;
     private static final int SECONDS_MAX = 86_400;
     private static final List<String> DECIDED_BY_CAPTURE =
@@ -33,13 +36,18 @@ public final class LoadOptions
     private Integer seconds;
 
     @Option(names = "--profile", paramLabel = "NAME",
-        description = "steady (default), ramp, spike, soak or reconnect-storm")
+        description = "steady (default), ramp, spike, soak, reconnect-storm or social")
     private LoadProfile profile = LoadProfile.STEADY;
 
     @Option(names = "--rate", paramLabel = "N",
         description = "inputs a second of each seated player, in an open loop; not in Connect Four")
     @OptionRange(min = 0.1, max = 100)
     private Double rate;
+
+    @Option(names = "--readers", paramLabel = "N", defaultValue = "1000",
+        description = "with the profile social: visitors that only read the common channel (default: ${DEFAULT-VALUE})")
+    @OptionRange(min = 0, max = PlayerSimulation.PLAYERS_MAX)
+    private int readers;
 
     @Option(names = "--from-capture", paramLabel = "DIR", split = ",",
         description = "repeat the actions of the players in captures of session nodes")
@@ -52,6 +60,17 @@ public final class LoadOptions
     /** Applies the options. A capture also sets the players and the games. */
     public void applyTo(final PlayerSimulationSettings settings)
     {
+        settings.isSocial = profile == LoadProfile.SOCIAL;
+        if (settings.isSocial)
+        {
+            settings.channelRate = CHANNEL_RATE;
+            settings.channelReaders = readers;
+        }
+        else
+        {
+            reject("--readers", "needs --profile social");
+        }
+
         if (captures.isEmpty())
         {
             reject("--speed", "needs --from-capture");
@@ -84,7 +103,10 @@ public final class LoadOptions
         {
             return "A capture of " + games + " at " + Values.format(speed) + " times its speed.";
         }
-        return "Profile " + profile + " with " + games + ". " + (rate == null ? "Inputs follow random pauses." :
+        final String channel = !settings.isSocial ? "" :
+            String.format(Locale.ROOT, "%,d more players read the common channel. ", readers);
+        return "Profile " + profile + " with " + games + ". " + channel + (rate == null ?
+            "Inputs follow random pauses." :
             "Open loop: " + Values.format(rate) + " inputs a second for each seat, timed from when they were due" +
             (settings.games.contains("connect-four") ? ", except in connect-four." : "."));
     }

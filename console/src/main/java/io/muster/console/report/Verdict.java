@@ -44,7 +44,7 @@ public final class Verdict
     /** Returns the players' result as JSON, with the verdict of {@link #text}. */
     public ObjectNode json()
     {
-        return new ObjectMapper().createObjectNode()
+        final ObjectNode json = new ObjectMapper().createObjectNode()
             .put("players", result.players())
             .put("gamesFinished", result.gamesFinished())
             .put("gamesDisputed", result.gamesDisputed())
@@ -64,8 +64,13 @@ public final class Verdict
             .put("ticketsTwice", result.tickets().twice)
             .put("coinsGranted", result.coins().granted())
             .put("coinsLost", result.coins().lost())
-            .put("coinsDuplicated", result.coins().duplicated())
-            .put("verdict", text());
+            .put("coinsDuplicated", result.coins().duplicated());
+        if (result.social() != null)
+        {
+            SocialSummary.addTo(json, result.social());
+        }
+
+        return json.put("verdict", text());
     }
 
     /**
@@ -81,6 +86,7 @@ public final class Verdict
             "%n%d players finished %,d games; in %d of them the players reported different results.%n" +
             "Acknowledged requests: %,d, lost: %d. Events delivered twice: %d.%n" +
             "Inputs: %,d, lost: %d, applied twice: %d.%n" + tickets() + coins() +
+            SocialSummary.textOf(result.social()) +
             "Time from an input to its output: %.1f ms (median), %.1f ms (p99).%n" +
             "Longest wait for a reply of the master" + condition + ": %,d ms.%n" + promotion +
             "Longest gap in a running arena: %,d ms.%n" +

@@ -42,6 +42,7 @@ import io.muster.failover.fault.store.AddShard;
 import io.muster.failover.fault.store.DatabaseOutage;
 import io.muster.failover.fault.store.FullStoreDisk;
 import io.muster.failover.fault.store.KillWorldNode;
+import io.muster.failover.fault.store.KillWorldNodeWhileChatting;
 import io.muster.failover.fault.store.SinkOutage;
 
 import java.util.List;
@@ -76,6 +77,7 @@ final class FaultCatalog
         MatchFault.killLeader(),
         MatchFault.killSession(),
         new KillWorldNode(),
+        new KillWorldNodeWhileChatting(),
         DatabaseOutage.ofStore(),
         DatabaseOutage.restartOfStore(),
         DatabaseOutage.ofAccounts(),

@@ -110,6 +110,12 @@ class DrillIT
         assertNothingIsLost(drill("sink-away"));
     }
 
+    @Test
+    void shouldDeliverEveryChatMessageOnceAndInOrderWhenAWorldNodeIsKilled() throws Exception
+    {
+        assertNothingIsLost(drill("world-kill-while-chatting"));
+    }
+
     private static void assertNothingIsLost(final JsonNode row)
     {
         assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);

@@ -107,6 +107,7 @@ class UpgradeFromReleaseIT
             final String next = operator.run("upgrade status");
             assertTrue(next.contains("feature level 4. All processes support " + FeatureLevel.NEWEST), next);
             operator.run("backup run --to backups");
+            new SocialVisitor(operator).expectRefusals();
             operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
             operator.awaitReady();
         });
@@ -114,6 +115,8 @@ class UpgradeFromReleaseIT
         final HeroAccount hero = new HeroAccount(operator);
         hero.earnACoin();
         assertEquals(1, hero.coins());
+        final String social = operator.run("bots --profile social --game arena --players 8 --readers 2 --seconds 10");
+        assertTrue(social.contains("Guilds: 1. Parties: 2, "), social);
         operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
     }
 

@@ -15,7 +15,10 @@ public enum LoadProfile
     /** One player after another finishes its game, logs out, and returns as a new user. */
     SOAK,
     /** All players drop their connections at once and resume, after each quarter of the run. */
-    RECONNECT_STORM;
+    RECONNECT_STORM,
+
+    /** As {@link #STEADY}, for players that {@code PlayerSimulationSettings.isSocial} puts into guilds and parties. */
+    SOCIAL;
 
     private static final double RAMP_END = 0.8;
     private static final double SPIKE_BASE = 0.2;
@@ -31,7 +34,7 @@ public enum LoadProfile
         {
             case RAMP -> Math.min(1, progress / RAMP_END);
             case SPIKE -> progress >= SPIKE_START && progress < SPIKE_END ? 1 : SPIKE_BASE;
-            case STEADY, SOAK, RECONNECT_STORM -> 1;
+            case STEADY, SOAK, RECONNECT_STORM, SOCIAL -> 1;
         };
         return Math.max(1, (int)Math.round(share * players));
     }
