@@ -241,6 +241,7 @@
             <validValue name="CHANGE_SPOOL" description="The write of a parked owner is retried or skipped">21</validValue>
             <validValue name="CHANGE_QUEUE" description="A queue is created, changed, paused, resumed, split or deleted">22</validValue>
             <validValue name="CHANGE_LEADERBOARD" description="A leaderboard is defined or deleted, or its season is closed">23</validValue>
+            <validValue name="MODERATE" description="A report is closed, a chat message is deleted, or all players are notified">24</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
@@ -796,6 +797,9 @@
             <validValue name="MUTES_FULL" description="The cluster has reached its limit of mutes">351</validValue>
             <validValue name="MUTES_TOO_MANY" description="The account is muted in 16 channels already">352</validValue>
             <validValue name="MUTE_ENDED" description="The end of the mute has passed">353</validValue>
+            <validValue name="REPORTS_FULL" description="Too many reports wait for the moderators">354</validValue>
+            <validValue name="REPORTS_TOO_MANY" description="The account has reported too many messages in this hour">355</validValue>
+            <validValue name="REPORT_UNKNOWN" description="There is no such report">356</validValue>
         </enum>
     </types>
 
@@ -3758,6 +3762,7 @@
         <field name="channelId" id="3" type="int64" description="0 for all channels and private messages"/>
         <field name="untilMs" id="4" type="int64" description="The epoch time at which the mute ends; 0 if it has no end"/>
         <data name="reason" id="5" type="reasonString"/>
+        <data name="channelName" id="6" type="nameString" description="The channel as the operator has named it"/>
     </sbe:message>
     <sbe:message name="UnmuteAccount" id="722" semanticType="world>master" sinceVersion="5" description="Lifts mutes of an account. The reply is MutesApplied">
         <field name="commandId" id="1" type="int64"/>
@@ -3783,6 +3788,18 @@
         <field name="sinceMs" id="4" type="int64"/>
         <field name="untilMs" id="5" type="int64"/>
         <field name="reason" id="6" type="OperationReason"/>
+        <field name="channelName" id="7" type="PlayerName"/>
+    </sbe:message>
+    <sbe:message name="ReportMessage" id="726" semanticType="player>world" sinceVersion="5" description="Reports a chat message to the moderators. The reply is MessageReported">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="channelId" id="3" type="int64"/>
+        <field name="number" id="4" type="int64" description="Of the message in its channel"/>
+        <data name="reason" id="5" type="reasonString"/>
+    </sbe:message>
+    <sbe:message name="MessageReported" id="727" semanticType="world>player" sinceVersion="5" description="The report is stored">
+        <field name="callId" id="1" type="int64"/>
+        <field name="reportId" id="2" type="int64"/>
     </sbe:message>
 
     <!-- Public profiles of accounts. Each call may be answered with CallRefused -->

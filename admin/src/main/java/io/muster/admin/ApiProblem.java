@@ -62,7 +62,7 @@ record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
             case TOKEN_INVALID -> UNAUTHORIZED;
             case ROLE_MISSING -> FORBIDDEN;
             case MASTER_UNKNOWN, NODE_UNKNOWN, TARGET_UNKNOWN, OPERATION_UNKNOWN, SETTING_UNKNOWN, ACCOUNT_NOT_FOUND,
-                OWNER_NOT_PARKED -> NOT_FOUND;
+                OWNER_NOT_PARKED, REPORT_NOT_FOUND -> NOT_FOUND;
             case LEADERBOARD_NOT_FOUND -> NOT_FOUND;
             case KEY_REUSED -> UNPROCESSABLE;
             case STATE_CHANGED -> PRECONDITION_FAILED;

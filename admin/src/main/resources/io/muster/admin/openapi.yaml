@@ -960,6 +960,149 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/mute:
+    post:
+      operationId: muteAccount
+      summary: Refuses the chat messages of an account. The player is shown the reason and the end.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [reason]
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+                untilMs: {type: integer, minimum: 1, description: The end in epoch milliseconds. By default none.}
+                channel: {type: string, maxLength: 256, description: "Such as lobby or guild:7. By default all."}
+            examples:
+              muteAccount: {value: {reason: insults, channel: lobby}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/unmute:
+    post:
+      operationId: unmuteAccount
+      summary: Lifts the mutes of an account.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+                channel: {type: string, maxLength: 256, description: "Such as lobby or guild:7. By default all."}
+            examples:
+              unmuteAccount: {value: {reason: ticket 815}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/notify:
+    post:
+      operationId: notifyAccount
+      summary: Sends a notification to an account, once for each Idempotency-Key. It waits for an offline player.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [text]
+              properties:
+                text: {type: string, minLength: 1, maxLength: 2000, description: "At most 2,000 bytes."}
+            examples:
+              notifyAccount: {value: {text: Your order has arrived}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/announcements:
+    post:
+      operationId: announce
+      summary: Sends a notification to all players, once for each Idempotency-Key.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [text]
+              properties:
+                text: {type: string, minLength: 1, maxLength: 2000, description: "At most 2,000 bytes."}
+            examples:
+              announce: {value: {text: Maintenance at noon}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/mutes:
+    get:
+      operationId: listMutes
+      summary: The mutes of accounts.
+      x-role: operator
+      x-table: mutes
+      parameters:
+        - {$ref: "#/components/parameters/where"}
+        - {$ref: "#/components/parameters/order"}
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/reports:
+    get:
+      operationId: listReports
+      summary: The chat messages that players have reported, oldest first.
+      x-role: operator
+      parameters:
+        - {name: all, in: query, description: Lists closed reports too., schema: {type: boolean, default: false}}
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/reports/{id}/close:
+    post:
+      operationId: closeReport
+      summary: Records the decision about a report, and changes nothing else.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [outcome]
+              properties:
+                outcome: {type: string, enum: [upheld, dismissed]}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              closeReport: {value: {outcome: upheld, reason: muted for a day}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/store:
     get:
       operationId: getStore

@@ -5,6 +5,7 @@ import io.muster.client.chat.PlayerChat;
 import io.muster.client.friend.PlayerFriends;
 import io.muster.client.guild.PlayerGuild;
 import io.muster.client.leaderboard.PlayerLeaderboards;
+import io.muster.client.moderation.PlayerReports;
 import io.muster.client.party.PlayerParty;
 import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
@@ -236,6 +237,12 @@ public final class Player
     public PlayerChat chat()
     {
         return facets.chat;
+    }
+
+    /** Returns this player's reports of chat messages. */
+    public PlayerReports reports()
+    {
+        return facets.reports;
     }
 
     /** Returns the documents, balances and ratings that this player can read and write. */

@@ -7,6 +7,7 @@ import io.muster.client.facet.Facet;
 import io.muster.client.friend.FriendSession;
 import io.muster.client.guild.GuildSession;
 import io.muster.client.leaderboard.LeaderboardCalls;
+import io.muster.client.moderation.PlayerReports;
 import io.muster.client.party.PartySession;
 import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
@@ -24,6 +25,7 @@ final class PlayerFacets
     final LeaderboardCalls leaderboards;
     final ChatSession chat;
     final StoreCalls store;
+    final PlayerReports reports;
     final FriendSession friends;
     final ProfileCalls profiles;
     final RoomSession rooms;
@@ -42,6 +44,7 @@ final class PlayerFacets
         store = new StoreCalls(calls, writer);
         friends = new FriendSession(channel, calls, session.account(), writer);
         profiles = new ProfileCalls(calls);
+        reports = new PlayerReports(calls);
         rooms = new RoomSession(channel);
         guild = new GuildSession(channel, calls, writer);
         inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat };

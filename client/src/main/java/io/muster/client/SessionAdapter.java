@@ -34,6 +34,7 @@ import io.muster.codecs.LeaderboardReadDecoder;
 import io.muster.codecs.LeaderboardsListedDecoder;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageReportedDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.PartyChangedDecoder;
@@ -219,6 +220,7 @@ final class SessionAdapter
             case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
             case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
             case LeaderboardsListedDecoder.TEMPLATE_ID, LeaderboardReadDecoder.TEMPLATE_ID,
+                MessageReportedDecoder.TEMPLATE_ID,
                 AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
                 DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
                 DocumentWrittenDecoder.TEMPLATE_ID -> player.facets().calls.onReply(templateId, frame);

@@ -1,5 +1,6 @@
 package io.muster.world;
 
+import io.muster.codecs.AccountMuteChangedDecoder;
 import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.AppendEventsDecoder;
 import io.muster.codecs.AuthenticateDecoder;
@@ -25,6 +26,7 @@ import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.LoginNotedDecoder;
 import io.muster.codecs.LossNotedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MutesAppliedDecoder;
 import io.muster.codecs.NodeEndNotedDecoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.PostChatDecoder;
@@ -37,6 +39,7 @@ import io.muster.codecs.ReadLeaderboardDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportMessageDecoder;
 import io.muster.codecs.ResultNotedDecoder;
 import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonUnscheduledDecoder;
@@ -58,12 +61,15 @@ import io.muster.world.document.PlayerWrites;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.feed.FeedReader;
 import io.muster.world.friend.FriendCalls;
+import io.muster.world.friend.FriendLists;
 import io.muster.world.guild.GuildCalls;
 import io.muster.world.guild.GuildFeed;
-import io.muster.world.friend.FriendLists;
 import io.muster.world.leaderboard.Leaderboards;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
+import io.muster.world.moderation.MuteCommands;
+import io.muster.world.moderation.ReportCalls;
+import io.muster.world.moderation.ReportQueue;
 import io.muster.world.profile.ProfileCalls;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
@@ -96,6 +102,9 @@ public final class WorldFeatures
     private final Leaderboards leaderboards;
     private final Chat chat;
     private final ChatPackets chatPackets;
+    private final MuteCommands mutes;
+    private final ReportQueue reports;
+    private final ReportCalls reportCalls;
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
@@ -127,6 +136,9 @@ public final class WorldFeatures
         leaderboards = Leaderboards.of(store, outbox, accounts.profiles());
         chat = new Chat(store, outbox);
         chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles());
+        mutes = new MuteCommands(outbox, events);
+        reports = new ReportQueue(store, events);
+        reportCalls = new ReportCalls(reports, chat, outbox);
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         guildCalls = new GuildCalls(store, outbox, playerReads);
@@ -148,10 +160,21 @@ public final class WorldFeatures
         return chat;
     }
 
+    public MuteCommands mutes()
+    {
+        return mutes;
+    }
+
+    public ReportQueue reports()
+    {
+        return reports;
+    }
+
     /** Continues what waits for a time or for another thread. @return work done. */
     int poll(final long nowNs)
     {
         chatPackets.onTime(nowNs);
+        reportCalls.onTime(nowNs);
         return feed.poll(nowNs) + events.poll(nowNs);
     }
 
@@ -175,6 +198,8 @@ public final class WorldFeatures
             case LossNotedDecoder.TEMPLATE_ID ->
                 masterEvents.on(entry, new LossNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case GuildChangedDecoder.TEMPLATE_ID -> guildFeed.apply(entry);
+            case AccountMuteChangedDecoder.TEMPLATE_ID ->
+                mutes.on(entry, new AccountMuteChangedDecoder().wrapAndApplyHeader(message, 0, header));
             default -> CompletableFuture.completedFuture(null);
         };
     }
@@ -197,6 +222,8 @@ public final class WorldFeatures
                 leaderboards.seasons().on(new SeasonUnscheduledDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeasonClosedDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new SeasonClosedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case MutesAppliedDecoder.TEMPLATE_ID ->
+                mutes.on(new MutesAppliedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountRevokedDecoder.TEMPLATE_ID ->
                 accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->
@@ -291,6 +318,8 @@ public final class WorldFeatures
                 playerWrites.on(caller, new WriteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             case DeleteDocumentDecoder.TEMPLATE_ID ->
                 playerWrites.on(caller, new DeleteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReportMessageDecoder.TEMPLATE_ID ->
+                reportCalls.on(caller, new ReportMessageDecoder().wrapAndApplyHeader(call, 0, header));
             case ReadProfilesDecoder.TEMPLATE_ID ->
                 profiles.on(caller, new ReadProfilesDecoder().wrapAndApplyHeader(call, 0, header));
             case FindProfileDecoder.TEMPLATE_ID ->

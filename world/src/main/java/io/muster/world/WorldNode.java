@@ -29,6 +29,7 @@ import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.LeaderboardPages;
+import io.muster.world.operator.ModerationPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
@@ -113,6 +114,7 @@ public final class WorldNode implements Node
         new AccountPages(accounts.operations(), store, events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
             .addTo(commands);
+        new ModerationPages(accounts.messages().profiles(), features).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)

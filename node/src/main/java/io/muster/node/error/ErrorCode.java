@@ -324,6 +324,7 @@ public enum ErrorCode
     WORLD_NODES_SILENT(590, ErrorCode.NO_RESULT, "no world node replies", "./muster status shows the nodes"),
     WORLD_DATABASE_AWAY(591, ErrorCode.NO_RESULT, "the store or the database of accounts does not reply",
         "./muster store status shows the databases; a grant can be repeated with the same key"),
+    REPORT_NOT_FOUND(1030, ErrorCode.REQUEST, "there is no such report", "./muster reports --all lists the reports"),
     ACCOUNT_NOT_FOUND(592, ErrorCode.REQUEST, "there is no such account, or a text matches several",
         "./muster account find lists the accounts that match"),
     ACCOUNT_CHANGE_REFUSED(593, ErrorCode.REFUSED, "a grant or another change of an account was refused", ""),

@@ -12,6 +12,7 @@ import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import io.muster.node.status.StatusPage;
 import io.muster.world.account.AccountRefusal;
+import io.muster.world.link.ReadRefusal;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -106,7 +107,8 @@ public final class OperatorPages
         catch (final CompletionException ex)
         {
             final AccountRefusal refusal = AccountRefusal.of(ex);
-            throw refusal != null ? errorOf(refusal.code()) : ErrorCode.WORLD_DATABASE_AWAY.exception(
+            final RefusalCode code = refusal != null ? refusal.code() : ReadRefusal.codeOf(ex, RefusalCode.NONE);
+            throw code != RefusalCode.NONE ? errorOf(code) : ErrorCode.WORLD_DATABASE_AWAY.exception(
                 ex.getCause() instanceof TimeoutException ? "no database has replied within " + WAIT_S + " s" :
                 String.valueOf(ex.getCause().getMessage()), ex);
         }
@@ -118,6 +120,7 @@ public final class OperatorPages
         {
             case ACCOUNT_UNKNOWN, OWNER_DELETED -> ErrorCode.ACCOUNT_NOT_FOUND;
             case STORE_AWAY, ACCOUNTS_AWAY, AUTH_BUSY, MASTER_UNAVAILABLE -> ErrorCode.WORLD_DATABASE_AWAY;
+            case REPORT_UNKNOWN -> ErrorCode.REPORT_NOT_FOUND;
             case WRITE_DIVERGED -> ErrorCode.KEY_REUSED;
             case WRITE_MALFORMED -> ErrorCode.OPTION_INVALID;
             default -> ErrorCode.ACCOUNT_CHANGE_REFUSED;

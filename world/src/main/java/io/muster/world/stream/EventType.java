@@ -17,6 +17,10 @@ public enum EventType
     GAME_RECORDED("muster.game.recorded.v1", "name", "game", "instanceId", "tick", "userId", "accountId", "fields"),
     LEDGER_POSTED("muster.ledger.posted.v1",
         "accountId", "guildId", "entry", "asset", "delta", "balance", "counterAccount", "reason", "instanceId"),
+    ACCOUNT_MUTED("muster.moderation.muted.v1", "accountId", "channel", "reason", "untilMs"),
+    ACCOUNT_UNMUTED("muster.moderation.unmuted.v1", "accountId", "channel"),
+    MESSAGE_REPORTED("muster.moderation.reported.v1", "reportId", "accountId", "reporterId", "channel", "number"),
+    REPORT_CLOSED("muster.moderation.report-closed.v1", "reportId", "accountId", "outcome"),
     ACCOUNT_BANNED("muster.moderation.banned.v1", "accountId", "reason", "untilMs"),
     ACCOUNT_UNBANNED("muster.moderation.unbanned.v1", "accountId");
 

@@ -95,19 +95,33 @@ final class AuditedChanges
             case EXPORT -> OperationKind.EXPORT_ACCOUNT;
             case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
+            case ANNOUNCE, CLOSE_REPORT -> OperationKind.MODERATE;
             default -> OperationKind.CHANGE_ACCOUNT;
         };
         final StringBuilder summary = new StringBuilder(call.word());
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
         arguments.path("assets").forEachEntry((asset, amount) -> summary.append(' ' + asset + '=' + amount));
+        arguments.optional("channel").ifPresent((channel) -> summary.append(' ').append(channel.asText()));
+        if (call == WorldCall.CLOSE_REPORT)
+        {
+            summary.append(' ').append(arguments.path("id").asLong());
+        }
         arguments.optional("untilMs")
             .ifPresent((end) -> summary.append(" until=").append(Instant.ofEpochMilli(end.asLong())));
         return OperationRequest
-            .of(kind, new OperationTarget(kind == OperationKind.CHANGE_LEADERBOARD ? TargetKind.CLUSTER :
-                TargetKind.ACCOUNT, arguments.path("id").asLong()), reasonOf(arguments))
+            .of(kind, targetOf(kind, arguments), reasonOf(arguments))
             .withBy(requester.name()).withTimeout(TIMEOUT)
             .withParameters(OperationText.shorten(OperationText.printable(summary.toString()), SUMMARY_BYTES_MAX) +
                 " " + requester.channel() + " request=" + digestOf(call, arguments));
+    }
+
+    private static OperationTarget targetOf(final OperationKind kind, final ObjectNode arguments)
+    {
+        return switch (kind)
+        {
+            case CHANGE_LEADERBOARD, MODERATE -> new OperationTarget(TargetKind.CLUSTER, 0);
+            default -> new OperationTarget(TargetKind.ACCOUNT, arguments.path("id").asLong());
+        };
     }
 
     private static String reasonOf(final ObjectNode arguments)

@@ -48,7 +48,7 @@ public final class WorldCalls
         {
             case FIND, DOCUMENTS, FRIENDS, LEDGER -> worldNodes.ask(page, arguments);
             case SHOW -> withUser(worldNodes.ask(page, arguments), id);
-            case GRANT -> changes.run(call, arguments, requester,
+            case GRANT, NOTIFY -> changes.run(call, arguments, requester,
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
             case BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
@@ -57,6 +57,12 @@ public final class WorldCalls
             case LEADERBOARD_PUT, LEADERBOARD_SCORE, LEADERBOARD_STRIKE, LEADERBOARD_CLOSE, LEADERBOARD_DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(
                     "/" + call.word().replace('_', '/'), arguments.deepCopy().put("keyHash", requester.keyHash())));
+            case MUTE, UNMUTE -> changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
+            case ANNOUNCE -> changes.run(call, arguments, requester, () ->
+                worldNodes.ask("/moderation/announce", arguments.deepCopy().put("keyHash", requester.keyHash())));
+            case REPORTS -> worldNodes.ask("/moderation/reports", arguments);
+            case CLOSE_REPORT ->
+                changes.run(call, arguments, requester, () -> worldNodes.ask("/moderation/close", arguments));
             case STATUS -> status();
             case EVENTS -> eventStream();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);

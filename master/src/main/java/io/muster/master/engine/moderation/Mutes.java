@@ -47,13 +47,15 @@ public final class Mutes implements Feature
     private static final TableDefinition MUTES =
         new TableDefinition("mutes", MuteRecordDecoder.TEMPLATE_ID, MuteRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.MUTES_MAX)
-            .recordBytes(304)
+            .recordBytes(336)
             .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = MUTES.id("id", MuteRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field ACCOUNT =
         MUTES.number("account", MuteRecordDecoder.accountIdEncodingOffset(), Long.BYTES, IndexDefinition.Kind.GROUP);
+    private static final Field CHANNEL_ID =
+        MUTES.internal("channel-id", MuteRecordDecoder.channelIdEncodingOffset(), Long.BYTES);
     private static final Field CHANNEL =
-        MUTES.number("channel", MuteRecordDecoder.channelIdEncodingOffset(), Long.BYTES);
+        MUTES.text("channel", MuteRecordDecoder.channelNameEncodingOffset(), MuteRecordDecoder.channelNameLength());
     private static final Field SINCE_MS =
         MUTES.number("since-ms", MuteRecordDecoder.sinceMsEncodingOffset(), Long.BYTES);
     private static final Field UNTIL_MS = MUTES.number(
@@ -65,6 +67,7 @@ public final class Mutes implements Feature
     private final MutesAppliedEncoder mutesApplied = new MutesAppliedEncoder();
     private final UnsafeBuffer givenReason = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer storedReason = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer channel = new UnsafeBuffer(0, 0);
     private final SortedCursor cursor = new SortedCursor();
     private final Table table;
     private final Slab slab;
@@ -140,10 +143,12 @@ public final class Mutes implements Feature
         final int mute = table.allocate();
         slab.put(mute, ID, table.takeId());
         slab.put(mute, ACCOUNT, command.accountId());
-        slab.put(mute, CHANNEL, command.channelId());
+        slab.put(mute, CHANNEL_ID, command.channelId());
         slab.put(mute, SINCE_MS, clock.timestampMs());
         slab.put(mute, UNTIL_MS, command.untilMs());
         slab.putText(mute, REASON, givenReason, 0, givenReason.capacity());
+        command.wrapChannelName(channel);
+        slab.putText(mute, CHANNEL, channel, 0, channel.capacity());
         table.link(mute);
 
         return mute;
@@ -163,7 +168,7 @@ public final class Mutes implements Feature
         while (mute != Slab.NONE)
         {
             final int next = byAccount.next(mute);
-            if (command.channelId() == 0 || command.channelId() == slab.get(mute, CHANNEL))
+            if (command.channelId() == 0 || command.channelId() == slab.get(mute, CHANNEL_ID))
             {
                 announce(mute, false);
                 table.remove(mute);
@@ -218,7 +223,7 @@ public final class Mutes implements Feature
     private int find(final long accountId, final long channelId)
     {
         int mute = byAccount.first(accountId);
-        while (mute != Slab.NONE && slab.get(mute, CHANNEL) != channelId)
+        while (mute != Slab.NONE && slab.get(mute, CHANNEL_ID) != channelId)
         {
             mute = byAccount.next(mute);
         }
@@ -237,7 +242,7 @@ public final class Mutes implements Feature
         final DirectBuffer reason = reasonOf(mute);
         feed.append(accountMuteChanged.wrapAndApplyHeader(feed.scratch(), 0, feed.header())
             .accountId(slab.get(mute, ACCOUNT))
-            .channelId(slab.get(mute, CHANNEL))
+            .channelId(slab.get(mute, CHANNEL_ID))
             .untilMs(slab.get(mute, UNTIL_MS))
             .isInForce(isInForce ? BooleanType.TRUE : BooleanType.FALSE)
             .putReason(reason, 0, reason.capacity())
@@ -250,7 +255,7 @@ public final class Mutes implements Feature
         final DirectBuffer reason = reasonOf(mute);
         userMuteChanged.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .userId(users.id(user))
-            .channelId(slab.get(mute, CHANNEL))
+            .channelId(slab.get(mute, CHANNEL_ID))
             .untilMs(isInForce ? untilMs : LIFTED)
             .putReason(reason, 0, reason.capacity());
         outboxes.send(nodes.byId(users.nodeId(user)), userMuteChanged.limit());

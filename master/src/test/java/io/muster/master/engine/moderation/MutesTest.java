@@ -104,7 +104,8 @@ class MutesTest
     {
         return world.exchange((it) -> it.add((buffer, offset) ->
             new MuteAccountEncoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder())
-                .accountId(accountId).channelId(channelId).untilMs(untilMs).reason(reason).encodedLength()));
+                .accountId(accountId).channelId(channelId).untilMs(untilMs).reason(reason).channelName("")
+                .encodedLength()));
     }
 
     private List<String> unmute(final long channelId)
