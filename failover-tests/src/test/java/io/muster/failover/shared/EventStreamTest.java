@@ -26,6 +26,7 @@ class EventStreamTest
         final long id =
             cluster.players.login("Evi", Credential.device(Credential.newDeviceSecret())).player().account().id();
 
+        operator.awaitApi();
         operator.runRemote("account grant Evi coins=5");
         operator.runRemote("account ban Evi --reason cheating --for 1h --yes");
 
