@@ -71,6 +71,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--store", description = "simulate mostly games that save; with --seed, --minutes or --mutants")
     private boolean isStore;
 
+    @Option(names = "--party", description = "simulate mostly parties; with --seed, --minutes or --mutants")
+    private boolean isParty;
+
     @Mixin
     private JsonFileOption json;
 
@@ -87,17 +90,17 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (isMatch && isStore)
+        if (isMatch && isStore || isParty && (isMatch || isStore))
         {
-            throw new ParameterException(spec.commandLine(), "give only one of --match and --store");
+            throw new ParameterException(spec.commandLine(), "give only one of --match, --store and --party");
         }
+        final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
+            isParty ? SimulationFocus.PARTY : SimulationFocus.ALL;
         if (isMutants)
         {
-            return new MutantReport(System.out).run(json, isMatch ? "match: " : isStore ? "store: " : "");
+            return new MutantReport(System.out).run(json, focus.mutantPrefix());
         }
         final double length = minutes != null ? minutes : seed == null ? 1 : 0;
-        final SimulationFocus focus =
-            isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE : SimulationFocus.ALL;
         final int stepsOfSeed = spec.commandLine().getParseResult().hasMatchedOption("--steps") ? steps : focus.steps();
 
         return new SimulationRunner(spec.commandLine().getOut(), json).run(

@@ -105,6 +105,11 @@ public final class Simulation
         }
     }
 
+    List<SimulatedFeature> features()
+    {
+        return features;
+    }
+
     /** Schedules one step at a time, since a long schedule is slow. */
     private void scheduleFrom(final int index)
     {

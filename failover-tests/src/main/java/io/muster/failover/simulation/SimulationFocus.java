@@ -6,12 +6,14 @@ import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.leaderboard.LeaderboardFeature;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
+import io.muster.failover.simulation.party.PartyFeature;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,9 +25,12 @@ public enum SimulationFocus
     /** Worlds in which players mostly submit tickets. */
     MATCH(" --match", 1_200),
     /** Worlds in which players with accounts mostly hop between games that save. */
-    STORE(" --store", 1_200);
+    STORE(" --store", 1_200),
+    /** Worlds in which players mostly form parties, which enter rooms and queues. */
+    PARTY(" --party", 1_200);
 
-    private static final List<Supplier<SimulatedFeature>> FEATURES = List.of(MatchFeature::new, StoreFeature::new);
+    private static final List<Supplier<SimulatedFeature>> FEATURES =
+        List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
     private static final int FEATURE_ONE_IN = 3;
 
     private final String option;
@@ -40,7 +45,14 @@ public enum SimulationFocus
     /** Returns the focus that searches for a defect, by the prefix of its name. */
     static SimulationFocus of(final Mutant mutant)
     {
-        return mutant.name().startsWith("match: ") ? MATCH : mutant.name().startsWith("store: ") ? STORE : ALL;
+        return Stream.of(values()).filter((focus) -> focus != ALL && mutant.name().startsWith(focus.mutantPrefix()))
+            .findFirst().orElse(ALL);
+    }
+
+    /** Returns the text with which the names of its mutants begin. */
+    String mutantPrefix()
+    {
+        return this == ALL ? "" : name().toLowerCase(Locale.ROOT) + ": ";
     }
 
     /** Returns the names of all invariants, with those of the features. */
@@ -68,6 +80,7 @@ public enum SimulationFocus
                 .map(Supplier::get).flatMap(SimulationFocus::withFriends).toList();
             case MATCH -> List.of(new MatchFeature());
             case STORE -> List.of(new StoreFeature());
+            case PARTY -> List.of(new MatchFeature(), new PartyFeature());
         };
     }
 

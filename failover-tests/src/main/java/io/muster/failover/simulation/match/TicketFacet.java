@@ -12,6 +12,8 @@ import io.muster.codecs.TicketRestoredDecoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.codecs.seat.PartyLimits;
+import io.muster.failover.simulation.party.MemberTickets;
 import io.muster.failover.simulation.player.PlayerFacet;
 import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SeededRandom;
@@ -27,7 +29,7 @@ import java.util.function.Supplier;
 import static io.muster.failover.simulation.runtime.InvariantViolation.check;
 
 /** The tickets of a simulated player, on the SDK's protocol. Checks that each has one outcome and keeps its age. */
-final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, TicketListener
+final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.TicketChannel, TicketListener
 {
     final SimulatedPlayer player;
     final String name;
@@ -53,6 +55,7 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
     private final Set<Long> accepted = new HashSet<>();
     private final MatchFeature match;
     private final SimulatedWorld world;
+    private long lastOwnTicketId;
     private long createdMs;
     private long proposedMatchId;
     private long matchedAfterMs;
@@ -127,13 +130,37 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
 
     TicketFacet submit(final List<String> queues, final List<Long> party, final PlayerAttributes attributes)
     {
-        request = new TicketRequest(request == null ? 1 : request.id() + 1, queues, party, attributes);
+        begin(new TicketRequest(++lastOwnTicketId, queues, party, attributes));
+        ticket.submit(request, this);
+        return this;
+    }
+
+    /** The checks of a roster compare single players, so the members of a party must have the same skill. */
+    @Override
+    public boolean submitForParty(final TicketRequest part)
+    {
+        final boolean areAlike = part.party().stream().allMatch((userId) ->
+            match.players.stream().anyMatch((other) -> other.userId() == userId && other.skill == skill));
+        if (areAlike)
+        {
+            final PlayerAttributes attributes = new PlayerAttributes().number("skill", skill);
+            final TicketRequest own = new TicketRequest(part.id(), part.queues(), part.party(), attributes);
+            if (!ticket.isOpen())
+            {
+                begin(own);
+            }
+            ticket.submitForParty(own, this);
+        }
+        return areAlike;
+    }
+
+    private void begin(final TicketRequest newRequest)
+    {
+        request = newRequest;
         createdMs = 0;
         state = null;
         outcome = null;
         match.game.skills.put(userId(), skill);
-        ticket.submit(request, this);
-        return this;
     }
 
     /** Loses the connection and all that the SDK knows about the ticket, as a restart of the client does. */
@@ -285,12 +312,19 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
     {
         if (player.onEvent(message.eventSeq(), 0))
         {
-            final boolean isSame =
-                message.ticketId() == (message.code() == RefusalCode.SEAT_DECLINED ? 0 : request.id());
-            check(ticket.isOpen() && isSame, "PlacedOnce",
-                name + " gets a second outcome");
+            // A party ends the tickets of all its members, also of those that have submitted none.
+            check(message.ticketId() >= PartyLimits.TICKET_ID_MIN || ticket.isOpen() && isOpenTicket(message),
+                "PlacedOnce", name + " gets a second outcome");
             ticket.on(message);
         }
+    }
+
+    /** The master does not know the id of a ticket that it has placed. */
+    private boolean isOpenTicket(final TicketEndedDecoder message)
+    {
+        final boolean wasPlaced =
+            message.code() == RefusalCode.SEAT_DECLINED || request.id() >= PartyLimits.TICKET_ID_MIN;
+        return message.ticketId() == (wasPlaced ? 0 : request.id());
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.failover.simulation.event.EventFieldsReader;
 import io.muster.failover.simulation.log.SimulatedCluster;
+import io.muster.failover.simulation.scan.TableScan;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.mailbox.MailboxMessage;
@@ -13,8 +15,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -32,10 +36,18 @@ final class ForeignMessages implements EventObserver
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Map<Long, Long> codes = new HashMap<>();
     private final MasterModel model;
+    private final List<SeatOffer> offers = new ArrayList<>();
+    private final List<EventObserver> observers = new ArrayList<>();
     private final Engine engine;
+    private final TableScan seatGroups;
 
     private long commandsBefore;
     private boolean isAdding;
+
+    /** @param groupId equal for the users that wait for their seats together; otherwise 0. */
+    record SeatOffer(long command, long instanceId, long userId, long groupId)
+    {
+    }
 
     /** A recorded message. */
     private sealed interface Output
@@ -66,6 +78,17 @@ final class ForeignMessages implements EventObserver
         this.model = model;
         engine = new Engine(model.settings, 0, SimulatedCluster.NEXT_LEVEL);
         engine.observe(this);
+        seatGroups = new TableScan(engine, "seat-groups");
+    }
+
+    Engine engine()
+    {
+        return engine;
+    }
+
+    void observe(final EventObserver observer)
+    {
+        observers.add(observer);
     }
 
     /** Records the output of an entry. @param payload null for a tick. */
@@ -73,6 +96,7 @@ final class ForeignMessages implements EventObserver
     {
         outputs.clear();
         codes.clear();
+        offers.clear();
         commandsBefore = engine.commandsApplied();
         if (payload == null)
         {
@@ -93,6 +117,14 @@ final class ForeignMessages implements EventObserver
                 new StartInstanceDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
             codes.put(start.instanceId(), start.code());
         }
+        if (FrameSchema.templateId(event, 0) == OfferSeatDecoder.TEMPLATE_ID)
+        {
+            final OfferSeatDecoder offer =
+                new OfferSeatDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
+            offers.add(new SeatOffer(engine.commandsApplied() - commandsBefore, offer.instanceId(), offer.userId(),
+                seatGroups.get(offer.userId(), "group")));
+        }
+        observers.forEach((observer) -> observer.onEvent(nodeId, event, length));
         UnsafeBuffer copy = null;
         if (!EventFieldsReader.isKnownEvent(FrameSchema.templateId(event, 0)))
         {
@@ -105,6 +137,7 @@ final class ForeignMessages implements EventObserver
     @Override
     public void onUserMessage(final long userId, final MailboxMessage message)
     {
+        observers.forEach((observer) -> observer.onUserMessage(userId, message));
         final boolean isForeign = !EventFieldsReader.isKnownUserMessage(FrameSchema.templateId(message.buffer(), 0));
         final EventFields event = reader.read(userId, message.eventSeq(), message.requestSeq(), message.buffer());
         outputs.add(new UserOutput(engine.commandsApplied() - commandsBefore, isForeign, userId,
@@ -116,6 +149,18 @@ final class ForeignMessages implements EventObserver
     long codeOf(final long instanceId)
     {
         return codes.getOrDefault(instanceId, 0L);
+    }
+
+    /** Returns the seats that the present command has offered. The model has no parties, so it learns them here. */
+    List<SeatOffer> offers()
+    {
+        return offers.stream().filter((offer) -> offer.command == model.commands).toList();
+    }
+
+    /** Returns the group in which the present command has offered a user a seat, or 0. */
+    long groupOf(final long userId)
+    {
+        return offers().stream().filter((offer) -> offer.userId == userId).mapToLong(SeatOffer::groupId).sum();
     }
 
     /** Skips the recorded message that the model has just predicted. */

@@ -7,7 +7,9 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeKeysDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.log.LogEntry;
+import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
@@ -214,6 +216,18 @@ public final class MasterModel
         final TreeMap<Long, ModelUser.UserFacts> ofUser = (TreeMap<Long, ModelUser.UserFacts>)facts.get(userId);
         final Map.Entry<Long, ModelUser.UserFacts> last = ofUser == null ? null : ofUser.floorEntry(atPosition);
         return last == null ? null : last.getValue();
+    }
+
+    /** Returns an engine that is always at the model's position, for invariants about the tables of a feature. */
+    public Engine engine()
+    {
+        return foreign.engine();
+    }
+
+    /** Passes the output of that {@link #engine} to an observer. */
+    public void observe(final EventObserver observer)
+    {
+        foreign.observe(observer);
     }
 
     /** The settings of all replicas. */

@@ -11,6 +11,7 @@ import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -177,6 +178,8 @@ final class ModelCommands
                 rooms.on(user, new CreateRoomDecoder().wrapAndApplyHeader(message, 0, header));
             case JoinRoomDecoder.TEMPLATE_ID ->
                 rooms.on(user, new JoinRoomDecoder().wrapAndApplyHeader(message, 0, header));
+            case JoinRoomByFilterDecoder.TEMPLATE_ID ->
+                rooms.on(user, new JoinRoomByFilterDecoder().wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> requests.leave(user, message.getLong(instanceId));
             default -> model.foreign.passOver();
         }

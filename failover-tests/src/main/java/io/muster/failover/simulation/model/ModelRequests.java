@@ -17,6 +17,7 @@ import io.muster.failover.simulation.event.EventFields;
 import io.muster.master.engine.settings.FeatureLevel;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Applies the requests of players, and the replies of games, to the model. */
 final class ModelRequests
@@ -136,6 +137,7 @@ final class ModelRequests
         user.instance = instance;
         user.seat = seat;
         user.isAccepted = false;
+        user.groupId = model.foreign.groupOf(user.id);
         user.seatRequestSeq = requestSeq;
         if (!user.isSpectator())
         {
@@ -185,7 +187,16 @@ final class ModelRequests
         if (instance != null && !instance.isRunning)
         {
             instance.isRunning = true;
-            instance.users.stream().filter((user) -> user.isAccepted).toList().forEach(this::seated);
+            instance.users.stream().map(ModelUser::group).distinct().toList().forEach(this::seatIfAccepted);
+        }
+    }
+
+    private void seatIfAccepted(final List<ModelUser> group)
+    {
+        if (group.stream().allMatch((user) -> user.isAccepted && user.instance.isRunning))
+        {
+            group.forEach((user) -> user.groupId = 0);
+            group.forEach(this::seated);
         }
     }
 
@@ -242,10 +253,7 @@ final class ModelRequests
         {
             user.isAccepted = true;
             model.touched.add(user);
-            if (user.isSeated())
-            {
-                seated(user);
-            }
+            seatIfAccepted(user.group());
         }
     }
 
@@ -257,10 +265,9 @@ final class ModelRequests
             final boolean hasCode = model.featureLevel >= FeatureLevel.WORLD && command.code() != RefusalCode.NONE &&
                 command.code() != RefusalCode.NULL_VAL;
             final SeatReason end = user.instance.endReason;
-            users.closeSeat(user, end == null ? SeatReason.REMOVED_BY_GAME : end,
+            users.revoke(user, end == null ? SeatReason.REMOVED_BY_GAME : end,
                 end != null ? Causes.codeOf(end) : hasCode ? command.code() : RefusalCode.SEAT_DECLINED,
                 model.hasRooms() ? command.textLength() : 0);
-            users.free(user);
         }
     }
 
@@ -269,9 +276,8 @@ final class ModelRequests
         final ModelUser user = offered(from, command.instanceId(), command.userId(), command.eventSeq());
         if (user != null && user.isAccepted)
         {
-            users.closeSeat(user, reasonOf(command.reason(), SeatReason.REMOVED_BY_GAME), RefusalCode.SEAT_DECLINED,
+            users.revoke(user, reasonOf(command.reason(), SeatReason.REMOVED_BY_GAME), RefusalCode.SEAT_DECLINED,
                 model.hasRooms() ? command.textLength() : 0);
-            users.free(user);
         }
     }
 }

@@ -5,11 +5,13 @@ import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.codecs.seat.RoomLimits;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +66,12 @@ final class ModelRooms
             GameTypes.head(request.buffer(), request.offset() + CreateRoomDecoder.gameTypeEncodingOffset());
         final RoomKind kind = kindOf(type, request.seatsMax(), attributes, parameters);
 
+        if (request.isForParty() == BooleanType.TRUE)
+        {
+            seatParty(user, kind, request.joinDataLength());
+            return;
+        }
+
         final ModelInstance existing =
             user.instance == null && request.joinsExisting() == BooleanType.TRUE ? openRoomOf(kind) : null;
         if (existing != null)
@@ -76,6 +84,38 @@ final class ModelRooms
         {
             created.isUnlisted = request.isUnlisted() == BooleanType.TRUE;
             created.code = request.hasCode() == BooleanType.TRUE ? model.foreign.codeOf(created.id) : 0;
+        }
+    }
+
+    void on(final ModelUser user, final JoinRoomByFilterDecoder request)
+    {
+        request.conditions().forEach((condition) -> {});
+        seatParty(user, null, request.joinDataLength());
+    }
+
+    /**
+     * Takes the refusal, or the room and the members, from the engine. Checks these, and predicts the seats.
+     *
+     * @param kind of the listed room that the request may create, or null.
+     */
+    private void seatParty(final ModelUser leader, final RoomKind kind, final int joinBytes)
+    {
+        final List<ForeignMessages.SeatOffer> offers = model.foreign.offers();
+        if (offers.isEmpty())
+        {
+            model.foreign.passOver();
+            return;
+        }
+
+        final ModelInstance existing = model.instances.get(offers.get(0).instanceId());
+        final ModelInstance instance = existing == null ? create(leader, kind, joinBytes) : existing;
+        for (final ForeignMessages.SeatOffer offer : offers.subList(existing == null ? 1 : 0, offers.size()))
+        {
+            final ModelUser member = model.users.get(offer.userId());
+            InvariantViolation.check(
+                instance != null && member.instance == null && refusalOf(instance, false) == RefusalCode.NONE,
+                "PartySeatedWhole", member + " is offered a seat that it cannot take");
+            requests.offer(member, instance, member == leader ? leader.requestSeq : 0, joinBytes);
         }
     }
 
@@ -131,6 +171,11 @@ final class ModelRooms
 
     void on(final ModelUser user, final JoinRoomDecoder request)
     {
+        if (request.isForParty() == BooleanType.TRUE)
+        {
+            seatParty(user, null, request.joinDataLength());
+            return;
+        }
         join(user, request.instanceId(), request.code(), request.isSpectator() == BooleanType.TRUE,
             request.joinDataLength());
     }

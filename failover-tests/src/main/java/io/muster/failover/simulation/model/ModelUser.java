@@ -2,6 +2,7 @@ package io.muster.failover.simulation.model;
 
 import io.muster.codecs.seat.RoomLimits;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -38,6 +39,8 @@ public final class ModelUser
     ModelInstance instance;
     int seat;
     boolean isAccepted;
+    /** Equal for the users of an instance that wait for their seats together; otherwise 0. */
+    long groupId;
     /** The Create or Join that waits for a game node, or 0. */
     long seatRequestSeq;
     final ModelMailbox mailbox;
@@ -52,7 +55,13 @@ public final class ModelUser
 
     boolean isSeated()
     {
-        return instance != null && isAccepted && instance.isRunning;
+        return instance != null && isAccepted && instance.isRunning && groupId == 0;
+    }
+
+    /** Returns the users that wait together with this one, itself included, in the order of their offers. */
+    List<ModelUser> group()
+    {
+        return groupId == 0 ? List.of(this) : instance.users.stream().filter((it) -> it.groupId == groupId).toList();
     }
 
     /** True if the user is in an instance without taking a seat. */

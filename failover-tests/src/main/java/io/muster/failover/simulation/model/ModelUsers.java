@@ -202,10 +202,38 @@ final class ModelUsers
 
     void vacate(final ModelUser user, final SeatReason reason)
     {
+        refuseCompanions(user, reason, RefusalCode.PARTY_CHANGED, 0);
+        sendVacate(user, reason);
+        free(user);
+    }
+
+    private void sendVacate(final ModelUser user, final SeatReason reason)
+    {
         final ModelInstance instance = user.instance;
         model.events.sendRequired(
             instance.node, EventFields.of(VacateSeatEncoder.TEMPLATE_ID, instance.id, user.id, reason.value()));
+    }
+
+    /** Takes a seat from a user on behalf of its game. */
+    void revoke(final ModelUser user, final SeatReason reason, final RefusalCode code, final int gameTextBytes)
+    {
+        refuseCompanions(user, reason, code, gameTextBytes);
+        closeSeat(user, reason, code, gameTextBytes);
         free(user);
+    }
+
+    private void refuseCompanions(
+        final ModelUser user, final SeatReason reason, final RefusalCode code, final int gameTextBytes)
+    {
+        for (final ModelUser companion : user.group())
+        {
+            if (companion != user)
+            {
+                sendVacate(companion, SeatReason.LEFT);
+                closeSeat(companion, reason, code, gameTextBytes);
+                unseat(companion);
+            }
+        }
     }
 
     void free(final ModelUser user)
@@ -261,6 +289,7 @@ final class ModelUsers
         user.instance.users.remove(user);
         user.instance = null;
         user.isAccepted = false;
+        user.groupId = 0;
         model.touched.add(user);
     }
 

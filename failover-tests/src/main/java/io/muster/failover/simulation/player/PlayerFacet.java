@@ -48,6 +48,12 @@ public interface PlayerFacet
     {
     }
 
+    /** True if the leader of a party requests seats in this game for other players. */
+    default boolean isGameOfParties(final String gameType)
+    {
+        return false;
+    }
+
     /** The master has dropped messages for the player. */
     default void onResync()
     {

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
@@ -317,7 +318,9 @@ public final class SimulatedPlayer implements ConnectionListener
         if (ledger.onEvent(message.eventSeq(), message.requestSeq()))
         {
             play.take(message.instanceId(), message.seat(), message.seatsMax(), frames.nowNs());
-            facets.forEach((facet) -> facet.onSeatGranted(message.eventSeq(), message.requestSeq() != 0));
+            final boolean isRequested =
+                message.requestSeq() != 0 || facets.stream().anyMatch((it) -> it.isGameOfParties(message.gameType()));
+            facets.forEach((facet) -> facet.onSeatGranted(message.eventSeq(), isRequested));
             onAnswered(message.requestSeq());
         }
     }
@@ -446,6 +449,12 @@ public final class SimulatedPlayer implements ConnectionListener
     List<PlayerFacet> facets()
     {
         return facets;
+    }
+
+    /** Returns its facet of a type, if the world has that feature. */
+    public <T> Optional<T> facet(final Class<T> type)
+    {
+        return facets.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Returns the number of the player, from 0 on. */
