@@ -80,6 +80,18 @@ class CausesTest
         assertEquals(code, fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused().code());
     }
 
+    @Test
+    void shouldKeepAnInvitationFromAPlayerThatWouldDisconnectOnIt()
+    {
+        final RawPlayer player = fixture.connect();
+        logIn(player, 4);
+
+        fixture.master.invitationsChanged(500, 1);
+        fixture.master.requestRefused(500, 1, 2, RefusalCode.NOT_SEATED);
+
+        assertEquals(2, fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused().eventSeq());
+    }
+
     private long logIn(final RawPlayer player, final int version)
     {
         player.sendMessage(login(version));

@@ -10,6 +10,7 @@ import io.muster.codecs.NodeDrainingEncoder;
 import io.muster.codecs.NodeGoneEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeUpEncoder;
+import io.muster.codecs.PartyInvitationsChangedEncoder;
 import io.muster.codecs.QueryRefusedEncoder;
 import io.muster.codecs.RecordsFoundEncoder;
 import io.muster.codecs.RefusalCode;
@@ -128,6 +129,15 @@ public final class ScriptedMaster
         message(userId, eventSeq, requestSeq, message, new SeatGrantedEncoder().wrapAndApplyHeader(message, 0, header)
             .requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId)
             .putGameType(CONNECT_FOUR, 0).seat((short)1).seatsMax((short)2).encodedLength());
+    }
+
+    /** Sends a message that only version 5 knows, which another player can cause. */
+    public void invitationsChanged(final long userId, final long eventSeq)
+    {
+        final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+        final PartyInvitationsChangedEncoder list = new PartyInvitationsChangedEncoder();
+        list.wrapAndApplyHeader(message, 0, header).eventSeq(eventSeq).invitationsCount(0);
+        message(userId, eventSeq, 0, message, list.encodedLength());
     }
 
     /** Sends a message of the user's mailbox. */

@@ -5,11 +5,15 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangePartyEncoder;
 import io.muster.codecs.CreatePartyEncoder;
 import io.muster.codecs.InviteToPartyEncoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MirrorBlocksEncoder;
 import io.muster.codecs.PartyAction;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.VacateSeatDecoder;
+import io.muster.codecs.seat.PartyLimits;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
@@ -29,7 +33,7 @@ class PartiesTest
     private final TestNode game = TestNode.game(log, 2, 6, "arena").up();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final long[] requestSeqs = new long[5];
+    private final long[] requestSeqs = new long[6];
 
     PartiesTest()
     {
@@ -89,6 +93,90 @@ class PartiesTest
         assertEquals(0, log.engine().instances());
     }
 
+    @Test
+    void shouldHideAnInvitationAcrossABlockWithoutARefusalForTheLeader()
+    {
+        TestNode.world(log, 3).up().send((it) -> it.offerStore(7, 8, 9, 0));
+        session.send((it) -> it.enterAccount(14, 40, 1, "dan").enterAccount(15, 50, 1, "eve"));
+        session.send((it) -> it.add((command, at) ->
+        {
+            final MirrorBlocksEncoder blocks = new MirrorBlocksEncoder().wrapAndApplyHeader(command, at, header)
+                .userId(5).afterId(0).lastId(Long.MAX_VALUE);
+            blocks.blockedCount(1).next().accountId(40);
+            return blocks.encodedLength();
+        }));
+        create(4);
+        invite(4, 5);
+        assertEquals(List.of("2 user=5"), rows("party-offers", "id", "user"));
+        assertEquals(0, messagesFor(5));
+
+        accept(5, 2);
+        assertEquals(1, log.engine().refusals(RefusalCode.PARTY_INVITATION_UNKNOWN));
+    }
+
+    @Test
+    void shouldEndAnInvitationAfterAMinute()
+    {
+        invite(1, 3);
+        idle(PartyLimits.INVITATION_MS - 1_000);
+        assertEquals(List.of("2 user=3"), rows("party-offers", "id", "user"));
+
+        idle(1_000);
+        assertEquals(List.of(), rows("party-offers", "id", "user"));
+    }
+
+    @Test
+    void shouldSendTheStateLaterToANodeWhoseOutboxIsHalfFull()
+    {
+        final TestNode other = TestNode.session(log, 4).up();
+        other.send((it) -> it.resume(21, 2, 0));
+        while (!other.outbox().isHalfFull())
+        {
+            toggleReady();
+        }
+        final int bytes = other.outbox().bytes();
+        toggleReady();
+        assertEquals(bytes, other.outbox().bytes());
+
+        count(other, UserMessageDecoder.TEMPLATE_ID);
+        other.heartbeat();
+        log.advance(100);
+        assertEquals(2, count(other, UserMessageDecoder.TEMPLATE_ID), "the names and the state");
+    }
+
+    @Test
+    void shouldNotKnowPartiesAtAnEarlierLevel()
+    {
+        final TestLog earlier = new TestLog();
+        final int length = new ChangePartyEncoder().wrapAndApplyHeader(buffer, 0, header).limit();
+        TestNode.session(earlier, 1).up().send((it) -> it.enter(11, 901, "ann").request(1, 1, buffer, length));
+
+        assertEquals(1, earlier.engine().refusals(RefusalCode.TEMPLATE_UNKNOWN));
+    }
+
+    private void toggleReady()
+    {
+        count(session, UserMessageDecoder.TEMPLATE_ID);
+        request(1, new ChangePartyEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .action(requestSeqs[1] % 2 == 0 ? PartyAction.READY : PartyAction.NOT_READY).limit());
+    }
+
+    private void idle(final long durationMs)
+    {
+        for (long leftMs = durationMs; leftMs > 0; leftMs -= 1_000)
+        {
+            session.heartbeat();
+            log.advanceByOneTick(1_000);
+        }
+    }
+
+    private long messagesFor(final long userId)
+    {
+        return session.receive(UserMessageDecoder.TEMPLATE_ID, (event, offset) ->
+            new UserMessageDecoder().wrapAndApplyHeader(event, offset, new MessageHeaderDecoder()).userId())
+            .stream().filter((id) -> id == userId).count();
+    }
+
     private void requestRoom()
     {
         session.send((it) ->
@@ -103,8 +191,12 @@ class PartiesTest
 
     private List<String> parties()
     {
-        final FindRecordsBuilder query = new FindRecordsBuilder("parties").columns("id", "leader", "members");
-        return QueryResult.of(log.engine(), query, 0).rows;
+        return rows("parties", "id", "leader", "members");
+    }
+
+    private List<String> rows(final String table, final String... columns)
+    {
+        return QueryResult.of(log.engine(), new FindRecordsBuilder(table).columns(columns), 0).rows;
     }
 
     private void create(final int userId)
