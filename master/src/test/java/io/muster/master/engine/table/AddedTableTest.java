@@ -30,7 +30,7 @@ class AddedTableTest
     private static final int LATER = FeatureLevel.NEWEST + 1;
 
     private final Directories directories = newDirectories();
-    private final PartyDirectory parties = new PartyDirectory(directories.tables());
+    private final ExampleDirectory parties = new ExampleDirectory(directories.tables());
 
     @Test
     void shouldNotChangeTheDigestUntilItIsUsed()
@@ -52,7 +52,7 @@ class AddedTableTest
         parties.open(9, 1600);
 
         final Directories restored = new Directories(TestLog.SETTINGS);
-        final PartyDirectory restoredParties = new PartyDirectory(restored.tables());
+        final ExampleDirectory restoredParties = new ExampleDirectory(restored.tables());
         restore(restored);
 
         assertEquals(directories.digest(), restored.digest());
@@ -94,7 +94,7 @@ class AddedTableTest
     void shouldNameItsDifferences()
     {
         final Directories other = newDirectories();
-        new PartyDirectory(other.tables()).open(7, 1500);
+        new ExampleDirectory(other.tables()).open(7, 1500);
         parties.open(7, 1501);
 
         assertEquals(List.of("parties: slot 0: rating: 1501 here, 1500 there"),

@@ -7,7 +7,7 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 
 /** Parties, as an example of a new directory: the definition and the operations for commands in one class. */
-final class PartyDirectory
+final class ExampleDirectory
 {
     private static final TableDefinition PARTIES = new TableDefinition("parties", 9_999, 24)
         .limit(ClusterSetting.USERS_MAX)
@@ -20,7 +20,7 @@ final class PartyDirectory
     private final Table table;
     private final GroupIndex byLeader;
 
-    PartyDirectory(final Tables tables)
+    ExampleDirectory(final Tables tables)
     {
         table = tables.add(PARTIES);
         byLeader = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, LEADER);
