@@ -1,0 +1,131 @@
+package io.muster.world.moderation;
+
+import io.aeron.logbuffer.FragmentHandler;
+import io.muster.codecs.CallRefusedDecoder;
+import io.muster.codecs.ChatEntryKind;
+import io.muster.codecs.ChatKind;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MessageReportedDecoder;
+import io.muster.codecs.PlayerReplyDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportMessageDecoder;
+import io.muster.codecs.ReportMessageEncoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.world.ChatChannels;
+import io.muster.world.chat.Chat;
+import io.muster.world.chat.ChatEntry;
+import io.muster.world.link.Caller;
+import io.muster.world.link.Outbox;
+import io.muster.world.link.WorldBackend;
+import io.muster.world.store.MemoryStore;
+import io.muster.world.stream.EventPublisher;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class ReportCallsTest implements WorldBackend
+{
+    private static final long ADA = 7;
+    private static final long BOB = 8;
+    private static final long LOBBY = ChatChannels.parse("lobby");
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MemoryStore store = new MemoryStore(() -> 1);
+    private final Outbox outbox = new Outbox(() -> {});
+    private final Chat chat = new Chat(store, outbox);
+    private final ReportQueue queue = new ReportQueue(store, EventPublisher.OFF);
+    private final ReportCalls calls = new ReportCalls(queue, chat, outbox);
+    private RefusalCode refusal;
+
+    @Test
+    void shouldAcceptAPrivateMessageOnlyFromItsRecipient()
+    {
+        final long inbox = ChatChannels.of(ChatKind.INBOX, ADA);
+        post(inbox, 1);
+
+        assertEquals(RefusalCode.CHAT_MESSAGE_UNKNOWN, report(BOB, inbox, 1));
+        assertEquals(RefusalCode.ACCOUNT_REQUIRED, report(0, inbox, 1));
+        assertEquals(RefusalCode.CHAT_MESSAGE_UNKNOWN, report(ADA, inbox, 2));
+        assertEquals(RefusalCode.CHAT_MESSAGE_UNKNOWN, report(ADA, -1, 1));
+        assertEquals(RefusalCode.NONE, report(ADA, inbox, 1));
+
+        assertEquals(List.of("text 1"), queue.list(0, 10, true).join().findValuesAsText("text"));
+    }
+
+    @Test
+    void shouldLimitTheReportsOfAnAccountInAnHourButNotTheirRepeats()
+    {
+        final int last = ReportCalls.PER_HOUR_MAX + 1;
+        IntStream.rangeClosed(1, last).forEach((number) -> post(LOBBY, number));
+        IntStream.range(1, last).forEach((number) -> assertEquals(RefusalCode.NONE, report(ADA, LOBBY, number)));
+
+        assertEquals(RefusalCode.REPORTS_TOO_MANY, report(ADA, LOBBY, last));
+        assertEquals(RefusalCode.NONE, report(ADA, LOBBY, 1));
+        assertEquals(RefusalCode.NONE, report(BOB, LOBBY, last));
+        calls.onTime(TimeUnit.HOURS.toNanos(1));
+
+        assertEquals(RefusalCode.NONE, report(ADA, LOBBY, last));
+    }
+
+    private void post(final long channelId, final int id)
+    {
+        chat.post(channelId, id, new ChatEntry(ChatEntryKind.TEXT, BOB, 1, 0, "text " + id)).join();
+    }
+
+    private RefusalCode report(final long accountId, final long channelId, final long number)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        new ReportMessageEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .channelId(channelId).number(number).reason("rude");
+        refusal = null;
+        calls.on(new Caller(3, 1, 1, accountId, 0, 0, 0),
+            new ReportMessageDecoder().wrapAndApplyHeader(buffer, 0, header));
+        outbox.flush(this);
+
+        return refusal;
+    }
+
+    @Override
+    public void sendPacket(final int nodeId, final DirectBuffer packet, final int length)
+    {
+        final DirectBuffer reply = new UnsafeBuffer(0, 0);
+        new PlayerReplyDecoder().wrapAndApplyHeader(packet, 0, header).wrapMessage(reply);
+        refusal = FrameSchema.templateId(reply, 0) == MessageReportedDecoder.TEMPLATE_ID ?
+            RefusalCode.NONE : new CallRefusedDecoder().wrapAndApplyHeader(reply, 0, header).code();
+    }
+
+    @Override
+    public int poll(final long nowNs, final FragmentHandler packets)
+    {
+        return 0;
+    }
+
+    @Override
+    public boolean sendCommand(final DirectBuffer command, final int offset, final int length)
+    {
+        return false;
+    }
+
+    @Override
+    public void onPeerUp(final int nodeId, final String playEndpoint)
+    {
+    }
+
+    @Override
+    public void onPeerGone(final int nodeId)
+    {
+    }
+
+    @Override
+    public void close()
+    {
+    }
+}
