@@ -40,7 +40,7 @@ class MusterTest
         "demo", "up", "down", "status", "find", "bots", "node", "bench", "promote", "demote", "drain", "leave",
         "operations", "operation", "snapshot", "settings", "upgrade", "start", "stop", "restart", "replace", "roll",
         "host", "top", "audit", "kick", "close-instance", "token", "users", "nodes", "instances", "account", "store",
-        "crashes"})
+        "crashes", "events"})
     void shouldDescribeEachCommandWithExamples(final String name)
     {
         assertEquals(0, run("help", name));
