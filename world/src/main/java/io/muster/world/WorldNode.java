@@ -114,7 +114,8 @@ public final class WorldNode implements Node
         new AccountPages(accounts.operations(), store, events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
             .addTo(commands);
-        new ModerationPages(accounts.messages().profiles(), features).addTo(commands);
+        new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
+            .addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)

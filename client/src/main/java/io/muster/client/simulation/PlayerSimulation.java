@@ -17,6 +17,7 @@ import io.muster.client.simulation.load.ScriptStep;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.client.simulation.phase.InputLatency;
 import io.muster.client.simulation.social.Community;
+import io.muster.client.simulation.social.CommunitySettings;
 import io.muster.client.simulation.social.SocialPlayer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
@@ -126,7 +127,9 @@ public final class PlayerSimulation implements AutoCloseable
         final Ledger ofReaders = new Ledger("readers", metrics, settings.graceNs, false);
         ledgers.add(ofReaders);
 
-        return new Community(settings, client, random, run, ofReaders::addProblem);
+        return new Community(new CommunitySettings(run, settings.channelRate, settings.channelReaders,
+            settings.loginsPerSecond, settings.durationNs, hasQueue(Community.ARENA)),
+            client, random, ofReaders::addProblem);
     }
 
     private void addPlayer(final String name, final int index)

@@ -8,7 +8,6 @@ import io.muster.codecs.NameStringEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.node.error.ErrorCode;
-import io.muster.world.WorldFeatures;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
@@ -37,12 +36,13 @@ public final class ModerationPages
     private final ReportQueue reports;
     private final Chat chat;
 
-    public ModerationPages(final Profiles profiles, final WorldFeatures features)
+    public ModerationPages(
+        final Profiles profiles, final MuteCommands mutes, final ReportQueue reports, final Chat chat)
     {
         this.profiles = profiles;
-        mutes = features.mutes();
-        reports = features.reports();
-        chat = features.chat();
+        this.mutes = mutes;
+        this.reports = reports;
+        this.chat = chat;
     }
 
     public void addTo(final OperatorPages pages)

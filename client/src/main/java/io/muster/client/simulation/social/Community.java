@@ -3,7 +3,6 @@ package io.muster.client.simulation.social;
 import io.muster.client.Client;
 import io.muster.client.Player;
 import io.muster.client.chat.ChatChannel;
-import io.muster.client.simulation.PlayerSimulationSettings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +32,8 @@ public final class Community
     private final List<SocialPlayer> players = new ArrayList<>();
     private final List<ChannelVisitor> visitors = new ArrayList<>();
     private final ChannelLedger ledger = new ChannelLedger(counts);
-    private final PlayerSimulationSettings settings;
+    private final CommunitySettings settings;
     private final Random random;
-    private final String run;
     private final ChatChannel channel;
     private SimulatedGuild guild;
     private SimulatedParty party;
@@ -54,24 +52,16 @@ public final class Community
     private long chattedNs;
     private long visitedNs;
 
-    /**
-     * @param run      a short text that makes the names of this run unique.
-     * @param problems receives the errors of the visitors.
-     */
+    /** @param problems receives the errors of the visitors. */
     public Community(
-        final PlayerSimulationSettings settings,
-        final Client client,
-        final Random random,
-        final String run,
-        final Consumer<String> problems)
+        final CommunitySettings settings, final Client client, final Random random, final Consumer<String> problems)
     {
         this.settings = settings;
         this.random = random;
-        this.run = run;
-        channel = ChatChannel.named("all-" + run);
-        for (int i = 0; settings.channelReaders > 0 && i <= settings.channelReaders; i++)
+        channel = ChatChannel.named("all-" + settings.run());
+        for (int i = 0; settings.readers() > 0 && i <= settings.readers(); i++)
         {
-            visitors.add(new ChannelVisitor("rdr-" + run + "-" + i, client, this, problems));
+            visitors.add(new ChannelVisitor("rdr-" + settings.run() + "-" + i, client, this, problems));
         }
     }
 
@@ -80,10 +70,10 @@ public final class Community
     {
         if (players.size() % SimulatedGuild.SIZE == 0)
         {
-            guild = new SimulatedGuild(counts, "gld-" + run + "-" + players.size() / SimulatedGuild.SIZE);
+            guild = new SimulatedGuild(counts, "gld-" + settings.run() + "-" + players.size() / SimulatedGuild.SIZE);
         }
 
-        final int place = game.equals(ARENA) && settings.queues.contains(ARENA) ?
+        final int place = game.equals(ARENA) && settings.hasParties() ?
             arenaPlayers++ % (2 * SimulatedParty.SIZE) : SimulatedParty.SIZE;
         if (place == 0)
         {
@@ -153,7 +143,7 @@ public final class Community
             if (players.get(nextSender).chatInCommon(dueNs))
             {
                 dueNs = (isMeasured ? dueNs : nowNs) +
-                    Math.max(SECOND_NS / settings.channelRate, SENDER_PAUSE_NS / players.size());
+                    Math.max(SECOND_NS / settings.channelRate(), SENDER_PAUSE_NS / players.size());
             }
         }
         if (isFlooded(nowNs))
@@ -164,7 +154,8 @@ public final class Community
 
     private void startVisitors()
     {
-        while (started < Math.min(visitors.size(), (nowNs - startNs) * (double)settings.loginsPerSecond / SECOND_NS))
+        final double due = (nowNs - startNs) * (double)settings.loginsPerSecond() / SECOND_NS;
+        while (started < Math.min(visitors.size(), due))
         {
             visitors.get(started++).start();
         }
@@ -177,7 +168,7 @@ public final class Community
             isMeasured = true;
             measuredFromNs = nowNs;
             dueNs = nowNs;
-            floodFromNs = nowNs + Math.max(0, startNs + settings.durationNs - nowNs) / 2;
+            floodFromNs = nowNs + Math.max(0, startNs + settings.durationNs() - nowNs) / 2;
         }
     }
 
