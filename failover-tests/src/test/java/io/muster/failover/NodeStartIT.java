@@ -1,6 +1,7 @@
 package io.muster.failover;
 
 import io.muster.console.local.ProcessKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A node that cannot start prints the reason in one line, with an error code and an exit status for scripts. */
-class NodeStartTest
+@Tag("nodes")
+class NodeStartIT
 {
     private static final int ENDS_S = 30;
 
