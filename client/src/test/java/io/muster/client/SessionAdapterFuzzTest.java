@@ -78,6 +78,7 @@ class SessionAdapterFuzzTest implements PlayerListener
     private static final Flow RECEIVED = Flow.of("session,master,replica,world>player");
     private static final int CONNECTIONS = 1_000;
     private static final int FRAMES_MAX = 100;
+    private static final int OUTPUT_ONE_IN = 10;
     private static final long INSTANCE = 70;
     private static final long TICKET = 5;
     private static final byte[] BYTES = { 1, 2, 3 };
@@ -157,7 +158,9 @@ class SessionAdapterFuzzTest implements PlayerListener
             player.store().read("saves", "first");
             player.store().list("saves");
             player.account().describe();
-            final int templateId = templateIds[mutator.random().nextInt(templateIds.length)];
+            // Outputs keep their share, however many messages the schema has.
+            final int templateId = mutator.random().nextInt(OUTPUT_ONE_IN) == 0 ?
+                OutputEncoder.TEMPLATE_ID : templateIds[mutator.random().nextInt(templateIds.length)];
             // These two usually end the connection, so they come late.
             if (i > FRAMES_MAX / 2 || templateId != WelcomeEncoder.TEMPLATE_ID &&
                 templateId != ClosingEncoder.TEMPLATE_ID)

@@ -2,6 +2,7 @@ package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.friend.FriendFeature;
+import io.muster.failover.simulation.guild.GuildFeature;
 import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.leaderboard.LeaderboardFeature;
 import io.muster.failover.simulation.match.MatchFeature;
@@ -84,11 +85,11 @@ public enum SimulationFocus
         };
     }
 
-    /** Friends need the accounts of the store. */
+    /** Friends and guilds need the accounts of the store. */
     private static Stream<SimulatedFeature> withFriends(final SimulatedFeature feature)
     {
         return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store),
-            new LeaderboardFeature(store)) : Stream.of(feature);
+            new LeaderboardFeature(store), new GuildFeature(store)) : Stream.of(feature);
     }
 
     /** Returns the option of {@code simulate} with a space before it, or nothing. */

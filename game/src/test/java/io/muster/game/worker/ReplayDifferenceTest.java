@@ -1,11 +1,12 @@
 package io.muster.game.worker;
 
 import io.muster.game.Game;
-import io.muster.game.GameType;
-import io.muster.game.LoadingGame;
 import io.muster.game.GameParameters;
-import io.muster.game.Player;
+import io.muster.game.GameType;
+import io.muster.game.Guild;
 import io.muster.game.LeaveReason;
+import io.muster.game.LoadingGame;
+import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.journal.JournalReplay;
 import org.agrona.DirectBuffer;
@@ -51,7 +52,7 @@ class ReplayDifferenceTest
         final UnsafeBuffer data = new UnsafeBuffer("red hat".getBytes(StandardCharsets.UTF_8));
         fixture.messages.parameters =
             GameParameters.NONE.with("map", "forest").with("period", 9).withBytes(data, 0, data.capacity());
-        fixture.messages.player = new Player(0, "", 77, 2, data);
+        fixture.messages.player = new Player(0, "", 77, 2, data).withGuild(new Guild(5, 3));
         fixture.start(1, "clockwork", GameType.SEATS_MAX);
         fixture.work();
         fixture.loading.forEach(Runnable::run);
@@ -234,7 +235,8 @@ class ReplayDifferenceTest
         {
             final int team = change == Change.BLIND_TO_TEAMS ? 0 : player.team();
             final String data = player.joinData().getStringWithoutLengthUtf8(0, player.joinData().capacity());
-            final String all = player.userId() + " " + player.name() + " " + player.partyId() + " " + team + " " + data;
+            final String all = player.userId() + " " + player.name() + " " + player.partyId() + " " + team + " " + data +
+                " " + player.guild().id() + " " + player.guild().rank();
             stage.broadcast(text, 0, text.putStringWithoutLengthUtf8(0, all));
         }
 
