@@ -242,6 +242,7 @@
             <validValue name="CHANGE_QUEUE" description="A queue is created, changed, paused, resumed, split or deleted">22</validValue>
             <validValue name="CHANGE_LEADERBOARD" description="A leaderboard is defined or deleted, or its season is closed">23</validValue>
             <validValue name="MODERATE" description="A report is closed, a chat message is deleted, or all players are notified">24</validValue>
+            <validValue name="CHANGE_GUILD" description="A guild is disbanded, loses a member or gets another leader">25</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
@@ -255,6 +256,7 @@
             <validValue name="USER" description="The id of a user">3</validValue>
             <validValue name="INSTANCE" description="The id of an instance">4</validValue>
             <validValue name="ACCOUNT" description="The id of an account">5</validValue>
+            <validValue name="GUILD" description="The id of a guild">6</validValue>
         </enum>
         <enum name="OperationState" encodingType="uint8" description="The progress of an operation">
             <validValue name="RUNNING" description="Started, without a result yet">1</validValue>
@@ -3428,7 +3430,7 @@
         <field name="revision" id="2" type="int64" description="Rises with each change in the master; 0 for a change of a document"/>
         <field name="timeMs" id="3" type="int64" description="Epoch time"/>
         <field name="position" id="4" type="int64" description="Of the log after the change; 0 for a change of a document"/>
-        <field name="actorId" id="5" type="int64" description="The account that has acted; 0 for the master itself"/>
+        <field name="actorId" id="5" type="int64" description="The account that has acted; 0 for an operator or for the master itself"/>
         <field name="accountId" id="6" type="int64" description="The account that the change concerns, or 0"/>
         <field name="amount" id="7" type="int64"/>
         <field name="permissions" id="8" type="uint16" description="Of a rank that is defined"/>
@@ -3572,6 +3574,16 @@
             <field name="storedMs" id="5" type="int64" description="Epoch time; the time of a change whose timeMs is 0"/>
             <data name="change" id="4" type="varMessage" description="A whole GuildChanged"/>
         </group>
+    </sbe:message>
+    <sbe:message name="OverruleGuild" id="555" semanticType="world>master" sinceVersion="5" description="An operator requests KICK, PASS_LEAD or DISBAND. The reply is GuildOverruled">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="action" id="4" type="GuildAction"/>
+    </sbe:message>
+    <sbe:message name="GuildOverruled" id="556" semanticType="master>world" sinceVersion="5" description="The reply to OverruleGuild">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="code" id="2" type="RefusalCode"/>
     </sbe:message>
     <sbe:message name="GuildRecord" id="570" semanticType="master>master" sinceVersion="5" description="A guild. The record stays for a day after the end of the guild, and keeps the name taken">
         <field name="guildId" id="1" type="int64" description="Not below the epoch time of the creation, so that a restored cluster never uses an id twice"/>

@@ -1103,6 +1103,108 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds:
+    get:
+      operationId: findGuilds
+      summary: A page of the guilds whose names begin with a text.
+      x-role: operator
+      parameters:
+        - {name: name, in: query, description: "The beginning, in any case.", schema: {type: string, maxLength: 32}}
+        - {name: cursor, in: query, description: The value `next` of a page., schema: {type: string, maxLength: 40}}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}:
+    get:
+      operationId: getGuild
+      summary: A guild with its ranks, members and balances.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/audit:
+    get:
+      operationId: listGuildAudit
+      summary: The changes of a guild, newest first, 50 on a page.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/disband:
+    post:
+      operationId: disbandGuild
+      summary: Ends a guild. Its assets go to its leader.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/kick:
+    post:
+      operationId: kickGuildMember
+      summary: Removes a member. A leader gets a successor.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [accountId]
+              properties:
+                accountId: {type: integer, minimum: 1}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {accountId: 1, reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/leader:
+    post:
+      operationId: setGuildLeader
+      summary: Makes a member the leader.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [accountId]
+              properties:
+                accountId: {type: integer, minimum: 1}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {accountId: 1, reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/store:
     get:
       operationId: getStore

@@ -16,6 +16,7 @@ import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FetchChatDecoder;
 import io.muster.codecs.FindProfileDecoder;
 import io.muster.codecs.GuildChangedDecoder;
+import io.muster.codecs.GuildOverruledDecoder;
 import io.muster.codecs.LeaderboardChangedDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
@@ -64,6 +65,7 @@ import io.muster.world.friend.FriendCalls;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.guild.GuildCalls;
 import io.muster.world.guild.GuildFeed;
+import io.muster.world.guild.GuildOperations;
 import io.muster.world.leaderboard.Leaderboards;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
@@ -109,6 +111,7 @@ public final class WorldFeatures
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
     private final GuildCalls guildCalls;
+    private final GuildOperations guildOperations;
     private final GuildFeed guildFeed;
     private final FriendCalls friends;
     private final ProfileCalls profiles;
@@ -142,6 +145,7 @@ public final class WorldFeatures
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         guildCalls = new GuildCalls(store, outbox, playerReads);
+        guildOperations = new GuildOperations(store, outbox);
         guildFeed = new GuildFeed(store, outbox);
         playerWrites = new PlayerWrites(store, outbox, collections);
         friends = new FriendCalls(store, accounts.profiles(), outbox);
@@ -209,6 +213,11 @@ public final class WorldFeatures
         return collections;
     }
 
+    GuildOperations guildOperations()
+    {
+        return guildOperations;
+    }
+
     /** Handles an event of the master. @return false if no feature knows it. */
     boolean onEvent(final DirectBuffer buffer, final int offset)
     {
@@ -224,6 +233,8 @@ public final class WorldFeatures
                 leaderboards.seasons().on(new SeasonClosedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MutesAppliedDecoder.TEMPLATE_ID ->
                 mutes.on(new MutesAppliedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case GuildOverruledDecoder.TEMPLATE_ID ->
+                guildOperations.on(new GuildOverruledDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountRevokedDecoder.TEMPLATE_ID ->
                 accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->

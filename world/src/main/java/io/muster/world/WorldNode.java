@@ -30,6 +30,7 @@ import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
+import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
@@ -116,6 +117,7 @@ public final class WorldNode implements Node
             .addTo(commands);
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
+        new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)

@@ -25,6 +25,8 @@ public final class PendingCalls implements Facet
 
     /** Calls that are sent at a time. Their replies together fit into the session node's buffer for one player. */
     private static final int SENT_MAX = 8;
+    /** Above the ids of all other queries. */
+    private static final long QUERY_ID_BASE = 1L << 50;
 
     private final ArrayList<Call> calls = new ArrayList<>();
     private final CallChannel channel;
@@ -62,23 +64,24 @@ public final class PendingCalls implements Facet
     }
 
     /**
-     * Starts a query of the replicas like a call, so that several can wait at a time. Its id is negative, which keeps
-     * it apart from the one query of a {@code FacetChannel}. The session node overwrites the byte of the attempt.
+     * Starts a query of the replicas like a call, so that several can wait at a time. Its id has a range of its
+     * own, apart from the query of a {@code FacetChannel}. The session node overwrites the byte of the attempt.
      */
     public CompletableFuture<DirectBuffer> query(final int resultTemplateId, final Encoding message)
     {
-        return add(-newCallId(), resultTemplateId, false, List.of(message));
+        return add(QUERY_ID_BASE + newCallId(), resultTemplateId, false, List.of(message));
     }
 
     /** Fails a query, unless a repeat may succeed. @return false if the query is not one of {@link #query}. */
     public boolean onQueryRefused(final long queryId, final RefusalCode code)
     {
-        if (queryId < 0 && code != RefusalCode.MASTER_UNAVAILABLE && code != RefusalCode.POSITION_NOT_REACHED &&
+        final boolean isOwn = queryId > QUERY_ID_BASE;
+        if (isOwn && code != RefusalCode.MASTER_UNAVAILABLE && code != RefusalCode.POSITION_NOT_REACHED &&
             code != RefusalCode.QUERIES_FULL)
         {
             onRefused(queryId, new CallRefusedException(code));
         }
-        return queryId < 0;
+        return isOwn;
     }
 
     /** Returns a future that reports the exceptions of its callbacks, as the futures of calls do. */

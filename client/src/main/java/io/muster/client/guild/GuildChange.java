@@ -2,7 +2,7 @@ package io.muster.client.guild;
 
 import io.muster.codecs.GuildAction;
 
-/** A change of a guild. Each {@link GuildAction} describes its fields. The actor 0 is the master itself. */
+/** A change of a guild. Each {@link GuildAction} describes its fields. The actor 0 is no player. */
 public record GuildChange(
     long guildId,
     long revision,

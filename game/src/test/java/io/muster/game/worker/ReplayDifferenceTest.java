@@ -126,7 +126,7 @@ class ReplayDifferenceTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         OTHER_FILES | init | live: loaded data with checksum -1268786147, replay: -1268786146
-        BLIND_TO_TEAMS | join of ann in seat 0 | an event of 19 bytes to all seats, byte 10, live: 32
+        BLIND_TO_TEAMS | join of ann in seat 0 | an event of 23 bytes to all seats, byte 10, live: 32
         MORE_TIMERS | tick | live: no timer was due, replay: timer 255
         SLOWER_TIMER | timer 255 | live: timer 255 was due, replay: none
         OTHER_TIMER | timer 255 | live: timer 255 was due, replay: timer 254
@@ -235,8 +235,8 @@ class ReplayDifferenceTest
         {
             final int team = change == Change.BLIND_TO_TEAMS ? 0 : player.team();
             final String data = player.joinData().getStringWithoutLengthUtf8(0, player.joinData().capacity());
-            final String all = player.userId() + " " + player.name() + " " + player.partyId() + " " + team + " " + data +
-                " " + player.guild().id() + " " + player.guild().rank();
+            final String all = player.userId() + " " + player.name() + " " + player.partyId() + " " + team + " " +
+                data + " " + player.guild().id() + " " + player.guild().rank();
             stage.broadcast(text, 0, text.putStringWithoutLengthUtf8(0, all));
         }
 

@@ -21,6 +21,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.MuteAccountDecoder;
 import io.muster.codecs.OfferStoreDecoder;
+import io.muster.codecs.OverruleGuildDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.PutQueueDecoder;
 import io.muster.codecs.ReadQueueDecoder;
@@ -67,6 +68,7 @@ import org.agrona.DirectBuffer;
 final class CommandDispatcher
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OverruleGuildDecoder overruleGuild = new OverruleGuildDecoder();
     private final EndGuildTransferDecoder endGuildTransfer = new EndGuildTransferDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
     private final UserDetachDecoder userDetach = new UserDetachDecoder();
@@ -238,6 +240,8 @@ final class CommandDispatcher
                 friends.on(from, mirrorBlocks.wrapAndApplyHeader(buffer, offset, header));
             case ReportFriendChangeDecoder.TEMPLATE_ID ->
                 friends.on(reportFriendChange.wrapAndApplyHeader(buffer, offset, header));
+            case OverruleGuildDecoder.TEMPLATE_ID ->
+                guilds.on(from, overruleGuild.wrapAndApplyHeader(buffer, offset, header));
             case EndGuildTransferDecoder.TEMPLATE_ID ->
                 guilds.on(endGuildTransfer.wrapAndApplyHeader(buffer, offset, header));
             case ReportCrashDecoder.TEMPLATE_ID ->

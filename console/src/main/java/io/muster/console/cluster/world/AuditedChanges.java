@@ -94,6 +94,7 @@ final class AuditedChanges
         {
             case EXPORT -> OperationKind.EXPORT_ACCOUNT;
             case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
+            case DISBAND, EXPEL, APPOINT -> OperationKind.CHANGE_GUILD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
             case ANNOUNCE, CLOSE_REPORT -> OperationKind.MODERATE;
             default -> OperationKind.CHANGE_ACCOUNT;
@@ -117,6 +118,10 @@ final class AuditedChanges
 
     private static OperationTarget targetOf(final OperationKind kind, final ObjectNode arguments)
     {
+        if (kind == OperationKind.CHANGE_GUILD)
+        {
+            return new OperationTarget(TargetKind.GUILD, arguments.path("id").asLong());
+        }
         return switch (kind)
         {
             case CHANGE_LEADERBOARD, MODERATE -> new OperationTarget(TargetKind.CLUSTER, 0);

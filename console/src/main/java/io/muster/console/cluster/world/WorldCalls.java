@@ -63,6 +63,9 @@ public final class WorldCalls
             case REPORTS -> worldNodes.ask("/moderation/reports", arguments);
             case CLOSE_REPORT ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/moderation/close", arguments));
+            case GUILDS, GUILD, GUILD_AUDIT -> worldNodes.ask("/guilds/" + call.word(), arguments);
+            case DISBAND, EXPEL, APPOINT ->
+                changes.run(call, arguments, requester, () -> worldNodes.ask("/guilds/" + call.word(), arguments));
             case STATUS -> status();
             case EVENTS -> eventStream();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);

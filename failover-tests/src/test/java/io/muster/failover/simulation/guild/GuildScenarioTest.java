@@ -27,6 +27,7 @@ class GuildScenarioTest
         ada.found("Night Owls", GuildAdmission.OPEN);
         world.await("Convergence", 1_000, () -> ada.guildId != 0, "ada has no guild");
         bob.change(ada.guildId, GuildAction.APPLY, 0, 0);
+        world.await("Convergence", 1_000, () -> bob.guildId != 0 && bob.player.isFree(), "bob has no guild");
         awaitSeen(GuildMemberState.ONLINE, 1_000);
     }
 

@@ -4,6 +4,7 @@ import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedEncoder;
 import io.muster.codecs.GuildOfferChangedEncoder;
+import io.muster.codecs.GuildOverruledEncoder;
 import io.muster.codecs.GuildRequestAppliedEncoder;
 import io.muster.codecs.GuildStringEncoder;
 import io.muster.codecs.GuildTransferEndedEncoder;
@@ -42,6 +43,7 @@ final class GuildEvents
     private final GuildRequestAppliedEncoder applied = new GuildRequestAppliedEncoder();
     private final GuildOfferChangedEncoder offerChanged = new GuildOfferChangedEncoder();
     private final GuildTransferEndedEncoder transferEnded = new GuildTransferEndedEncoder();
+    private final GuildOverruledEncoder overruled = new GuildOverruledEncoder();
     /** The slots of the session nodes with connected members. */
     private final BitSet receivers = new BitSet(EngineSettings.NODES_MAX);
     private final GuildDirectory guilds;
@@ -179,6 +181,12 @@ final class GuildEvents
             players.notify(user, MailboxMessage.ORDERED, GuildTransferEndedEncoder.eventSeqEncodingOffset(),
                 transferEnded.limit());
         }
+    }
+
+    void answerOperator(final Node world, final long commandId, final RefusalCode code)
+    {
+        overruled.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandId(commandId).code(code);
+        outboxes.send(world, overruled.limit());
     }
 
     /** Replies to a request, or refuses the request if there is a code. */

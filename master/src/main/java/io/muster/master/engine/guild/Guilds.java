@@ -7,11 +7,13 @@ import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.NameGuildDecoder;
+import io.muster.codecs.OverruleGuildDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TransferGuildAssetDecoder;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GuildMembers;
+import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
@@ -185,6 +187,24 @@ public final class Guilds implements Feature
             guildEvents.store(text);
         }
         return code;
+    }
+
+    /** Applies the change of an operator, whose reason is for the operators' audit and not for the members. */
+    public void on(final Node from, final OverruleGuildDecoder command)
+    {
+        final int guild = guilds.byId(command.guildId());
+        RefusalCode code = refusalOf(guild);
+        if (code == RefusalCode.NONE)
+        {
+            code = switch (command.action())
+            {
+                case KICK -> rosters.kick(guild, Rosters.AUTHORITY, command.accountId(), CauseText.NONE);
+                case PASS_LEAD -> rosters.passLead(guild, Rosters.AUTHORITY, command.accountId(), CauseText.NONE);
+                case DISBAND -> rosters.disband(guild, Rosters.AUTHORITY, CauseText.NONE);
+                default -> RefusalCode.FRAME_MALFORMED;
+            };
+        }
+        guildEvents.answerOperator(from, command.commandId(), code);
     }
 
     public void on(final EndGuildTransferDecoder command)

@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
  */
 final class Rosters
 {
-    /** The actor of a change that the master makes by itself. */
+    /** The actor of a change that an operator or the master makes. No rank limits this actor. */
     static final long AUTHORITY = 0;
     /** A leader that has not logged in for this time loses the lead when another member logs in. */
     static final long SILENCE_MAX_MS = 30 * 24 * 60 * 60_000L;
@@ -55,6 +55,10 @@ final class Rosters
     /** Returns the reason why an actor may not use a permission in a guild, or NONE. */
     RefusalCode refusalOf(final int guild, final long actorId, final GuildPermission permission)
     {
+        if (actorId == AUTHORITY)
+        {
+            return RefusalCode.NONE;
+        }
         if (!isMember(guild, actorId))
         {
             return RefusalCode.GUILD_REQUIRED;
@@ -66,7 +70,7 @@ final class Rosters
     /** Returns the reason why an actor may not do what only the leader does, or NONE. */
     RefusalCode refusalOfLeader(final int guild, final long actorId)
     {
-        if (actorId == guilds.leaderId(guild))
+        if (actorId == AUTHORITY || actorId == guilds.leaderId(guild))
         {
             return RefusalCode.NONE;
         }
@@ -85,7 +89,7 @@ final class Rosters
         {
             return RefusalCode.GUILD_MEMBER_UNKNOWN;
         }
-        return rankOf(accountId) > rankOf(actorId) ?
+        return actorId == AUTHORITY || rankOf(accountId) > rankOf(actorId) ?
             RefusalCode.NONE : RefusalCode.GUILD_RANK_TOO_LOW;
     }
 

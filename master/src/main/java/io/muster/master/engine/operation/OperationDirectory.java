@@ -44,7 +44,7 @@ public final class OperationDirectory
     static final Field KIND = OPERATIONS.words("kind", OperationRecordDecoder.kindEncodingOffset(), List.of(
         "", "promote", "demote", "drain", "replace", "start", "stop", "restart", "roll", "snapshot", "backup", "kick",
         "close", "setting", "finalize", "token", "restore", "drill", "add-shard", "account", "export", "spool",
-        "queue"));
+        "queue", "leaderboard", "moderate", "guild"));
     static final Field TARGET =
         OPERATIONS.number("target", OperationRecordDecoder.targetEncodingOffset(), Long.BYTES);
     static final Field STATE = OPERATIONS.words("state", OperationRecordDecoder.stateEncodingOffset(),
@@ -143,6 +143,7 @@ public final class OperationDirectory
             case NODE -> "node-" + target;
             case USER -> "user-" + target;
             case INSTANCE -> "instance-" + target;
+            case GUILD -> "guild-" + target;
             case ACCOUNT -> "account-" + target;
             case CLUSTER, SBE_UNKNOWN, NULL_VAL ->
                 level.inForce() >= FeatureLevel.WORLD ? namedTargetOf(operation) : "";

@@ -2,6 +2,7 @@ package io.muster.master.engine.guild;
 
 import io.muster.codecs.ChangeGuildEncoder;
 import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.CommandBatchEncoder;
 import io.muster.codecs.FindGuildRosterEncoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
@@ -14,12 +15,17 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.UserMessageDecoder;
+import io.muster.codecs.UserRequestEncoder;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
+import io.muster.master.engine.directory.AllocationMeter;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GuildMembers;
+import io.muster.master.engine.findrecords.FindRecordsBuilder;
+import io.muster.master.engine.findrecords.QueryResult;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -31,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,10 +47,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class GuildsTest
 {
     private static final int SIZE_MAX = 500;
+    private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[256]);
-    private final TestLog log = new TestLog(TestLog.SETTINGS.with(ClusterSetting.USERS_MAX, 600));
+    private final TestLog log = new TestLog(TestLog.SETTINGS.with(ClusterSetting.USERS_MAX, 600)
+        .with(ClusterSetting.SILENCE_MAX_MS, 40 * DAY_MS).with(ClusterSetting.LEASE_MS, 80 * DAY_MS));
     private final Map<Long, Long> requestSeqs = new HashMap<>();
     private TestNode session;
     private long guildId;
@@ -109,6 +118,53 @@ class GuildsTest
         assertEquals(RefusalCode.NONE, change(1, GuildAction.LEAVE, 0, 0));
         assertEquals(RefusalCode.GUILD_UNKNOWN, change(3, GuildAction.APPLY, 0, 0));
         assertEquals(RefusalCode.GUILD_NAME_TAKEN, name(3, 0, "larks"));
+        log.advanceByOneTick(DAY_MS);
+        assertEquals(RefusalCode.NONE, name(3, 0, "larks"));
+    }
+
+    @Test
+    void shouldExpireAnInvitationAndReplaceASilentLeader()
+    {
+        change(2, GuildAction.APPLY, 0, 0);
+        change(1, GuildAction.INVITE, 3, 0);
+        session.send((it) -> it.leave(1, 1));
+        log.advanceByOneTick(7 * DAY_MS);
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(3, GuildAction.ACCEPT_INVITATION, 0, 0));
+        logIn(2);
+        assertEquals(Map.of(1L, 0, 2L, 2), ranks());
+        log.advanceByOneTick(23 * DAY_MS);
+        logIn(2);
+        assertEquals(Map.of(1L, 1, 2L, 0), ranks());
+    }
+
+    @Test
+    void shouldAllocateNothingForRequestsAndAnnouncements()
+    {
+        final Engine engine = log.engine();
+        final BatchBuilder batch = new BatchBuilder();
+        final UnsafeBuffer buffer = batch.start(1, 1, 0, 0).buffer();
+        final int length = new ChangeGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(guildId)
+            .action(GuildAction.APPLY).reason("").limit();
+        final int firstAt = batch.length() + CommandBatchEncoder.CommandsEncoder.messageHeaderLength();
+        batch.request(2, 0, request, length);
+        final int actionAt = batch.length() - length + MessageHeaderEncoder.ENCODED_LENGTH +
+            ChangeGuildEncoder.actionEncodingOffset();
+        final CommandBatchEncoder commands = new CommandBatchEncoder().wrap(buffer, header.encodedLength());
+        final UserRequestEncoder command = new UserRequestEncoder().wrap(buffer, firstAt + header.encodedLength());
+        final long[] sent = { 0 };
+        AllocationMeter.expectNone(() ->
+        {
+            for (int i = 0; i < 1_000; i++)
+            {
+                buffer.putByte(actionAt, (byte)(i % 2 == 0 ? GuildAction.APPLY : GuildAction.LEAVE).value());
+                command.requestSeq(++sent[0]).ackedEventSeq(sent[0] - 1);
+                commands.firstCommandSeq(session.commandSeq() + sent[0]).ackedEventSeq(session.outbox().lastSeq());
+                engine.apply(log.timestampMs(), 1, buffer, 0, batch.length());
+                engine.tick(log.timestampMs(), 1);
+            }
+        });
+        assertEquals(List.of(Long.toString(1 + sent[0])),
+            QueryResult.of(engine, new FindRecordsBuilder("guilds").columns("revision"), 0).rows);
     }
 
     @Test
