@@ -1205,6 +1205,47 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/chat/messages:
+    get:
+      operationId: listChatMessages
+      summary: The messages of a chat channel, newest first. A page has at most 256.
+      x-role: operator
+      parameters:
+        - name: channel
+          in: query
+          required: true
+          description: A name, `announcements`, or a kind with an id, such as `guild:7` or `inbox:4711`.
+          schema: {type: string, minLength: 1, maxLength: 64}
+          example: lobby
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/chat/remove:
+    post:
+      operationId: removeChatMessage
+      summary: Deletes the text of a chat message, for its readers and in the history.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [channel, number]
+              properties:
+                channel: {type: string, minLength: 1, maxLength: 64}
+                number: {type: integer, minimum: 1}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              remove: {value: {channel: lobby, number: 42, reason: insult}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/store:
     get:
       operationId: getStore

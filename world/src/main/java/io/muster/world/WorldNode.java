@@ -28,6 +28,7 @@ import io.muster.world.account.Accounts;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
+import io.muster.world.operator.ChatPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
 import io.muster.world.operator.GuildPages;
@@ -118,6 +119,7 @@ public final class WorldNode implements Node
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
+        new ChatPages(features.chat(), events).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation;
 
+import io.muster.failover.simulation.chat.ChatFeature;
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.friend.FriendFeature;
 import io.muster.failover.simulation.guild.GuildFeature;
@@ -89,7 +90,8 @@ public enum SimulationFocus
     private static Stream<SimulatedFeature> withFriends(final SimulatedFeature feature)
     {
         return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store),
-            new LeaderboardFeature(store), new GuildFeature(store)) : Stream.of(feature);
+            new LeaderboardFeature(store), new GuildFeature(store),
+            new ChatFeature(store, true)) : Stream.of(feature);
     }
 
     /** Returns the option of {@code simulate} with a space before it, or nothing. */

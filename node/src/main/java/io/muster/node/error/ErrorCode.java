@@ -110,6 +110,9 @@ public enum ErrorCode
         "check store.url and accounts.url, and the privileges of the user"),
     STORE_AWAY(505, ErrorCode.SYSTEM, "a database of the store cannot be reached",
         "./muster store status names the shard; repeat the command when the database is back"),
+    MESSAGE_NOT_FOUND(980, ErrorCode.REQUEST, "there is no such chat message",
+        "./muster chat history lists the messages that a channel keeps"),
+
     LEADERBOARD_NOT_FOUND(990, ErrorCode.REQUEST, "there is no such leaderboard, season or entry",
         "./muster leaderboard list shows the leaderboards"),
     LEADERBOARD_CHANGE_REFUSED(991, ErrorCode.REFUSED, "a score or a change of a leaderboard was refused", ""),

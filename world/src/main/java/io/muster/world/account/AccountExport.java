@@ -3,12 +3,18 @@ package io.muster.world.account;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.ChatKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.ChatChannels;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.world.chat.Chat;
+import io.muster.world.chat.StoredMessage;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
 import io.muster.world.store.Document;
+import io.muster.world.store.ListKey;
+import io.muster.world.store.ListRange;
 import io.muster.world.store.Store;
 
 import java.nio.charset.StandardCharsets;
@@ -16,6 +22,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Writes everything that is stored about an account as JSON, without its secrets. */
 final class AccountExport
@@ -49,7 +56,9 @@ final class AccountExport
         {
             json.set("friends", friends);
             return addLedger(store, account.id(), Long.MAX_VALUE, json.putArray("ledger"));
-        }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete));
+        }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete))
+            .thenCompose((ignored) -> addMessages(store, account.id(), json.putObject("messages")))
+            .thenApply((ignored) -> json);
     }
 
     private static void write(final Document document, final ObjectNode json)
@@ -65,6 +74,27 @@ final class AccountExport
         {
             json.put("base64", Base64.getEncoder().encodeToString(document.contents()));
         }
+    }
+
+    private static CompletableFuture<Void> addMessages(final Store store, final long owner, final ObjectNode json)
+    {
+        return CompletableFuture.allOf(Stream.of(ChatKind.values()).filter(ChatChannels::isPersonal)
+            .map((kind) -> Chat.listOf(ChatChannels.of(kind, owner)))
+            .map((list) -> addMessages(store, list, 0, json.putArray(list.name())))
+            .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static CompletableFuture<Void> addMessages(
+        final Store store, final ListKey list, final long after, final ArrayNode messages)
+    {
+        return store.page(list, ListRange.after(after, ListRange.ENTRIES_MAX)).thenCompose((page) ->
+        {
+            AccountRefusal.require(page.code() == RefusalCode.NONE, page.code());
+            page.entries().stream().map(StoredMessage::of).filter(StoredMessage::isMessage)
+                .forEach((message) -> messages.add(message.toJson()));
+            return page.entries().size() < ListRange.ENTRIES_MAX ? CompletableFuture.completedFuture(null) :
+                addMessages(store, list, page.entries().get(ListRange.ENTRIES_MAX - 1).number(), messages);
+        });
     }
 
     /** Adds the entries below a number. @return true if all were added. */

@@ -71,7 +71,7 @@ public final class Chat
     public CompletableFuture<StoredMessage> message(final long channelId, final long number)
     {
         return page(channelId, ListRange.after(number - 1, 1)).thenApply((page) -> page.entries().stream()
-            .map(StoredMessage::of).filter((it) -> it.number() == number && it.entry().kind() != ChatEntryKind.REMOVAL)
+            .map(StoredMessage::of).filter((it) -> it.number() == number && it.isMessage())
             .findFirst().orElseThrow(() -> new ReadRefusal(RefusalCode.CHAT_MESSAGE_UNKNOWN)));
     }
 

@@ -1,7 +1,6 @@
 package io.muster.world.chat;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatReadEncoder;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.ListEntry;
@@ -71,8 +70,7 @@ final class PageForReader
             moveTo(entry.number());
             final StoredMessage message = StoredMessage.of(entry);
             // History shows a removed message at its own number, and needs no notice.
-            if (!blocked.contains(message.entry().accountId()) &&
-                (range.isAscending() || message.entry().kind() != ChatEntryKind.REMOVAL))
+            if (!blocked.contains(message.entry().accountId()) && (range.isAscending() || message.isMessage()))
             {
                 messages.add(message);
                 bytes += ENTRY_BYTES + entry.contents().length;

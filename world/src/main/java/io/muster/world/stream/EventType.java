@@ -21,6 +21,7 @@ public enum EventType
     ACCOUNT_UNMUTED("muster.moderation.unmuted.v1", "accountId", "channel"),
     MESSAGE_REPORTED("muster.moderation.reported.v1", "reportId", "accountId", "reporterId", "channel", "number"),
     REPORT_CLOSED("muster.moderation.report-closed.v1", "reportId", "accountId", "outcome"),
+    MESSAGE_REMOVED("muster.moderation.removed.v1", "channel", "number", "accountId"),
     ACCOUNT_BANNED("muster.moderation.banned.v1", "accountId", "reason", "untilMs"),
     ACCOUNT_UNBANNED("muster.moderation.unbanned.v1", "accountId");
 

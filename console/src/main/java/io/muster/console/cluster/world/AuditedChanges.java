@@ -96,11 +96,15 @@ final class AuditedChanges
             case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
             case DISBAND, EXPEL, APPOINT -> OperationKind.CHANGE_GUILD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
-            case ANNOUNCE, CLOSE_REPORT -> OperationKind.MODERATE;
+            case ANNOUNCE, CLOSE_REPORT, CHAT_REMOVE -> OperationKind.MODERATE;
             default -> OperationKind.CHANGE_ACCOUNT;
         };
         final StringBuilder summary = new StringBuilder(call.word());
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
+        if (call == WorldCall.CHAT_REMOVE)
+        {
+            summary.append(' ' + arguments.path("channel").asText() + ' ' + arguments.path("number").asLong());
+        }
         arguments.path("assets").forEachEntry((asset, amount) -> summary.append(' ' + asset + '=' + amount));
         arguments.optional("channel").ifPresent((channel) -> summary.append(' ').append(channel.asText()));
         if (call == WorldCall.CLOSE_REPORT)

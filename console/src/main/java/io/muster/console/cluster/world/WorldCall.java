@@ -19,6 +19,8 @@ public enum WorldCall
     PASSWORD("resetPassword", "POST /v1/accounts/{id}/reset-password"),
     EXPORT("exportAccount", "POST /v1/accounts/{id}/export"),
     DELETE("deleteAccount", "POST /v1/accounts/{id}/delete"),
+    CHAT_HISTORY("listChatMessages", "GET /v1/chat/messages"),
+    CHAT_REMOVE("removeChatMessage", "POST /v1/chat/remove"),
     LEADERBOARD_LIST("listLeaderboards", "GET /v1/leaderboards"),
     LEADERBOARD_SHOW("getLeaderboard", "GET /v1/leaderboards/{board}"),
     LEADERBOARD_ENTRIES("listScores", "GET /v1/leaderboards/{board}/entries"),

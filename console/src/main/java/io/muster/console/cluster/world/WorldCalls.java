@@ -52,6 +52,9 @@ public final class WorldCalls
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
             case BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
+            case CHAT_HISTORY -> worldNodes.ask("/chat/history", arguments);
+            case CHAT_REMOVE ->
+                changes.run(call, arguments, requester, () -> worldNodes.ask("/chat/remove", arguments));
             case LEADERBOARD_LIST, LEADERBOARD_SHOW, LEADERBOARD_ENTRIES, LEADERBOARD_SEASONS ->
                 worldNodes.ask("/" + call.word().replace('_', '/'), arguments);
             case LEADERBOARD_PUT, LEADERBOARD_SCORE, LEADERBOARD_STRIKE, LEADERBOARD_CLOSE, LEADERBOARD_DELETE ->
