@@ -47,7 +47,8 @@ class PartiesTest
         final Party party = leader.player().party().current().orElseThrow();
         assertEquals(leader.player().userId(), party.leaderId());
         assertEquals(List.of("Petra", "Quentin"), party.members().stream().map(PartyMember::name).toList());
-        assertTrue(operator.run("find party-users party=" + partyId).contains(Long.toString(party.leaderId())));
+        final String found = operator.run("find party-users --where party=" + partyId);
+        assertTrue(found.contains(Long.toString(party.leaderId())), found);
 
         leader.player().party().rooms().create(Puppet.NAME, InstanceOptions.DEFAULT, RoomAccess.PRIVATE);
         players.await(() -> leader.isSeated() && member.isSeated(), leader, member);
