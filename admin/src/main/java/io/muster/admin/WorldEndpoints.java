@@ -36,7 +36,7 @@ record WorldEndpoints(WorldCalls calls)
             request.body().isObject() ? request.body().deepCopy() : JsonNodeFactory.instance.objectNode();
         Stream.of("id", "season", "around", "limit", "after").filter(request.parameters()::containsKey)
             .forEach((name) -> arguments.put(name, numberOf(request, name)));
-        Stream.of("board", "name", "cursor", "all").filter(request.parameters()::containsKey)
+        Stream.of("board", "channel", "name", "cursor", "all").filter(request.parameters()::containsKey)
             .forEach((name) -> arguments.put(name, request.parameter(name, "")));
         return arguments;
     }
