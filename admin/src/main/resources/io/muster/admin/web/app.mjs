@@ -17,14 +17,19 @@ import { dismissToast, drawToasts, toast } from './lib/toast.mjs';
 import * as accountsPage from './pages/accounts.mjs';
 import * as apiPage from './pages/api.mjs';
 import * as auditPage from './pages/audit.mjs';
+import * as chatPage from './pages/chat.mjs';
 import * as crashesPage from './pages/crashes.mjs';
 import * as drillsPage from './pages/drills.mjs';
+import * as eventsPage from './pages/events.mjs';
+import * as guildsPage from './pages/guilds.mjs';
 import * as instancesPage from './pages/instances.mjs';
+import * as leaderboardsPage from './pages/leaderboards.mjs';
 import * as mastersPage from './pages/masters.mjs';
 import * as matchesPage from './pages/matches.mjs';
 import * as nodesPage from './pages/nodes.mjs';
 import * as operationsPage from './pages/operations.mjs';
 import * as overviewPage from './pages/overview.mjs';
+import * as partiesPage from './pages/parties.mjs';
 import * as playPage from './pages/play.mjs';
 import * as replayPage from './pages/replay.mjs';
 import * as signinPage from './pages/signin.mjs';
@@ -34,7 +39,8 @@ import * as usersPage from './pages/users.mjs';
 const GROUPS = {
     Cluster: { overview: overviewPage, masters: mastersPage, nodes: nodesPage, operations: operationsPage },
     Players: { instances: instancesPage, users: usersPage, accounts: accountsPage, matches: matchesPage },
-    History: { timeline: timelinePage, crashes: crashesPage, replay: replayPage, audit: auditPage },
+    Social: { parties: partiesPage, guilds: guildsPage, chat: chatPage, leaderboards: leaderboardsPage },
+    History: { timeline: timelinePage, crashes: crashesPage, replay: replayPage, audit: auditPage, events: eventsPage },
     Tools: { drills: drillsPage, api: apiPage, play: playPage }
 };
 const PAGES = Object.assign(Object.create(null), ...Object.values(GROUPS));

@@ -7,10 +7,13 @@ import { select } from './parts.mjs';
 import { toast } from './toast.mjs';
 
 const HOUR_MS = 3_600_000;
+const PERIODS = [[24, 'a day'], [1, 'an hour'], [168, 'a week'], [720, '30 days'], ['', 'ever']];
+const WIDE_FIELDS = ['reason', 'text'];
 
-const field = (name, label, more) => html`<label class="field ${name === 'reason' && 'grow'}">${label}
+export const field = (name, label, more) => html`<label class="field ${WIDE_FIELDS.includes(name) && 'grow'}">${label}
     <input name="${name}" autocomplete="off" ${more}></label>`;
-const quoted = text => /^[\w=+.-]+$/.test(text) ? text : `'${text.replaceAll('\'', '\'\\\'\'')}'`;
+export const quoted = text => /^[\w=+.-]+$/.test(text) ? text : `'${text.replaceAll('\'', '\'\\\'\'')}'`;
+const endOf = hours => hours ? Math.round(nowMs() + hours * HOUR_MS) : undefined;
 const nameOf = id => read('/v1/accounts/' + id, 5_000).data?.name || 'account ' + id;
 
 async function post({ title, path, body, onDone }, key)
@@ -19,7 +22,7 @@ async function post({ title, path, body, onDone }, key)
     toast(() => ({ title, ...reportOf(reply, body.assets && key) }));
     reply = await call('POST', path, body, { 'Idempotency-Key': key });
     expireReads('/v1/accounts/');
-    expireReads('/v1/store');
+    expireReads(path.split('/', 3).join('/'));
     if (reply.data)
     {
         onDone?.(reply.data);
@@ -38,8 +41,8 @@ function reportOf({ data, problem }, grantKey)
     return data ? { kind: 'ok', text: `${data.operation}: done` } : { kind: 'busy', text: 'Sending…' };
 }
 
-/** Returns an action that asks first. A question also has a `path`, and optionally a `body` and `onDone`. */
-const asking = questionOf => id =>
+/** Returns an action that asks. A question also has a `path`, and optionally `body`, `hasReason` and `onDone`. */
+export const asking = questionOf => id =>
 {
     const key = crypto.getRandomValues(new Uint32Array(2)).join('-').padEnd(8, '-');
     ask(values =>
@@ -48,7 +51,7 @@ const asking = questionOf => id =>
         const reason = values.reason?.trim() || undefined;
         return {
             ...question,
-            fields: [question.fields, field('reason', 'Reason', html`maxlength="160"`)],
+            fields: [question.fields, question.hasReason !== false && field('reason', 'Reason', html`maxlength="160"`)],
             checks: [[Boolean(world.cluster.leader), 'A master leads, and records the audit', world.cluster.leader],
                 ...question.checks ?? []],
             command: question.command + (reason ? ' --reason ' + quoted(reason) : ''),
@@ -74,13 +77,13 @@ const grant = asking((id, { asset = '', amount = '' }) => ({
 const ban = asking((id, { hours = '24', reason = '' }) => ({
     title: 'Ban ' + nameOf(id),
     notice: 'The player is shown the reason and the end at each login.',
-    fields: select('hours', 'For', [[24, 'a day'], [1, 'an hour'], [168, 'a week'], [720, '30 days'], ['', 'ever']]),
+    fields: select('hours', 'For', PERIODS),
     checks: [[Boolean(reason.trim()), 'The ban has a reason']],
     steps: ['The account is logged out everywhere, and loses its seat.', 'Its logins are refused.'],
     keeps: ['Its name, documents, balances and ratings.'],
     command: `./muster account ban ${id}` + (hours && ` --for ${hours}h`),
     path: `/v1/accounts/${id}/ban`,
-    body: { untilMs: hours ? Math.round(nowMs() + hours * HOUR_MS) : undefined }
+    body: { untilMs: endOf(hours) }
 }));
 
 const unban = asking(id => ({
@@ -90,6 +93,40 @@ const unban = asking(id => ({
     keeps: ['The entry of the ban in the audit.'],
     command: `./muster account unban ${id}`,
     path: `/v1/accounts/${id}/unban`
+}));
+
+const mute = asking((id, { hours = '24', reason = '' }) => ({
+    title: 'Mute ' + nameOf(id),
+    notice: 'The player is shown the reason and the end with each refused message.',
+    fields: select('hours', 'For', PERIODS),
+    checks: [[Boolean(reason.trim()), 'The mute has a reason']],
+    steps: ['Its messages are refused in all channels.'],
+    keeps: ['Its earlier messages.', 'Its right to read and to play.'],
+    command: `./muster account mute ${id}` + (hours && ` --for ${hours}h`),
+    path: `/v1/accounts/${id}/mute`,
+    body: { untilMs: endOf(hours) }
+}));
+
+const unmute = asking(id => ({
+    title: 'Unmute ' + nameOf(id),
+    notice: 'The player can write again at once.',
+    steps: ['All mutes of the account end.'],
+    keeps: ['The entries of the mutes in the audit.'],
+    command: `./muster account unmute ${id}`,
+    path: `/v1/accounts/${id}/unmute`
+}));
+
+const notify = asking((id, { text = '' }) => ({
+    title: 'Notify ' + nameOf(id),
+    notice: 'The notification waits while the player is offline.',
+    fields: field('text', 'Text', html`maxlength="2000"`),
+    hasReason: false,
+    checks: [[Boolean(text.trim()), 'The notification has a text']],
+    steps: ['The text is added to the notifications of the account.'],
+    keeps: ['Earlier notifications.'],
+    command: `./muster notify --to ${id} ${quoted(text)}`,
+    path: `/v1/accounts/${id}/notify`,
+    body: { text }
 }));
 
 const logOut = asking(id => ({
@@ -147,4 +184,7 @@ const skipWrite = asking(id => ({
     path: `/v1/store/parked/${id}/skip`
 }));
 
-export const changes = { grant, ban, unban, logOut, export: exportAccount, delete: deleteAccount, retry, skipWrite };
+export const muteChanges = { mute, unmute };
+export const changes = {
+    grant, ban, unban, mute, notify, logOut, export: exportAccount, delete: deleteAccount, retry, skipWrite
+};

@@ -5,7 +5,7 @@ import { nodeName, obstacle } from './cluster.mjs';
 import { capitalized } from './format.mjs';
 import { html } from './html.mjs';
 import { icon, shape } from './icons.mjs';
-import { href, opening, route } from './route.mjs';
+import { here, href, opening, route } from './route.mjs';
 
 const STATES = {
     ok: ['up', 'follower', 'running', 'seated', 'done', 'open', 'attached'],
@@ -22,6 +22,9 @@ export const state = (word, kind = shapeOf(word)) =>
 
 export const link = (target, label, kind) => html`<a ${kind && html`class="${kind}"`} href="${target}">${label}</a>`;
 export const nodeLink = id => id > 0 ? link(href('nodes/' + nodeName(id)), nodeName(id)) : '–';
+/** The text of a player, isolated so that its writing direction cannot reorder the text around it. */
+export const playerText = text => html`<bdi>${text}</bdi>`;
+export const accountLink = (id, name) => id > 0 ? link(href('accounts/' + id), name ? playerText(name) : id) : '–';
 export const quiet = text => html`<span class="quiet">${text}</span>`;
 
 /** A value that a click copies. */
@@ -86,6 +89,16 @@ export const choice = (name, label, options, chosen) => html`<fieldset class="ch
 
 export const select = (name, label, options) => html`<label class="field">${label}<select name="${name}">
     ${options.map(([value, text = value]) => html`<option value="${value}">${text}</option>`)}</select></label>`;
+
+/** A form that puts a text into the address, and returns to the first page of the parameter `cursor`. */
+export const queryForm = (name, value, label, cursor) => html`<form class="query"><label class="query-field">
+    ${icon('search')}<input name="${name}" value="${value}" aria-label="${label}" placeholder="${label}" data-key="/"
+    autocomplete="off"></label><input type="hidden" name="${cursor}"><button class="btn primary">Find</button></form>`;
+
+/** Links to the first and the next page of a read, whose cursor is a parameter of the address. */
+export const pageLinks = (cursor, { data }) => [
+    route().params[cursor] && link(here({ [cursor]: '' }), 'First page', 'more'),
+    data?.next && link(here({ [cursor]: data.next }), 'Next page', 'more')];
 
 /** A table that scrolls by itself. A column is [heading, function from a row to its cell, class]. */
 export function table(label, columns, rows)

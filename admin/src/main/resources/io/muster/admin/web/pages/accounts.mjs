@@ -7,8 +7,8 @@ import { bytes, number, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { icon } from '../lib/icons.mjs';
 import {
-    button, copyable, detail, emptyState, errorState, facts, forOperators, head, link, loaded, panel, quiet, state,
-    table, withDetail
+    accountLink, button, copyable, detail, emptyState, errorState, facts, forOperators, head, link, loaded, panel,
+    quiet, state, table, withDetail
 } from '../lib/parts.mjs';
 import { here, href, route, withQuery } from '../lib/route.mjs';
 import { storePanel } from '../lib/store.mjs';
@@ -71,6 +71,7 @@ function describe(account)
     const isBanned = account.state === 'banned';
     return html`${account.state !== 'deleted' && html`<p class="row-actions left">${button('Grant…', 'grant', id)}
         ${isBanned ? button('Unban…', 'unban', id) : button('Ban…', 'ban', id)}
+        ${button('Mute…', 'mute', id)}${button('Notify…', 'notify', id)}
         ${button('Log out…', 'logOut', id)}${button('Export…', 'export', id, 'small', 'admin')}
         ${button('Delete…', 'delete', id, 'small danger', 'admin')}</p>`}
         ${facts([['Name', account.name], ['State', stateOf(account)],
@@ -129,7 +130,7 @@ const ledger = ({ items }) => table('Ledger', [
 ], items);
 
 const friends = ({ items }) => table('Friends and blocks', [
-    ['Account', other => link(href('accounts/' + other.id), other.id)],
+    ['Account', other => accountLink(other.id)],
     ['Relation', other => other.relation]
 ], items);
 
