@@ -55,7 +55,7 @@ class SocialPagesIT
                 disband(guildId);
                 strike(annId);
                 tab.open("accounts/" + annId).expect("[aria-label='Friends and blocks']", "outgoing")
-                    .press("notify", Long.toString(annId)).enter("text", "Welcome").expectToast(": done");
+                    .press("notify", Long.toString(annId)).enter("message", "Welcome").expectToast(": done");
                 tab.open("events").expect("[aria-label=Sinks]", "file").check("events");
             }
         }
@@ -98,7 +98,7 @@ class SocialPagesIT
         tab.click("[data-do=removeMessage]").confirm().expect("[aria-label=Messages]", "removed")
             .click("[data-do=uphold]").confirm().expect("main", "No open report")
             .click("[data-do=unmute]").confirm().expect("[aria-label=Mutes]", "none")
-            .click("[data-do=announce]").enter("text", "Maintenance").expectToast(": done")
+            .click("[data-do=announce]").enter("message", "Maintenance").expectToast(": done")
             .open("chat?channel=announcements").expect("[aria-label=Messages]", "Maintenance");
     }
 

@@ -8,7 +8,7 @@ import { toast } from './toast.mjs';
 
 const HOUR_MS = 3_600_000;
 const PERIODS = [[24, 'a day'], [1, 'an hour'], [168, 'a week'], [720, '30 days'], ['', 'ever']];
-const WIDE_FIELDS = ['reason', 'text'];
+const WIDE_FIELDS = ['reason', 'message'];
 
 export const field = (name, label, more) => html`<label class="field ${WIDE_FIELDS.includes(name) && 'grow'}">${label}
     <input name="${name}" autocomplete="off" ${more}></label>`;
@@ -116,10 +116,10 @@ const unmute = asking(id => ({
     path: `/v1/accounts/${id}/unmute`
 }));
 
-const notify = asking((id, { text = '' }) => ({
+const notify = asking((id, { message: text = '' }) => ({
     title: 'Notify ' + nameOf(id),
     notice: 'The notification waits while the player is offline.',
-    fields: field('text', 'Text', html`maxlength="2000"`),
+    fields: field('message', 'Text', html`maxlength="2000"`),
     hasReason: false,
     checks: [[Boolean(text.trim()), 'The notification has a text']],
     steps: ['The text is added to the notifications of the account.'],

@@ -41,7 +41,8 @@ const reports = ({ items }) => !items.length ? emptyState('No open report', 'Pla
         ['Reporter', report => accountLink(report.reporterId), 'p3'],
         ['Channel', ({ channel, number }) => link(here({ channel, afterMessage: number + 1 }), channel), 'p2'],
         ['Actions', report => html`<span class="row-actions">${muteButton(report)}
-            ${button('Uphold…', 'uphold', report.id)}${button('Dismiss…', 'dismissReport', report.id)}</span>`, 'num']
+            ${button('Uphold…', 'uphold', report.id)}
+            ${button('Dismiss…', 'dismissReport', report.id)}</span>`, 'num']
     ], items);
 
 const messages = ({ items }) => table('Messages', [
@@ -81,10 +82,10 @@ const removeMessage = asking(number => ({
     body: { channel: route().params.channel, number: Number(number) }
 }));
 
-const announce = asking((_, { text = '' }) => ({
+const announce = asking((_, { message: text = '' }) => ({
     title: 'Notify all players',
     notice: 'Each game decides how it shows the text.',
-    fields: field('text', 'Text', html`maxlength="2000"`),
+    fields: field('message', 'Text', html`maxlength="2000"`),
     hasReason: false,
     checks: [[Boolean(text.trim()), 'The notification has a text']],
     steps: ['The text is added to the channel announcements.'],
