@@ -35,6 +35,11 @@ final class EventAckCollector implements Feature
 
     void on(final Player player, final EventAckDecoder message)
     {
+        if (player.state() == PlayerState.LOGGING_OUT)
+        {
+            return; // The message has crossed the Logout, as when the members of a party log out together.
+        }
+
         final long eventSeq = message.eventSeq();
         if (!player.state().isLoggedIn())
         {

@@ -84,6 +84,18 @@ class EventAckCollectorTest
     }
 
     @Test
+    void shouldIgnoreTheAcknowledgementOfAMessageThatHasCrossedTheLogout()
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        send(player, 1, 1);
+
+        player.sendMessage(PlayerFrameEncoder.logout()).sendMessage(PlayerFrameEncoder.eventAck(1))
+            .sendMessage(PlayerFrameEncoder.join(3, 70));
+
+        assertEquals(3, fixture.expectRefused(player, RefusalCode.NOT_LOGGED_IN).requestSeq());
+    }
+
+    @Test
     void shouldRefuseAcknowledgementsOfUnknownMessages()
     {
         final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.eventAck(0));
