@@ -68,8 +68,8 @@ public final class ChannelAccess implements Feature
         return switch (kind)
         {
             case NAMED, ANNOUNCEMENTS -> true;
-            case GUILD -> key != 0 && key == player.guildId;
-            case PARTY -> key != 0 && key == player.partyId;
+            case GUILD -> key != 0 && key == player.guildId();
+            case PARTY -> key != 0 && key == player.partyId();
             case INSTANCE -> key != 0 && key == player.seat.instanceId;
             default -> key != 0 && key == player.accountId;
         };

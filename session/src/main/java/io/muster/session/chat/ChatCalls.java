@@ -145,7 +145,7 @@ public final class ChatCalls
         return switch (ChatChannels.kindOf(channelId))
         {
             case NAMED, PARTY, INSTANCE -> channelId;
-            case GUILD -> GuildPermissions.has(player.guildPermissions, GuildPermission.CHAT) ?
+            case GUILD -> GuildPermissions.has(player.guildPermissions(), GuildPermission.CHAT) ?
                 channelId : refuse(player, callId, RefusalCode.CHAT_READ_ONLY);
             case INBOX -> Owners.isAccount(key) ?
                 ChatChannels.of(ChatKind.INBOX, key) : refuse(player, callId, RefusalCode.ACCOUNT_UNKNOWN);

@@ -25,7 +25,7 @@ final class BlockMirror
     /** Returns false if the master cannot take all commands now. */
     boolean send(final Player player)
     {
-        final long[] ids = player.blocked;
+        final long[] ids = player.blocked();
         boolean isSent = player.isEntered;
         for (int from = 0; isSent && (from == 0 || from < ids.length); from += IDS_MAX)
         {

@@ -18,6 +18,7 @@ import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
+import io.muster.session.player.Relations;
 import io.muster.session.world.WorldNodes;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.LongArrayList;
@@ -151,7 +152,7 @@ public final class FriendHandler implements Feature
         final long hash = read(packet);
         if (!hasSameBlocks(player))
         {
-            player.blocked = blocked.isEmpty() ? Player.NO_BLOCKS : blocked.toLongArray();
+            player.relations().blocked = blocked.isEmpty() ? Relations.NO_BLOCKS : blocked.toLongArray();
             state.isMirrored = false;
             onBlocksChanged.accept(player);
         }
@@ -205,10 +206,10 @@ public final class FriendHandler implements Feature
 
     private boolean hasSameBlocks(final Player player)
     {
-        boolean isSame = player.blocked.length == blocked.size();
+        boolean isSame = player.blocked().length == blocked.size();
         for (int i = 0; isSame && i < blocked.size(); i++)
         {
-            isSame = player.blocked[i] == blocked.getLong(i);
+            isSame = player.blocked()[i] == blocked.getLong(i);
         }
         return isSame;
     }

@@ -53,8 +53,8 @@ public final class ConnectedMembers implements Feature
         if (change.guildId() != 0)
         {
             next[player.slot()] = firstByGuild.put(change.guildId(), player);
-            player.guildId = change.guildId();
-            player.guildPermissions = change.permissions();
+            player.relations().guildId = change.guildId();
+            player.relations().guildPermissions = change.permissions();
             ranks[player.slot()] = (byte)change.rank();
         }
         publisher.send(player, buffer, encodeMembership(player));
@@ -75,7 +75,7 @@ public final class ConnectedMembers implements Feature
             }
             else if (change.action() == GuildAction.DEFINE_RANK && ranks[player.slot()] == change.rank())
             {
-                player.guildPermissions = change.permissions();
+                player.relations().guildPermissions = change.permissions();
                 publisher.send(player, buffer, encodeMembership(player));
             }
             player = following;
@@ -117,12 +117,12 @@ public final class ConnectedMembers implements Feature
     private void remove(final Player player)
     {
         behind.clear(player.slot());
-        if (player.guildId == 0)
+        if (player.guildId() == 0)
         {
             return;
         }
         final Player following = next[player.slot()];
-        Player previous = firstByGuild.get(player.guildId);
+        Player previous = firstByGuild.get(player.guildId());
         if (previous != player)
         {
             while (next[previous.slot()] != player)
@@ -133,20 +133,20 @@ public final class ConnectedMembers implements Feature
         }
         else if (following == null)
         {
-            firstByGuild.remove(player.guildId);
+            firstByGuild.remove(player.guildId());
         }
         else
         {
-            firstByGuild.put(player.guildId, following);
+            firstByGuild.put(player.guildId(), following);
         }
-        player.guildId = 0;
-        player.guildPermissions = 0;
+        player.relations().guildId = 0;
+        player.relations().guildPermissions = 0;
         ranks[player.slot()] = 0;
     }
 
     private int encodeMembership(final Player player)
     {
         return membership.wrapAndApplyHeader(buffer, 0, header)
-            .guildId(player.guildId).permissions(player.guildPermissions).rank(ranks[player.slot()]).limit();
+            .guildId(player.guildId()).permissions(player.guildPermissions()).rank(ranks[player.slot()]).limit();
     }
 }

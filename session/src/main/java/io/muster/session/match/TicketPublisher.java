@@ -73,7 +73,7 @@ final class TicketPublisher
         }
         offer.putAttributes(ticket.attributes, 0, ticket.attributeBytes);
         backend.sendPacket(nodeId, buffer, 0,
-            offer.putBlocked(blocked, 0, BlockedIds.put(blocked, ticket.player.blocked)).limit());
+            offer.putBlocked(blocked, 0, BlockedIds.put(blocked, ticket.player.blocked())).limit());
     }
 
     void withdraw(final int nodeId, final long userId, final long eventSeq, final long queue, final RefusalCode code)

@@ -20,7 +20,10 @@ public final class PartyMembers implements Feature
     @Override
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
-        player.partyId = 0;
+        if (player.partyId() != 0)
+        {
+            player.relations().partyId = 0;
+        }
     }
 
     public void on(final UserPartyChangedDecoder event)
@@ -28,7 +31,7 @@ public final class PartyMembers implements Feature
         final Player player = players.byUser(event.userId());
         if (player != null)
         {
-            player.partyId = event.partyId();
+            player.relations().partyId = event.partyId();
         }
     }
 }

@@ -14,9 +14,6 @@ import java.util.Arrays;
  */
 public final class Player
 {
-    /** The blocks of a player that has none. */
-    public static final long[] NO_BLOCKS = {};
-
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
     public final LoginProgress login = new LoginProgress();
@@ -24,19 +21,11 @@ public final class Player
     public long network;
     /** The account that a world node or the master has named; 0 for a visitor. */
     public long accountId;
-    /** The accounts that the player has blocked, in ascending order. A change replaces the array. */
-    public long[] blocked = NO_BLOCKS;
     /** True for a moment after the login of an account, until its blocks are loaded. */
     public boolean awaitsBlocks;
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
-    /** The party of the user, or 0. */
-    public long partyId;
-    /** The guild of the user, or 0. */
-    public long guildId;
-    /** The permissions of the user's rank in its guild; see {@link io.muster.codecs.guild.GuildPermissions}. */
-    public int guildPermissions;
     /** The cluster to which the user belongs, or 0 if the master has not replied yet. */
     public long clusterId;
     /** The random number in the keys of the user. */
@@ -74,6 +63,7 @@ public final class Player
     long connectionId;
     long userId;
     private PlayerState state = PlayerState.CONNECTED;
+    private Relations relations;
 
     Player(final Players players, final int slot)
     {
@@ -115,10 +105,40 @@ public final class Player
         return state;
     }
 
+    /** Returns the relations for a change. The first call for a slot allocates them. */
+    public Relations relations()
+    {
+        if (relations == null)
+        {
+            relations = new Relations();
+        }
+        return relations;
+    }
+
+    public long partyId()
+    {
+        return relations == null ? 0 : relations.partyId;
+    }
+
+    public long guildId()
+    {
+        return relations == null ? 0 : relations.guildId;
+    }
+
+    public int guildPermissions()
+    {
+        return relations == null ? 0 : relations.guildPermissions;
+    }
+
+    public long[] blocked()
+    {
+        return relations == null ? Relations.NO_BLOCKS : relations.blocked;
+    }
+
     /** True if the player has blocked an account. */
     public boolean hasBlocked(final long otherAccountId)
     {
-        return Arrays.binarySearch(blocked, otherAccountId) >= 0;
+        return Arrays.binarySearch(blocked(), otherAccountId) >= 0;
     }
 
     /** Copies an operator's text, which replaces the standard sentence of Closing. An empty text allocates nothing. */
@@ -149,12 +169,12 @@ public final class Player
         deadlineNs = newDeadlineNs;
         userId = 0;
         accountId = 0;
-        blocked = NO_BLOCKS;
         awaitsBlocks = false;
         clientId = 0;
-        partyId = 0;
-        guildId = 0;
-        guildPermissions = 0;
+        if (relations != null)
+        {
+            relations.clear();
+        }
         clusterId = 0;
         keyGeneration = 0;
         authenticatedUserId = 0;

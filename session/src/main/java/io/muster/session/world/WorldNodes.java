@@ -215,8 +215,8 @@ public final class WorldNodes implements Feature
             .networkLow(player.network)
             .nodeId(nodeId)
             .keyEpoch(player.login.keyEpoch)
-            .guildId(player.guildId)
-            .guildPermissions(player.guildPermissions)
+            .guildId(player.guildId())
+            .guildPermissions(player.guildPermissions())
             .putMessage(call, offset, length);
         send(player.accountId != 0 ? player.accountId : player.userId(), attempt, playerCall.limit());
     }
