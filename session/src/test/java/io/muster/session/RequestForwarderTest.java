@@ -1,8 +1,11 @@
 package io.muster.session;
 
 import io.muster.codecs.CreateRoomEncoder;
+import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NameGuildDecoder;
+import io.muster.codecs.NameGuildEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.SeatClosedDecoder;
@@ -24,6 +27,7 @@ import java.util.stream.IntStream;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -73,7 +77,35 @@ class RequestForwarderTest
     {
         final Flow requests = Flow.of("player>master");
         return IntStream.range(0, 1 << Short.SIZE)
-            .filter((templateId) -> FRAMES.flowOf(templateId) != null && requests.admits(FRAMES.flowOf(templateId)));
+            .filter((templateId) -> FRAMES.flowOf(templateId) != null && requests.admits(FRAMES.flowOf(templateId)))
+            .filter((templateId) -> templateId != NameGuildDecoder.TEMPLATE_ID);
+    }
+
+    /** The only request that the node reads. A key that the client has chosen would let two guilds share a name. */
+    @Test
+    void shouldComputeTheKeyOfAGuildsName()
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        player.sendMessage(nameGuild(3, "Red Lions"));
+        final long key = keyOf(request());
+        player.sendMessage(nameGuild(4, "RED LIONS"));
+
+        assertEquals(key, keyOf(request()));
+        assertNotEquals(4, key);
+    }
+
+    private static byte[] nameGuild(final long requestSeq, final String name)
+    {
+        final byte[] bytes = new byte[256];
+        return Arrays.copyOf(bytes, new NameGuildEncoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(bytes), 0, new MessageHeaderEncoder()).requestSeq(requestSeq)
+            .nameKeyHigh(requestSeq).admission(GuildAdmission.BY_INVITATION).name(name).putFolded(bytes, 0, 0).limit());
+    }
+
+    private static long keyOf(final UserRequestDecoder request)
+    {
+        return new NameGuildDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(messageOf(request)), 0, new MessageHeaderDecoder()).nameKeyHigh();
     }
 
     @Test
