@@ -143,7 +143,7 @@ class FindRecordsHandlerTest
     @Test
     void shouldReturnTheKnownNamesWhenANameIsUnknown()
     {
-        final QueryResult noTable = QueryResult.of(log.engine(), new FindRecordsBuilder("guilds"), 1);
+        final QueryResult noTable = QueryResult.of(log.engine(), new FindRecordsBuilder("dragons"), 1);
         assertEquals(RefusalCode.TABLE_UNKNOWN, noTable.code);
         assertTrue(List.of(noTable.known.split(" ")).containsAll(List.of("users", "instances", "nodes", "settings")));
 
