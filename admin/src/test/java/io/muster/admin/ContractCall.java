@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /** A valid request to one endpoint, made from the contract. @param body JSON, or an empty text. */
 record ContractCall(String method, String path, String body, Role role)
@@ -35,7 +36,8 @@ record ContractCall(String method, String path, String body, Role role)
     private static void add(
         final List<ContractCall> calls, final String path, final String method, final Map<String, Object> operation)
     {
-        final String concrete = path.replace("{kind}", "demote").replaceAll("\\{\\w+}", "999");
+        final String concrete = path.replace("{kind}", "demote").replaceAll("\\{\\w+}", "999") +
+            requiredQuery(operation);
         final Role role = Role.of(operation.get("x-role").toString());
         final String body = BODIES.getOrDefault(operation.get("operationId").toString(), "");
         if (operation.containsKey("x-kind-roles"))
@@ -59,6 +61,15 @@ record ContractCall(String method, String path, String body, Role role)
         {
             calls.add(new ContractCall(method, concrete, body, role));
         }
+    }
+
+    private static String requiredQuery(final Map<String, Object> operation)
+    {
+        final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        ((List<?>)operation.getOrDefault("parameters", List.of())).stream().map(ContractCall::asMap)
+            .filter((it) -> "query".equals(it.get("in")) && Boolean.TRUE.equals(it.get("required")))
+            .forEach((it) -> query.add(it.get("name") + "=" + it.get("example")));
+        return query.toString();
     }
 
     private static Role roleOf(final Map<String, Object> operation, final Map<String, Object> request)

@@ -130,7 +130,8 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
 
     TicketFacet submit(final List<String> queues, final List<Long> party, final PlayerAttributes attributes)
     {
-        begin(new TicketRequest(++lastOwnTicketId, queues, party, attributes));
+        lastOwnTicketId = request == null ? 1 : lastOwnTicketId + 1;
+        begin(new TicketRequest(lastOwnTicketId, queues, party, attributes));
         ticket.submit(request, this);
         return this;
     }
