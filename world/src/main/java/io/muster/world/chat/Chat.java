@@ -3,7 +3,6 @@ package io.muster.world.chat;
 import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
@@ -98,9 +97,8 @@ public final class Chat
             return store.replace(listOf(channelId), number, removed.toBytes()).thenCompose((outcome) ->
             {
                 require(outcome.code());
-                // Players do not know the id of the message, so none can use up the id of its removal.
-                return post(channelId, TextHash.mix(outcome.entries().get(0).id() + 1),
-                    new ChatEntry(ChatEntryKind.REMOVAL, 0, 0, number, ""));
+                // The ids of players' messages are never negative, so no player can use up the id of a removal.
+                return post(channelId, -number, new ChatEntry(ChatEntryKind.REMOVAL, 0, 0, number, ""));
             }).thenApply((notice) -> old);
         });
     }

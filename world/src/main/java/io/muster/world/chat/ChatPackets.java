@@ -76,8 +76,9 @@ public final class ChatPackets
         final long channelId = packet.channelId();
         final boolean isPrivate = ChatChannels.kindOf(channelId) == ChatKind.INBOX;
         final boolean isSilent = packet.attempt() < SILENT_ATTEMPTS;
-        // The id leaves the user out, because a visitor may have a new user at its next attempt.
-        final long id = TextHash.mix(TextHash.mix(packet.accountId()) + packet.messageId());
+        // The id leaves the user out, because a visitor may have a new user at its next attempt. Negative ids
+        // belong to removals.
+        final long id = TextHash.mix(TextHash.mix(packet.accountId()) + packet.messageId()) >>> 1;
         final byte[] bytes = new byte[packet.textLength()];
         packet.getText(bytes, 0, bytes.length);
         final ChatEntry entry = new ChatEntry(ChatEntryKind.TEXT, packet.accountId(), packet.userId(),
