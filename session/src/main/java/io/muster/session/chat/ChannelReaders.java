@@ -150,6 +150,12 @@ public final class ChannelReaders implements Feature
         for (int i = 0; i < channel.readers.size(); i++)
         {
             final Player reader = channel.readers.get(i);
+            if (reader.awaitsBlocks && senderId != 0)
+            {
+                // The reader fetches the message from a world node instead, which knows the blocks.
+                channel.isReaderBehind = true;
+                continue;
+            }
             final boolean isHidden = reader.hasBlocked(senderId);
             send(channel, reader, isHidden ? notice : message, isHidden ? noticeLength : length);
         }
