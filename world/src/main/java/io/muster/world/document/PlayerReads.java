@@ -9,6 +9,7 @@ import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
 import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Owners;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.Document;
@@ -114,7 +115,9 @@ public final class PlayerReads
         {
             return RefusalCode.COLLECTION_UNKNOWN;
         }
-        return owner == caller.accountId() || declaration.isPublic() ? RefusalCode.NONE : RefusalCode.OWNER_FOREIGN;
+        // A declaration is about accounts. The documents of a guild stay private in a collection of the same name.
+        return owner == caller.accountId() || declaration.isPublic() && Owners.isAccount(owner) ?
+            RefusalCode.NONE : RefusalCode.OWNER_FOREIGN;
     }
 
     /** Reads the owner, or refuses the call if there is a code or the read fails. */

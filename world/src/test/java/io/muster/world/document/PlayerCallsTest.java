@@ -21,6 +21,7 @@ import io.muster.codecs.ReadDocumentEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteDocumentEncoder;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
@@ -163,6 +164,18 @@ class PlayerCallsTest implements WorldBackend
         store.setAway(true);
         read(ADA, 0, "saves", 0);
         assertEquals(RefusalCode.STORE_AWAY, refusal());
+    }
+
+    @Test
+    void shouldKeepTheDocumentsOfAGuildPrivateIfAPublicCollectionHasTheSameName()
+    {
+        declare("guild", 4, BooleanType.TRUE, BooleanType.TRUE);
+        store.write(new Write(Owners.ofGuild(9), 1, 1, 0, 0, false,
+            List.of(Change.put(Keyword.of("guild"), "doc", StoreLimits.ANY_VERSION, new byte[3]))));
+
+        read(BOB, Owners.ofGuild(9), "guild", 0);
+
+        assertEquals(RefusalCode.OWNER_FOREIGN, refusal());
     }
 
     @Test
