@@ -10,6 +10,7 @@ import io.muster.codecs.GuildRosterFoundDecoder;
 import io.muster.codecs.GuildStatesChangedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MirrorBlocksEncoder;
 import io.muster.codecs.NameGuildEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
@@ -80,6 +81,32 @@ class GuildsTest
         assertEquals(RefusalCode.NONE, change(3, GuildAction.ACCEPT_INVITATION, 0, 0));
         assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(1, GuildAction.WITHDRAW_INVITATION, 3, 0));
         assertEquals(Map.of(1L, 0, 3L, 2), ranks());
+    }
+
+    @Test
+    void shouldDropAnInvitationAcrossABlockInEitherDirectionWithoutARefusal()
+    {
+        block(2, 1);
+        block(1, 3);
+        LongStream.rangeClosed(2, 4).forEach((it) ->
+            assertEquals(RefusalCode.NONE, change(1, GuildAction.INVITE, it, 0)));
+
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(2, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(3, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(RefusalCode.NONE, change(4, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(Map.of(1L, 0, 4L, 2), ranks());
+    }
+
+    @Test
+    void shouldEndAnOpenInvitationAtABlockInEitherDirection()
+    {
+        LongStream.rangeClosed(2, 4).forEach((it) -> change(1, GuildAction.INVITE, it, 0));
+        block(2, 1);
+        block(1, 3);
+
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(2, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(3, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(RefusalCode.NONE, change(4, GuildAction.ACCEPT_INVITATION, 0, 0));
     }
 
     @Test
@@ -200,6 +227,17 @@ class GuildsTest
     {
         session.send((it) -> it.enterAccount(id, id, 0, "player" + id));
         replies();
+    }
+
+    private void block(final long userId, final long blockedId)
+    {
+        session.send((it) -> it.add((buffer, offset) ->
+        {
+            final MirrorBlocksEncoder blocks = new MirrorBlocksEncoder().wrapAndApplyHeader(buffer, offset, header)
+                .userId(userId).afterId(0).lastId(Long.MAX_VALUE);
+            blocks.blockedCount(1).next().accountId(blockedId);
+            return blocks.encodedLength();
+        }));
     }
 
     private RefusalCode name(final long userId, final long id, final String name)
