@@ -208,8 +208,8 @@ public interface Stage extends LegacyStage
     }
 
     /**
-     * Reports the result of a match, from which ratings are computed. The first call counts, and ends the backfill. It
-     * has no effect in an instance that a player has created.
+     * Reports the result of a match, from which ratings are computed. The first call counts, and ends the backfill. In
+     * an instance that a player has created, the result goes only to the event stream.
      *
      * @param ranks by seat: 1 is best, equal ranks are a draw, and 0 leaves a seat unrated. A team has the best rank of
      *     its players. A player that has left is rated by the rank of its seat.

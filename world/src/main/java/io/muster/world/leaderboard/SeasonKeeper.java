@@ -36,6 +36,11 @@ public final class SeasonKeeper
 
     private record ClosingSeason(long seasonId, long archiveId, long board, ClosedSeason closed, SeasonRewards rewards)
     {
+        /** Returns a place behind which nothing is left to store. */
+        CompletableFuture<ScoreCursor> end()
+        {
+            return CompletableFuture.completedFuture(new ScoreCursor(closed.season(), closed.total(), 0, 0, 0));
+        }
     }
 
     public SeasonKeeper(final Store store, final Outbox outbox)
@@ -69,8 +74,17 @@ public final class SeasonKeeper
             SeasonRewards.of(event.rewards()));
         if (running.add(season.seasonId))
         {
-            continueWith(season, archive.end(season.archiveId, season.closed.season()));
+            continueWith(season, storedPartOf(season));
         }
+    }
+
+    /** Masters that were restored may close a season again, with other entries. A stored season stays as it is. */
+    private CompletableFuture<ScoreCursor> storedPartOf(final ClosingSeason season)
+    {
+        final int number = season.closed.season();
+        return archive.seasons(season.archiveId).thenCompose((complete) ->
+            complete.stream().anyMatch((it) -> it.season() == number) ?
+                season.end() : archive.end(season.archiveId, number));
     }
 
     /** Each block starts the next one, since a chain of futures over all blocks would overflow the stack. */
@@ -94,11 +108,14 @@ public final class SeasonKeeper
         });
     }
 
-    /** The rewards come first, because a later attempt continues behind the last stored block. */
+    /**
+     * The rewards come first, because a later attempt continues behind the last stored block. Masters that were
+     * restored may have no entry behind that block.
+     */
     private CompletableFuture<ScoreCursor> storeBlock(final ClosingSeason season, final ScoreCursor cursor)
     {
         return ranks.scores(season.board, RankQueries.ScoreSelection.TOP, cursor, SeasonArchive.BLOCK_ENTRIES)
-            .thenApply(ScorePage::entries).thenCompose((entries) -> CompletableFuture
+            .thenApply(ScorePage::entries).thenCompose((entries) -> entries.isEmpty() ? season.end() : CompletableFuture
                 .allOf(entries.stream().map((entry) -> reward(season, entry)).toArray(CompletableFuture<?>[]::new))
                 .thenCompose((ignored) -> archive.addBlock(season.archiveId, cursor.season(), entries))
                 .thenApply((ignored) -> ScoreCursor.after(cursor.season(), entries.get(entries.size() - 1))));

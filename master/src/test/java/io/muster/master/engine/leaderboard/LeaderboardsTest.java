@@ -1,14 +1,18 @@
 package io.muster.master.engine.leaderboard;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeGuildEncoder;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.FindScoresEncoder;
+import io.muster.codecs.GuildAction;
+import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChange;
 import io.muster.codecs.LeaderboardView;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NameGuildEncoder;
 import io.muster.codecs.OfferStoreEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReleaseSeasonEncoder;
@@ -126,6 +130,59 @@ class LeaderboardsTest
         score(game, 0, 8, 2, 0);
 
         assertEquals(List.of("9=1/0"), entries(log.engine(), 0));
+    }
+
+    @Test
+    void shouldPageThroughTheMembersOfAGuildWithTheirRanksInTheWholeSeason()
+    {
+        define(ScoreOperator.BEST, "");
+        LongStream.rangeClosed(1, 5).forEach((account) -> score(game, 0, account, 10 * account, 0));
+        foundGuild(2, 5, 6, 4);
+
+        assertEquals(List.of("5 at 1", "4 at 2", "more", "2 at 4"), guildPages(6));
+        assertEquals(List.of(), guildPages(3), "an account without a guild");
+    }
+
+    /** The first account founds an open guild, and the others join it. */
+    private void foundGuild(final long... accountIds)
+    {
+        final TestNode session = TestNode.session(log, 1).up();
+        final UnsafeBuffer request = new UnsafeBuffer(new byte[256]);
+        for (int i = 0; i < accountIds.length; i++)
+        {
+            final long userId = i + 1;
+            final long accountId = accountIds[i];
+            final int length = i == 0 ?
+                new NameGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(0).nameKeyHigh(1).nameKeyLow(1)
+                    .admission(GuildAdmission.OPEN).name("owls").folded("owls").limit() :
+                new ChangeGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(log.timestampMs())
+                    .accountId(0).action(GuildAction.APPLY).rank((short)0).reason("").limit();
+            session.send((it) ->
+                it.enterAccount(userId, accountId, 0, "player" + userId).request(userId, 1, request, length));
+        }
+    }
+
+    /** Reads the guild of an account in pages of two entries. */
+    private List<String> guildPages(final long accountId)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
+        final FindScoresEncoder query = new FindScoresEncoder().wrapAndApplyHeader(buffer, 0, header).board(BOARD)
+            .accountId(accountId).entriesMax((short)2).view(LeaderboardView.GUILD);
+        query.accountsCount(0);
+        final ScoresFoundDecoder found = new ScoresFoundDecoder();
+        final List<String> lines = new ArrayList<>();
+        do
+        {
+            log.engine().query(buffer, 0, query.limit(), 1, result);
+            found.wrapAndApplyHeader(result, 0, new MessageHeaderDecoder()).entries().forEach((entry) ->
+            {
+                lines.add(entry.accountId() + " at " + entry.rank());
+                query.afterValue(entry.value()).afterSubValue(entry.subValue()).afterSequence(entry.sequence());
+            });
+        }
+        while (found.hasMore() == BooleanType.TRUE && lines.add("more"));
+        return lines;
     }
 
     private void define(final ScoreOperator operator, final String schedule)

@@ -1,0 +1,162 @@
+package io.muster.world.leaderboard;
+
+import io.aeron.logbuffer.FragmentHandler;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.FindScoresDecoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ReleaseSeasonDecoder;
+import io.muster.codecs.ScoresFoundEncoder;
+import io.muster.codecs.SeasonClosedDecoder;
+import io.muster.codecs.SeasonClosedEncoder;
+import io.muster.world.link.Outbox;
+import io.muster.world.link.WorldBackend;
+import io.muster.world.store.MemoryStore;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The test is the master. Its closed season has the accounts from 1 on in that order, with falling values. */
+class SeasonKeeperTest implements WorldBackend
+{
+    private static final long SEASON_ID = 9;
+    private static final long ARCHIVE_ID = 1_000;
+
+    private final MemoryStore store = new MemoryStore(() -> 1);
+    private final SeasonArchive archive = new SeasonArchive(store);
+    private final Outbox outbox = new Outbox(() -> {});
+    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox);
+    private final List<Long> released = new ArrayList<>();
+    private int total;
+    private long topValue = 500;
+    /** The store loses its first reply after the query for the entries behind this rank. */
+    private long failingRank = -1;
+
+    @Test
+    void shouldStoreASeasonOfSeveralPagesAndRewardOnceThoughAnAttemptFails()
+    {
+        failingRank = SeasonArchive.BLOCK_ENTRIES;
+        close(80);
+        assertEquals(List.of(), released);
+        assertEquals(List.of(), archive.seasons(ARCHIVE_ID).join());
+
+        close(80);
+        close(80);
+
+        assertEquals(List.of(SEASON_ID, SEASON_ID), released);
+        assertEquals(List.of(new ClosedSeason(1, 10, 20, 80)), archive.seasons(ARCHIVE_ID).join());
+        assertEquals(LongStream.rangeClosed(1, 80).boxed().toList(), accountsBehind(0));
+        assertEquals(LongStream.rangeClosed(71, 80).boxed().toList(), accountsBehind(70));
+        assertEquals(List.of(110L, 10L, 10L, 0L), Stream.of(1, 37, 75, 76).map(this::coinsOf).toList());
+    }
+
+    @Test
+    void shouldKeepAStoredSeasonThatRestoredMastersCloseWithOtherEntries()
+    {
+        close(3);
+        close(5);
+
+        assertEquals(List.of(SEASON_ID, SEASON_ID), released);
+        assertEquals(List.of(1L, 2L, 3L), accountsBehind(0));
+        assertEquals(0, coinsOf(4));
+    }
+
+    @Test
+    void shouldReleaseASeasonOfRestoredMastersThatHasNoEntryBehindTheStoredPart()
+    {
+        failingRank = SeasonArchive.BLOCK_ENTRIES;
+        close(80);
+        topValue += 100;
+        close(80);
+
+        assertEquals(List.of(SEASON_ID), released);
+    }
+
+    private void close(final int entries)
+    {
+        total = entries;
+        final ExpandableArrayBuffer event = new ExpandableArrayBuffer();
+        new SeasonClosedEncoder().wrapAndApplyHeader(event, 0, new MessageHeaderEncoder()).recordId(SEASON_ID)
+            .archiveId(ARCHIVE_ID).board(Keyword.of("laps")).startsMs(10).endsMs(20).season(1).total(total)
+            .rewards("1:coins=100 1-75:coins=10");
+        keeper.on(new SeasonClosedDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder()));
+        outbox.queries().flush(this, 41, 0);
+        outbox.flush(this);
+    }
+
+    private List<Long> accountsBehind(final int rank)
+    {
+        return archive.entries(ARCHIVE_ID, 1, rank, 100).join().stream().map(ScoreEntry::accountId).toList();
+    }
+
+    private long coinsOf(final int accountId)
+    {
+        return store.peek(accountId).balances().getOrDefault("coins", 0L);
+    }
+
+    @Override
+    public boolean sendQuery(final DirectBuffer buffer, final int length, final long queryId, final long nowNs)
+    {
+        final FindScoresDecoder query =
+            new FindScoresDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+        final int afterRank = query.afterSequence() == 0 ? 0 : (int)Math.min(total, topValue - query.afterValue());
+        final int lastRank = Math.min(total, afterRank + query.entriesMax());
+        final ExpandableArrayBuffer result = new ExpandableArrayBuffer();
+        final ScoresFoundEncoder found = new ScoresFoundEncoder()
+            .wrapAndApplyHeader(result, 0, new MessageHeaderEncoder()).queryId(queryId).season(1).total(total)
+            .hasMore(lastRank < total ? BooleanType.TRUE : BooleanType.FALSE);
+        final ScoresFoundEncoder.EntriesEncoder rows = found.entriesCount(lastRank - afterRank);
+        for (int rank = afterRank + 1; rank <= lastRank; rank++)
+        {
+            rows.next().accountId(rank).value(topValue - rank).sequence(rank).rank(rank);
+        }
+        if (afterRank == failingRank)
+        {
+            failingRank = -1;
+            store.loseNextReply();
+        }
+        outbox.queries().onQueryResult(ScoresFoundEncoder.TEMPLATE_ID, result, 0, found.limit());
+        return true;
+    }
+
+    @Override
+    public boolean sendCommand(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return released.add(
+            new ReleaseSeasonDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).seasonId());
+    }
+
+    @Override
+    public int poll(final long nowNs, final FragmentHandler packets)
+    {
+        return 0;
+    }
+
+    @Override
+    public void sendPacket(final int nodeId, final DirectBuffer buffer, final int length)
+    {
+    }
+
+    @Override
+    public void onPeerUp(final int nodeId, final String playEndpoint)
+    {
+    }
+
+    @Override
+    public void onPeerGone(final int nodeId)
+    {
+    }
+
+    @Override
+    public void close()
+    {
+    }
+}
