@@ -83,6 +83,7 @@ class ClusterWaysTest
         final List<String> words = new ArrayList<>(List.of(nameOf(command).split(" ")));
         command.positionalParameters().forEach((it) -> words.add(ARGUMENTS.getOrDefault(it.paramLabel(), "1")));
         command.options().stream().filter((it) -> it.required() || it.longestName().matches("--yes|--confirm|--by"))
+            .filter((it) -> it.group() == null || !it.group().exclusive() || it.group().options().get(0) == it)
             .forEach((it) -> words.add(it.longestName() + (it.arity().max() == 0 ? "" : "=1")));
         words.addAll(way);
         final StringWriter err = new StringWriter();
