@@ -51,8 +51,7 @@ import java.util.stream.Stream;
             " losses, duplicates and latencies."
     },
     footer = {
-        "  ./muster bots --players 50 --seconds 20",
-        "  ./muster bots --game arena --players 300 --json bots.json",
+        "  ./muster bots --players 50 --seconds 20 --json bots.json",
         "  ./muster bots --games my-game/target/my-game.jar --players 4",
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
         "  ./muster bots --profile social --report social.html     guilds, parties, chat and scores",

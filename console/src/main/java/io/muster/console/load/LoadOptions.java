@@ -40,12 +40,12 @@ public final class LoadOptions
     private LoadProfile profile = LoadProfile.STEADY;
 
     @Option(names = "--rate", paramLabel = "N",
-        description = "inputs a second of each seated player, in an open loop; not in Connect Four")
+        description = "inputs a second of a seated player, in an open loop")
     @OptionRange(min = 0.1, max = 100)
     private Double rate;
 
     @Option(names = "--readers", paramLabel = "N", defaultValue = "1000",
-        description = "with the profile social: visitors that only read the common channel (default: ${DEFAULT-VALUE})")
+        description = "more readers of chat, with the profile social")
     @OptionRange(min = 0, max = PlayerSimulation.PLAYERS_MAX)
     private int readers;
 
