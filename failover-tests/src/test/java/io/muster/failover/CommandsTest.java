@@ -138,7 +138,8 @@ class CommandsTest
         assertEquals("muster: M0201 --steps is from 10 to 1000000, not 1",
             refused.err().lines().findFirst().orElse(""), refused::text);
 
-        final MusterProcess simulated = start(jvm, "simulate", "--seed", "7", "--steps", "100").awaitEnd(ENDS_S);
+        final MusterProcess simulated =
+            start(jvm, "simulate", "--match", "--seed", "7", "--steps", "100").awaitEnd(ENDS_S);
         assertTrue(simulated.out().matches("(?s)seeds from 7 on, 100 steps each.* 1 seeds in \\d\\.\\d\\d minutes.*"),
             simulated::text);
 

@@ -39,6 +39,7 @@ class MutantIT
         "a batch that was applied is applied again",
         "a freed seat is not found",
         "a seat is not freed when its player leaves",
+        "match: a distance is not checked",
         "match: a ticket that has ended is placed" })
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void shouldFind(final String name)

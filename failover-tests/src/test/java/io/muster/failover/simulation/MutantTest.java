@@ -3,8 +3,6 @@ package io.muster.failover.simulation;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.mutant.MutantRunner;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,12 +35,11 @@ class MutantTest
         assertTrue(mutants.size() >= MUTANTS_MIN);
     }
 
-    /** Nearly every history shows these defects, so a new feature, which changes the histories, needs no other seed. */
-    @ParameterizedTest
-    @ValueSource(strings = { "a node processes an event twice", "match: a distance is not checked" })
-    void shouldFindInTheFirstSeeds(final String name)
+    /** Nearly every history shows this defect, so a new feature, which changes the histories, needs no other seed. */
+    @Test
+    void shouldFindADefectInTheFirstSeeds()
     {
-        assertFound(name, FIRST_SEEDS);
+        assertFound("a node processes an event twice", FIRST_SEEDS);
     }
 
     static void assertFound(final String name, final int seeds)
