@@ -90,7 +90,7 @@ class SocialPagesIT
 
     private void moderate(final long accountId)
     {
-        tab.open("chat?channel=lobby").expect("[aria-label=Reports]", "<img src=x")
+        tab.open("chat?channel=lobby").expect("[aria-label='Reports of players']", "<img src=x")
             .expect("[aria-label=Messages]", "<img src=x")
             .press("mute", Long.toString(accountId)).enter("reason", "markup").expectToast(": done")
             .expect("[aria-label=Mutes]", "markup").check("chat");

@@ -33,7 +33,7 @@ export function view({ params: { channel = '', afterReport, afterMessage, afterM
 }
 
 const reports = ({ items }) => !items.length ? emptyState('No open report', 'Players report messages in the game.') :
-    table('Reports', [
+    table('Reports of players', [
         ['Time', report => when(report.reportedMs), 'p2'],
         ['Author', authorOf],
         ['Message', report => playerText(report.text), 'text'],
