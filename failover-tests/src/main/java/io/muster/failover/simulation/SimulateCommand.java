@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The command {@code simulate}. */
 @Command(
@@ -74,6 +75,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--party", description = "simulate mostly parties; with --seed, --minutes or --mutants")
     private boolean isParty;
 
+    @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
+    private boolean isSocial;
+
     @Mixin
     private JsonFileOption json;
 
@@ -90,12 +94,12 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (isMatch && isStore || isParty && (isMatch || isStore))
+        if (Stream.of(isMatch, isStore, isParty, isSocial).filter((isGiven) -> isGiven).count() > 1)
         {
-            throw new ParameterException(spec.commandLine(), "give only one of --match, --store and --party");
+            throw new ParameterException(spec.commandLine(), "give only one of --match, --store, --party and --social");
         }
         final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
-            isParty ? SimulationFocus.PARTY : SimulationFocus.ALL;
+            isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL : SimulationFocus.ALL;
         if (isMutants)
         {
             return new MutantReport(System.out).run(json, focus.mutantPrefix());

@@ -29,7 +29,9 @@ public enum SimulationFocus
     /** Worlds in which players with accounts mostly hop between games that save. */
     STORE(" --store", 1_200),
     /** Worlds in which players mostly form parties, which enter rooms and queues. */
-    PARTY(" --party", 1_200);
+    PARTY(" --party", 1_200),
+    /** Worlds in which players with accounts also have friends, scores and guilds, and chat. */
+    SOCIAL(" --social", 4_000);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -61,7 +63,7 @@ public enum SimulationFocus
     static List<String> invariantNames()
     {
         final List<String> names = new ArrayList<>(InvariantChecker.names());
-        FEATURES.stream().map(Supplier::get).flatMap(SimulationFocus::withFriends)
+        FEATURES.stream().map(Supplier::get).flatMap(SimulationFocus::withSocial)
             .forEach((feature) -> names.addAll(feature.invariantNames()));
 
         return names;
@@ -79,15 +81,16 @@ public enum SimulationFocus
         {
             case ALL -> FEATURES.stream()
                 .filter((feature) -> random.below(FEATURE_ONE_IN) == 0 && !shape.log().isOlderBuild())
-                .map(Supplier::get).flatMap(SimulationFocus::withFriends).toList();
+                .map(Supplier::get).flatMap(SimulationFocus::withSocial).toList();
             case MATCH -> List.of(new MatchFeature());
             case STORE -> List.of(new StoreFeature());
             case PARTY -> List.of(new MatchFeature(), new PartyFeature());
+            case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }
 
     /** Friends and guilds need the accounts of the store. */
-    private static Stream<SimulatedFeature> withFriends(final SimulatedFeature feature)
+    private static Stream<SimulatedFeature> withSocial(final SimulatedFeature feature)
     {
         return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store),
             new LeaderboardFeature(store), new GuildFeature(store),

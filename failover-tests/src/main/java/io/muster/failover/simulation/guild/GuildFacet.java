@@ -55,7 +55,9 @@ final class GuildFacet implements PlayerFacet
     {
         final List<GuildAction> actions = guildId == 0 ? ACTIONS_OUTSIDE : ACTIONS_INSIDE;
         final GuildAction action = actions.get(random.below(actions.size()));
-        final List<GuildFacet> members = feature.facets.stream().filter((it) -> it.guildId != 0).toList();
+        final boolean isAmongOwn = guildId != 0 && random.perMille(900);
+        final List<GuildFacet> members = feature.facets.stream()
+            .filter((it) -> isAmongOwn ? it.guildId == guildId && it != this : it.guildId != 0).toList();
         final List<GuildFacet> others = members.isEmpty() || action == GuildAction.INVITE ||
             action == GuildAction.ACCEPT_APPLICATION || action == GuildAction.WITHDRAW_INVITATION ?
             feature.facets : members;
