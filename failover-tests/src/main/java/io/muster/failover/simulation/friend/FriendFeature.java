@@ -48,9 +48,11 @@ public final class FriendFeature implements SimulatedFeature
     @Override
     public void settle()
     {
-        world.await("FriendsConverge", SETTLE_MAX_MS,
+        // A player that has quit stays present for the grace time.
+        final long waitMs = world.shape().log().engine().graceMs() + SETTLE_MAX_MS;
+        world.await("FriendsConverge", waitMs,
             () -> facets.stream().filter(FriendFeature::isOnline).allMatch(this::isUpToDate),
-            "a player has a stale list or presence, " + SETTLE_MAX_MS + " ms after the last fault");
+            "a player has a stale list or presence, " + waitMs + " ms after the last fault");
         facets.forEach((facet) -> mutual.check(facet.accountId));
     }
 
