@@ -29,7 +29,7 @@ final class GuildOffers
     private static final TableDefinition OFFERS =
         new TableDefinition("guild-offers", GuildOfferRecordDecoder.TEMPLATE_ID, GuildOfferRecordDecoder.BLOCK_LENGTH)
         .limit(ClusterSetting.GUILD_MEMBERS_MAX)
-        .recordBytes(114)
+        .recordBytes(120)
         .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = OFFERS.id("id", GuildOfferRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field GUILD = OFFERS.number(

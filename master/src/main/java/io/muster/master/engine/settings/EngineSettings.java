@@ -61,7 +61,7 @@ public record EngineSettings(
     /** The default values. */
     public static final EngineSettings DEFAULT = new EngineSettings(
         256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
-        2_000, 16, 1_000, 10_000, 500, 20_000, 5_000, 1_000);
+        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000);
 
     /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
