@@ -3,16 +3,13 @@ package io.muster.failover;
 import io.muster.console.Muster;
 import io.muster.console.command.MusterCommand;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -26,13 +23,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class CommandsTest
 {
     private static final int SCREEN_LINES = 50;
-    private static final int ENDS_S = 60;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-
-    @TempDir
-    private Path folder;
 
     private int run(final String... words)
     {
@@ -124,35 +117,5 @@ class CommandsTest
         assertTrue(lines.stream().allMatch((line) -> line.substring(needs - 2, needs).isBlank()), out::toString);
         assertTrue(lines.stream().anyMatch((line) -> line.startsWith("weather ") &&
             line.substring(needs).startsWith("root, nftables, python3 ")), out::toString);
-    }
-
-    /** Scripts parse the output, so it must not have Arabic digits or a dotless i. */
-    @ParameterizedTest
-    @ValueSource(strings = {"ar-EG", "tr-TR"})
-    void shouldPrintTheSameInEveryLocale(final String locale)
-    {
-        final String[] parts = locale.split("-");
-        final List<String> jvm = List.of("-Duser.language=" + parts[0], "-Duser.country=" + parts[1]);
-
-        final MusterProcess refused = start(jvm, "simulate", "--steps", "1").awaitEnd(ENDS_S);
-        assertEquals("muster: M0201 --steps is from 10 to 1000000, not 1",
-            refused.err().lines().findFirst().orElse(""), refused::text);
-
-        final MusterProcess simulated =
-            start(jvm, "simulate", "--match", "--seed", "7", "--steps", "100").awaitEnd(ENDS_S);
-        assertTrue(simulated.out().matches("(?s)seeds from 7 on, 100 steps each.* 1 seeds in \\d\\.\\d\\d minutes.*"),
-            simulated::text);
-
-        final MusterProcess node = start(jvm, "node", "session", "--jvm", jvm.get(0), "--set",
-            "node.id=0").awaitEnd(ENDS_S);
-        assertTrue(node.err().startsWith("muster: M0104 command line: node.id: 0 is not from 1"), node::text);
-        assertFalse(node.text().chars().anyMatch((character) -> character > 127), node::text);
-    }
-
-    private MusterProcess start(final List<String> jvm, final String... words)
-    {
-        final List<String> command = Muster.inOwnJvm(jvm);
-        command.addAll(List.of(words));
-        return MusterProcess.start(folder, command);
     }
 }

@@ -6,6 +6,7 @@ import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Every pair of limits and times at their bounds either runs like the model, or is rejected at start. A master that
  * accepts a setting and fails later fails on all replicas at the same command.
  */
-class SettingsBoundsTest
+@Tag("simulation")
+class SettingsBoundsIT
 {
     private static final int STEPS = 300;
 
