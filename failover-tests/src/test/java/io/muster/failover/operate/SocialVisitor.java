@@ -49,8 +49,9 @@ final class SocialVisitor implements PlayerListener
             assertEquals(RefusalCode.TEMPLATE_UNKNOWN, requestRefusal);
             assertEquals(
                 RefusalCode.TEMPLATE_UNKNOWN, refusalOf(client, player.guild().create("Early", GuildAdmission.OPEN)));
+            assertEquals(RefusalCode.ACCOUNT_REQUIRED, refusalOf(client, player.friends().list()));
             for (final CompletableFuture<?> call : List.of(player.chat().send(ChatChannel.named("lobby"), "hello"),
-                player.friends().list(), player.leaderboards().top("arena", 1)))
+                player.leaderboards().top("arena", 1)))
             {
                 assertEquals(RefusalCode.NO_WORLD_NODE, refusalOf(client, call));
             }
