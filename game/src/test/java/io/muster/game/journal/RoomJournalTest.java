@@ -1,10 +1,12 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.Keyword;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.game.Account;
 import io.muster.game.AttributeSchema;
 import io.muster.game.Game;
+import io.muster.game.GameEvent;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
@@ -43,7 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Records a game that uses its room, spectators, tickets and results, and replays it with changed versions. */
+/** Records a game that uses its room, spectators, tickets, results, scores and events, and replays other versions. */
 class RoomJournalTest
 {
     private static final TicketAttributes TICKET = TicketAttributes.NONE.with("role", "tank").with("skill", 1500)
@@ -99,6 +101,15 @@ class RoomJournalTest
     }
 
     @Test
+    void shouldNameAChangedScoreAndAChangedRecordedEvent()
+    {
+        assertDiffers("93", "94",
+            "live: the score 93/4 on laps for account 6, replay: the score 94/4 on laps for account 6");
+        assertDiffers("dragon", "troll", "live: the recorded event kill of user 10 {\"boss\":\"dragon\"}, " +
+            "replay: the recorded event kill of user 10 {\"boss\":\"troll\"}");
+    }
+
+    @Test
     void shouldNameAGameThatAllowsTooFewSpectatorsNow()
     {
         assertEquals("the instance had spectator 1, but this version of the game cup allows 1 spectators",
@@ -136,7 +147,7 @@ class RoomJournalTest
         final GameRunner runner = new GameRunner(prepared.setup(), game, new Recorder(game));
         runner.init();
         assertFalse(runner.joinAttempt(1, new Player(9, "stranger")));
-        admit(runner, 0, new Player(10, "ann").withTicket(TICKET));
+        admit(runner, 0, new Player(10, "ann").withTicket(TICKET).withAccount(new Account(6)));
         admit(runner, 3, new Player(11, "cid").withAccount(new Account(5)));
         for (int tick = 1; tick <= 3; tick++)
         {
@@ -197,6 +208,18 @@ class RoomJournalTest
         public void onResult(final long[] userIds, final int[] ranks)
         {
             game.recordResult(userIds, ranks);
+        }
+
+        @Override
+        public void onScore(final String board, final long accountId, final long value, final int subValue)
+        {
+            game.recordScore(Keyword.of(board), accountId, value, subValue);
+        }
+
+        @Override
+        public void onRecorded(final GameEvent event)
+        {
+            game.recordStreamEvent(event);
         }
 
         @Override
@@ -282,6 +305,8 @@ class RoomJournalTest
                 stage.player(0).ticket() + (stage.spectator(1) == null ? 0 : stage.spectator(1).accountId()));
             stage.broadcast(known, 0, known.capacity());
             stage.result(Map.of(stage.player(0), Integer.valueOf(version.apply("2"))));
+            stage.score(stage.player(0), "laps", Long.parseLong(version.apply("93")), 4);
+            stage.record(new GameEvent("kill").by(stage.player(0)).with("boss", version.apply("dragon")));
             stage.room().lock(Boolean.parseBoolean(version.apply("true")));
             stage.room().label(version.apply("final"));
             if (tick == 3)
