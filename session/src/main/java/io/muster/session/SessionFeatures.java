@@ -114,7 +114,7 @@ final class SessionFeatures
         final ChannelAccess chatAccess = new ChannelAccess(clock, players, logins.names());
         final SenderRates chatRates = new SenderRates(clock, publisher, settings.chatRate);
         chatReaders = new ChannelReaders(clock, publisher, world, chatAccess);
-        chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes);
+        chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes, settings.visitorChat);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{

@@ -23,6 +23,7 @@ public final class SessionSettings
     final long drainSettleNs;
     final int playerQueriesMax;
     final int chatRate;
+    final boolean visitorChat;
     final List<String> reservedNames;
 
     public SessionSettings(final Settings settings)
@@ -48,6 +49,8 @@ public final class SessionSettings
             "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
         chatRate = settings.count("session.chatRate", 1, 1, 1_000,
             "chat messages a second for a connection; bursts may have five times as many");
+        visitorChat = settings.flag("session.visitorChat", true,
+            "visitors may send chat messages; only accounts can be muted");
         lists = new ListSettings(settings);
         reservedNames = Stream.of(settings.commaSeparated("session.reservedNames",
             "admin,administrator,moderator,muster,server,staff,support,system",

@@ -45,6 +45,7 @@ public final class ChatCalls
     private final ChannelReaders readers;
     private final SenderRates rates;
     private final MutedPlayers mutes;
+    private final boolean mayVisitorsSend;
 
     public ChatCalls(
         final PlayerPublisher publisher,
@@ -52,7 +53,8 @@ public final class ChatCalls
         final ChannelAccess access,
         final ChannelReaders readers,
         final SenderRates rates,
-        final MutedPlayers mutes)
+        final MutedPlayers mutes,
+        final boolean mayVisitorsSend)
     {
         this.publisher = publisher;
         this.world = world;
@@ -60,6 +62,7 @@ public final class ChatCalls
         this.readers = readers;
         this.rates = rates;
         this.mutes = mutes;
+        this.mayVisitorsSend = mayVisitorsSend;
     }
 
     public void on(final Player player, final FollowChatDecoder call)
@@ -141,6 +144,10 @@ public final class ChatCalls
         if (channelId == REFUSED)
         {
             return REFUSED;
+        }
+        if (player.accountId == 0 && !mayVisitorsSend)
+        {
+            return refuse(player, callId, RefusalCode.ACCOUNT_REQUIRED);
         }
         return switch (ChatChannels.kindOf(channelId))
         {

@@ -17,6 +17,9 @@ public final class SenderRates implements Feature
     private static final int SAME_TEXTS_MAX = 2;
     private static final long SAME_TEXT_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The SDK repeats a send at most once a second. */
+    private static final RateLimit ATTEMPTS = RateLimit.perSecond(1);
+
     private final Int2ObjectHashMap<ChatSender> bySlot = new Int2ObjectHashMap<>();
     private final CycleClock clock;
     private final PlayerPublisher publisher;
@@ -25,6 +28,7 @@ public final class SenderRates implements Feature
     private static final class ChatSender
     {
         long fullNs;
+        long attemptsFullNs;
         long messageId;
         long contentHash;
         long sentNs;
@@ -39,7 +43,8 @@ public final class SenderRates implements Feature
     }
 
     /**
-     * Counts a message, or refuses it with the time to wait. A further attempt of the last message is free.
+     * Counts a message, or refuses it with the time to wait. Further attempts of the last message have a rate of their
+     * own. An attempt beyond that rate gets no reply, because a refusal would deny a message that may be stored.
      *
      * @param contentHash of the channel and the text.
      */
@@ -51,12 +56,18 @@ public final class SenderRates implements Feature
         {
             sender = new ChatSender();
             sender.fullNs = nowNs;
+            sender.attemptsFullNs = nowNs;
             bySlot.put(player.slot(), sender);
         }
         final boolean isSame = sender.sameTexts > 0 && sender.contentHash == contentHash;
         if (isSame && sender.messageId == messageId)
         {
-            return true;
+            final boolean isAdmitted = ATTEMPTS.admits(sender.attemptsFullNs, nowNs);
+            if (isAdmitted)
+            {
+                sender.attemptsFullNs = ATTEMPTS.take(sender.attemptsFullNs, nowNs);
+            }
+            return isAdmitted;
         }
 
         final long sameWaitNs = isSame ? sender.sentNs + SAME_TEXT_NS - nowNs : 0;

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 
 import static io.muster.codecs.ChatKind.GUILD;
 import static io.muster.codecs.ChatKind.INBOX;
@@ -169,6 +170,49 @@ class ChatCallsTest
         expect(ChatPostedDecoder.TEMPLATE_ID);
     }
 
+    @Test
+    void shouldPassOnTheRepeatsOfASendOnlyAtThePaceOfTheSdk()
+    {
+        final byte[] send = sendOf(NAMED, 0);
+
+        assertEquals(3, postsAfterTenTimes(send), "the send, and a burst of two repeats");
+        fixture.advance(SECOND_MS);
+        assertEquals(1, postsAfterTenTimes(send));
+    }
+
+    private long postsAfterTenTimes(final byte[] send)
+    {
+        fixture.backend.packets.clear();
+        Collections.nCopies(10, send).forEach(player::sendMessage);
+        follow(NAMED, 0);
+        expect(ChatFollowedDecoder.TEMPLATE_ID);
+        return postsOf(fixture);
+    }
+
+    private static long postsOf(final SessionFixture node)
+    {
+        return node.backend.packets.stream().filter((it) -> it.templateId() == PostChatDecoder.TEMPLATE_ID).count();
+    }
+
+    @Test
+    void shouldLetOnlyAccountsSendIfVisitorChatIsOff()
+    {
+        try (SessionFixture node = new SessionFixture("session.visitorChat", "false"))
+        {
+            final RawPlayer visitor = node.loggedIn(USER + 1);
+            final RawPlayer account = node.connect();
+            final ScriptedWorld worldOfNode = new ScriptedWorld(node);
+            worldOfNode.slots(20);
+            worldOfNode.logIn(account, USER);
+
+            visitor.sendMessage(sendOf(NAMED, 0));
+            worldOfNode.expectCallRefused(visitor, callId, RefusalCode.ACCOUNT_REQUIRED);
+            assertEquals(0, postsOf(node));
+            account.sendMessage(sendOf(NAMED, 0));
+            node.await(() -> postsOf(node) == 1);
+        }
+    }
+
     private void assertOpen(final ChatKind kind)
     {
         final long channelId = ChatChannels.of(kind, GROUP);
@@ -211,8 +255,14 @@ class ChatCallsTest
 
     private void send(final ChatKind kind, final long key)
     {
+        player.sendMessage(sendOf(kind, key));
+    }
+
+    private byte[] sendOf(final ChatKind kind, final long key)
+    {
         final byte[] text = ("text " + ++callId).getBytes(StandardCharsets.UTF_8);
-        call(new SendChatEncoder().wrapAndApplyHeader(buffer, 0, header).callId(callId).attempt((short)0)
+        return ScriptedWorld.bytesOf(buffer,
+            new SendChatEncoder().wrapAndApplyHeader(buffer, 0, header).callId(callId).attempt((short)0)
             .messageId(callId).key(key).kind(kind).name(nameOf(kind)).putText(text, 0, text.length).limit());
     }
 

@@ -13,11 +13,21 @@ import java.util.concurrent.TimeUnit;
 /** The session nodes that have readers of each channel. Any thread may call the methods. */
 final class ChannelWatchers
 {
+    /**
+     * Pairs of a channel and a session node. A further watch is ignored until there is room. Meanwhile the checks of
+     * its session node find the new messages.
+     */
+    static final int WATCHES_MAX = 100_000;
+
+    /** The lease at the limit. A session node renews its watches each second, so only abandoned watches end. */
+    private static final long SHORT_LEASE_NS = TimeUnit.SECONDS.toNanos(5);
+
     /** Longer than the longest pause between a session node's checks, which find what an expired watch has missed. */
     private static final long LEASE_NS = TimeUnit.SECONDS.toNanos(70);
 
     private final Long2ObjectHashMap<WatchedChannel> channels = new Long2ObjectHashMap<>();
     private final Outbox outbox;
+    private int watches;
 
     private static final class WatchedChannel
     {
@@ -35,6 +45,16 @@ final class ChannelWatchers
     /** Begins or renews a watch, and tells the session node if it has missed a packet of this node. */
     synchronized void watch(final int nodeId, final long channelId, final long lastOfNode, final long nowNs)
     {
+        final WatchedChannel known = channels.get(channelId);
+        if (known == null || !known.renewedNsByNode.containsKey(nodeId))
+        {
+            if (watches == WATCHES_MAX)
+            {
+                return;
+            }
+            watches++;
+        }
+
         final WatchedChannel channel = channels.computeIfAbsent(channelId, (id) -> new WatchedChannel());
         channel.renewedNsByNode.put(nodeId, nowNs);
         if (channel.last > lastOfNode)
@@ -66,9 +86,12 @@ final class ChannelWatchers
 
     synchronized void expire(final long nowNs)
     {
+        final long leaseNs = watches == WATCHES_MAX ? SHORT_LEASE_NS : LEASE_NS;
         channels.values().removeIf((channel) ->
         {
-            channel.renewedNsByNode.values().removeIf((renewedNs) -> nowNs - renewedNs > LEASE_NS);
+            watches -= channel.renewedNsByNode.size();
+            channel.renewedNsByNode.values().removeIf((renewedNs) -> nowNs - renewedNs > leaseNs);
+            watches += channel.renewedNsByNode.size();
             return channel.renewedNsByNode.isEmpty();
         });
     }

@@ -16,6 +16,9 @@ import java.util.concurrent.TimeUnit;
 /** Stores a private message in the recipient's inbox, and among the sent messages of its sender. */
 final class PrivateMessages
 {
+    /** Accounts whose rates this node keeps at a time. A further sender is refused with CHAT_STRANGERS_TOO_MANY. */
+    static final int SENDERS_MAX = 10_000;
+
     /** Messages a minute that one account may send to accounts that are not its friends. */
     private static final int STRANGERS_MAX = 20;
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
@@ -70,7 +73,7 @@ final class PrivateMessages
             return true;
         }
         final long fullNs = (rate == null || rate.fullNs - nowNs < 0 ? nowNs : rate.fullNs) + MINUTE_NS / STRANGERS_MAX;
-        if (fullNs - nowNs > MINUTE_NS)
+        if (fullNs - nowNs > MINUTE_NS || rate == null && rates.size() == SENDERS_MAX)
         {
             return false;
         }

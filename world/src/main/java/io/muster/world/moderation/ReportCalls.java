@@ -22,6 +22,9 @@ public final class ReportCalls
     /** Messages that an account may report to this node in one hour. More are refused with REPORTS_TOO_MANY. */
     static final int PER_HOUR_MAX = 10;
 
+    /** Accounts that may report to this node in one hour. More are refused with REPORTS_TOO_MANY. */
+    static final int REPORTERS_MAX = 10_000;
+
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
     private final Map<Long, Set<Long>> idsByReporter = new HashMap<>();
@@ -100,6 +103,10 @@ public final class ReportCalls
             hourStartNs = nowNs;
         }
 
+        if (idsByReporter.size() == REPORTERS_MAX && !idsByReporter.containsKey(accountId))
+        {
+            return false;
+        }
         final Set<Long> ids = idsByReporter.computeIfAbsent(accountId, (reporter) -> new HashSet<>());
         return ids.contains(id) || ids.size() < PER_HOUR_MAX && ids.add(id);
     }

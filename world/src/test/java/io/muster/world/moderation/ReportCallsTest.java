@@ -1,6 +1,5 @@
 package io.muster.world.moderation;
 
-import io.aeron.logbuffer.FragmentHandler;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatKind;
@@ -17,7 +16,7 @@ import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
-import io.muster.world.link.WorldBackend;
+import io.muster.world.link.SentMessages;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.stream.EventPublisher;
 import org.agrona.DirectBuffer;
@@ -31,7 +30,7 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-class ReportCallsTest implements WorldBackend
+class ReportCallsTest
 {
     private static final long ADA = 7;
     private static final long BOB = 8;
@@ -43,7 +42,6 @@ class ReportCallsTest implements WorldBackend
     private final Chat chat = new Chat(store, outbox);
     private final ReportQueue queue = new ReportQueue(store, EventPublisher.OFF);
     private final ReportCalls calls = new ReportCalls(queue, chat, outbox);
-    private RefusalCode refusal;
 
     @Test
     void shouldAcceptAPrivateMessageOnlyFromItsRecipient()
@@ -75,6 +73,16 @@ class ReportCallsTest implements WorldBackend
         assertEquals(RefusalCode.NONE, report(ADA, LOBBY, last));
     }
 
+    @Test
+    void shouldLimitTheReportersOfAnHour()
+    {
+        post(LOBBY, 1);
+        IntStream.rangeClosed(1, ReportCalls.REPORTERS_MAX).forEach((accountId) -> report(accountId, LOBBY, 2));
+
+        assertEquals(RefusalCode.REPORTS_TOO_MANY, report(ReportCalls.REPORTERS_MAX + 1, LOBBY, 1));
+        assertEquals(RefusalCode.NONE, report(ADA, LOBBY, 1));
+    }
+
     private void post(final long channelId, final int id)
     {
         chat.post(channelId, id, new ChatEntry(ChatEntryKind.TEXT, BOB, 1, 0, "text " + id)).join();
@@ -85,47 +93,12 @@ class ReportCallsTest implements WorldBackend
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         new ReportMessageEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .channelId(channelId).number(number).reason("rude");
-        refusal = null;
         calls.on(new Caller(3, 1, 1, accountId, 0, 0, 0),
             new ReportMessageDecoder().wrapAndApplyHeader(buffer, 0, header));
-        outbox.flush(this);
-
-        return refusal;
-    }
-
-    @Override
-    public void sendPacket(final int nodeId, final DirectBuffer packet, final int length)
-    {
+        final DirectBuffer packet = SentMessages.of(outbox).get(0);
         final DirectBuffer reply = new UnsafeBuffer(0, 0);
         new PlayerReplyDecoder().wrapAndApplyHeader(packet, 0, header).wrapMessage(reply);
-        refusal = FrameSchema.templateId(reply, 0) == MessageReportedDecoder.TEMPLATE_ID ?
+        return FrameSchema.templateId(reply, 0) == MessageReportedDecoder.TEMPLATE_ID ?
             RefusalCode.NONE : new CallRefusedDecoder().wrapAndApplyHeader(reply, 0, header).code();
-    }
-
-    @Override
-    public int poll(final long nowNs, final FragmentHandler packets)
-    {
-        return 0;
-    }
-
-    @Override
-    public boolean sendCommand(final DirectBuffer command, final int offset, final int length)
-    {
-        return false;
-    }
-
-    @Override
-    public void onPeerUp(final int nodeId, final String playEndpoint)
-    {
-    }
-
-    @Override
-    public void onPeerGone(final int nodeId)
-    {
-    }
-
-    @Override
-    public void close()
-    {
     }
 }
