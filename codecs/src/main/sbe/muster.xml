@@ -2393,15 +2393,14 @@
     </sbe:message>
     <sbe:message name="LeaderboardChanged" id="653" semanticType="master>world" sinceVersion="5" description="The reply to a command with a key">
         <field name="key" id="1" type="int64"/>
-        <field name="archiveId" id="2" type="int64" description="Of the leaderboard"/>
-        <field name="value" id="3" type="int64" description="This and the next four fields describe the entry after a score or before a strike; otherwise they are 0"/>
-        <field name="instanceId" id="4" type="int64"/>
-        <field name="tick" id="5" type="int32"/>
-        <field name="subValue" id="6" type="int32"/>
-        <field name="rank" id="7" type="int32"/>
-        <field name="season" id="8" type="int32" description="The season that the command has changed"/>
-        <field name="code" id="9" type="RefusalCode" description="NONE if the command is applied"/>
-        <field name="isRepeated" id="10" type="BooleanType" description="TRUE if the key was applied before; then the fields before code are 0"/>
+        <field name="value" id="2" type="int64" description="This and the next four fields describe the entry after a score or before a strike; otherwise they are 0"/>
+        <field name="instanceId" id="3" type="int64"/>
+        <field name="tick" id="4" type="int32"/>
+        <field name="subValue" id="5" type="int32"/>
+        <field name="rank" id="6" type="int32"/>
+        <field name="season" id="7" type="int32" description="The season that the command has changed"/>
+        <field name="code" id="8" type="RefusalCode" description="NONE if the command is applied"/>
+        <field name="isRepeated" id="9" type="BooleanType" description="TRUE if the key was applied before; then the fields before code are 0"/>
     </sbe:message>
     <sbe:message name="SeasonUnscheduled" id="654" semanticType="master>world" sinceVersion="5" description="The end of a season is not known. Repeated until ScheduleSeason arrives">
         <field name="seasonId" id="1" type="int64"/>
@@ -2531,6 +2530,9 @@
             <data name="name" id="12" type="nameString" description="Empty for a deleted account"/>
         </group>
         <data name="next" id="13" type="cursorString" description="Empty on the last page"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardDeleted" id="666" semanticType="master>world" sinceVersion="5" description="An entry of the feed: the store must erase the closed seasons of a leaderboard">
+        <field name="archiveId" id="1" type="int64"/>
     </sbe:message>
     <sbe:message name="GameScored" id="670" semanticType="game>game" sinceVersion="5" description="During the previous call the game made a score">
         <field name="instanceId" id="1" type="int64"/>

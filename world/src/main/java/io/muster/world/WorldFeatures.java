@@ -18,6 +18,7 @@ import io.muster.codecs.FindProfileDecoder;
 import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.GuildOverruledDecoder;
 import io.muster.codecs.LeaderboardChangedDecoder;
+import io.muster.codecs.LeaderboardDeletedDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.ListGuildDocumentsDecoder;
@@ -82,6 +83,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
@@ -124,19 +126,23 @@ public final class WorldFeatures
 
     public WorldFeatures(final Outbox outbox, final Store store, final AccountMessages accounts)
     {
-        this(outbox, store, accounts, EventPublisher.OFF);
+        this(outbox, store, accounts, EventPublisher.OFF, (warning) -> {});
     }
 
     public WorldFeatures(
-        final Outbox outbox, final Store store, final AccountMessages accounts, final EventPublisher events)
+        final Outbox outbox,
+        final Store store,
+        final AccountMessages accounts,
+        final EventPublisher events,
+        final Consumer<String> warnings)
     {
         this.outbox = outbox;
         this.accounts = accounts;
         this.events = events;
         masterEvents = new MasterEvents(events);
         gameEvents = new GameEvents(events, outbox);
-        feed = new FeedReader(this::onFeed, events::stored, outbox);
-        leaderboards = Leaderboards.of(store, outbox, accounts.profiles());
+        feed = new FeedReader(this::onFeed, events::stored, outbox, warnings);
+        leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), warnings);
         chat = new Chat(store, outbox);
         chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles());
         mutes = new MuteCommands(outbox, events);
@@ -146,7 +152,7 @@ public final class WorldFeatures
         playerReads = new PlayerReads(store, outbox, collections);
         guildCalls = new GuildCalls(store, outbox, playerReads);
         guildOperations = new GuildOperations(store, outbox);
-        guildFeed = new GuildFeed(store, outbox);
+        guildFeed = new GuildFeed(store, outbox, warnings);
         playerWrites = new PlayerWrites(store, outbox, collections);
         friends = new FriendCalls(store, accounts.profiles(), outbox);
         profiles = new ProfileCalls(accounts.profiles(), outbox);
@@ -202,6 +208,8 @@ public final class WorldFeatures
             case LossNotedDecoder.TEMPLATE_ID ->
                 masterEvents.on(entry, new LossNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case GuildChangedDecoder.TEMPLATE_ID -> guildFeed.apply(entry);
+            case LeaderboardDeletedDecoder.TEMPLATE_ID ->
+                leaderboards.seasons().on(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header));
             case AccountMuteChangedDecoder.TEMPLATE_ID ->
                 mutes.on(entry, new AccountMuteChangedDecoder().wrapAndApplyHeader(message, 0, header));
             default -> CompletableFuture.completedFuture(null);

@@ -29,9 +29,9 @@ import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.ChatPages;
+import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
-import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
@@ -93,7 +93,7 @@ public final class WorldNode implements Node
         final Accounts accounts = resources.add(
             new Accounts(accountSettings, store, outbox, counters, System::currentTimeMillis, WorldNode::warn))
             .start(onFailure);
-        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events);
+        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events, WorldNode::warn);
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),

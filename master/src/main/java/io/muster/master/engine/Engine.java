@@ -157,7 +157,7 @@ public final class Engine
         final Guilds guilds = new Guilds(directories, events, feed, blocks, presences, clock);
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
-        final Leaderboards leaderboards = new Leaderboards(directories, events, clock, world::isDeleted);
+        final Leaderboards leaderboards = new Leaderboards(directories, events, feed, clock, world::isDeleted);
         final SeatRequests seatRequests = new SeatRequests(directories, events, placement, seats, codes, clock);
         parties = new Parties(directories, events, matchmaking, seatRequests, blocks, presences, clock);
 

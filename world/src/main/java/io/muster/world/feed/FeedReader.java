@@ -2,20 +2,25 @@ package io.muster.world.feed;
 
 import io.muster.codecs.AcknowledgeFeedEncoder;
 import io.muster.codecs.FeedAppendedDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.world.link.Outbox;
+import io.muster.world.link.ReadRefusal;
+import io.muster.world.sql.DatabaseException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Hands the entries of the master's feed to the features, one at a time, and acknowledges the entries that have had
  * their effect. An entry whose future fails is repeated a second later, and the later entries wait. So a feature
- * completes the future normally if a repeat cannot help.
+ * completes the future normally if a repeat cannot help. An entry that the database rejects is logged and skipped.
  */
 public final class FeedReader
 {
@@ -25,6 +30,7 @@ public final class FeedReader
     private final Function<FeedEntry, CompletableFuture<?>> features;
     private final Supplier<CompletableFuture<?>> eventsStored;
     private final Outbox outbox;
+    private final Consumer<String> warnings;
 
     private FeedEntry present;
     private CompletableFuture<?> effect;
@@ -40,11 +46,13 @@ public final class FeedReader
     public FeedReader(
         final Function<FeedEntry, CompletableFuture<?>> features,
         final Supplier<CompletableFuture<?>> eventsStored,
-        final Outbox outbox)
+        final Outbox outbox,
+        final Consumer<String> warnings)
     {
         this.features = features;
         this.eventsStored = eventsStored;
         this.outbox = outbox;
+        this.warnings = warnings;
     }
 
     /** A node that becomes the reader again gets all entries again, so the master's window bounds those that wait. */
@@ -68,12 +76,27 @@ public final class FeedReader
         while (isReady(nowNs) && !waiting.isEmpty())
         {
             present = waiting.getFirst();
-            effect = features.apply(present);
+            effect = apply(present);
             effect.whenComplete((result, error) -> outbox.wake());
             started++;
         }
 
         return started + acknowledge();
+    }
+
+    private CompletableFuture<?> apply(final FeedEntry entry)
+    {
+        return features.apply(entry).exceptionally((error) ->
+        {
+            final Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+            if (ReadRefusal.codeOf(cause, RefusalCode.NONE) == RefusalCode.STORE_REJECTED ||
+                cause instanceof DatabaseException failure && failure.isRejected())
+            {
+                warnings.accept("entry " + entry.number() + " of the feed is skipped, because the store rejects it");
+                return null;
+            }
+            throw new CompletionException(cause);
+        });
     }
 
     /** Takes the result of the present entry. @return true if an entry may start. */

@@ -5,7 +5,6 @@ import io.muster.codecs.LeaderboardChangedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
-import io.muster.world.store.Store;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,18 +17,16 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class LeaderboardChanges
 {
     private final Map<Long, CompletableFuture<ChangedScore>> pending = new ConcurrentHashMap<>();
-    private final SeasonArchive archive;
     private final Outbox outbox;
 
     /** The result of a change, with the entry after a score or before a strike. A repetition has only zeros. */
     public record ChangedScore(
-        boolean isRepeated, long archiveId, int season, int rank, long value, int subValue, long instanceId, int tick)
+        boolean isRepeated, int season, int rank, long value, int subValue, long instanceId, int tick)
     {
     }
 
-    public LeaderboardChanges(final Store store, final Outbox outbox)
+    public LeaderboardChanges(final Outbox outbox)
     {
-        archive = new SeasonArchive(store);
         this.outbox = outbox;
     }
 
@@ -42,12 +39,6 @@ public final class LeaderboardChanges
         return reply;
     }
 
-    /** Erases the closed seasons of a leaderboard that was deleted. */
-    public CompletableFuture<Void> eraseSeasons(final long archiveId)
-    {
-        return archive.erase(archiveId);
-    }
-
     public void on(final LeaderboardChangedDecoder event)
     {
         final CompletableFuture<ChangedScore> reply = pending.get(event.key());
@@ -57,7 +48,7 @@ public final class LeaderboardChanges
         }
         else if (reply != null)
         {
-            reply.complete(new ChangedScore(event.isRepeated() == BooleanType.TRUE, event.archiveId(), event.season(),
+            reply.complete(new ChangedScore(event.isRepeated() == BooleanType.TRUE, event.season(),
                 event.rank(), event.value(), event.subValue(), event.instanceId(), event.tick()));
         }
     }

@@ -4,14 +4,17 @@ import io.muster.world.link.Outbox;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 
+import java.util.function.Consumer;
+
 /** The parts of leaderboards in a world node. */
 public record Leaderboards(
     LeaderboardReader reader, LeaderboardCalls calls, LeaderboardChanges changes, SeasonKeeper seasons)
 {
-    public static Leaderboards of(final Store store, final Outbox outbox, final Profiles profiles)
+    public static Leaderboards of(
+        final Store store, final Outbox outbox, final Profiles profiles, final Consumer<String> warnings)
     {
         final LeaderboardReader reader = new LeaderboardReader(outbox.queries(), store, profiles);
-        return new Leaderboards(reader, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(store, outbox),
-            new SeasonKeeper(store, outbox));
+        return new Leaderboards(reader, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(outbox),
+            new SeasonKeeper(store, outbox, warnings));
     }
 }

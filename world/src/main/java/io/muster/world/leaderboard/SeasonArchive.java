@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 
 /**
  * The closed seasons in the store. The entries of a season are a list of blocks with an owner of its own. A list of the
@@ -110,13 +109,15 @@ record SeasonArchive(Store store)
             dropped < 1 ? CompletableFuture.completedFuture(null) : store.erase(Owners.ofBoard(archiveId, dropped)));
     }
 
-    /** Erases all seasons of a deleted leaderboard. */
+    /** Erases all seasons of a deleted leaderboard. Their list goes last, so that a repeat finds those that remain. */
     CompletableFuture<Void> erase(final long archiveId)
     {
-        return seasons(archiveId).thenCompose((seasons) -> CompletableFuture.allOf(
-            IntStream.concat(seasons.stream().mapToInt(ClosedSeason::season), IntStream.of(0))
-                .mapToObj((season) -> store.erase(Owners.ofBoard(archiveId, season)))
-                .toArray(CompletableFuture<?>[]::new)));
+        return seasons(archiveId)
+            .thenCompose((seasons) -> CompletableFuture.allOf(seasons.stream()
+            .map((it) -> store.erase(Owners.ofBoard(archiveId, it.season()))).toArray(CompletableFuture<?>[]::new)))
+            .thenCompose((ignored) -> store.erase(seasonsOf(archiveId).owner()))
+            .exceptionallyCompose((error) -> ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.OWNER_DELETED ?
+            CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(error));
     }
 
     private CompletableFuture<List<ListEntry>> read(final ListKey list, final ListRange range)

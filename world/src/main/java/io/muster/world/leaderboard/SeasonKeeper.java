@@ -1,19 +1,19 @@
 package io.muster.world.leaderboard;
 
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardDeletedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReleaseSeasonEncoder;
 import io.muster.codecs.ScheduleSeasonEncoder;
 import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonUnscheduledDecoder;
-import io.muster.codecs.WriteResult;
 import io.muster.codecs.leaderboard.SeasonRewards;
 import io.muster.codecs.leaderboard.SeasonSchedule;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.Writers;
 import io.muster.world.link.Outbox;
-import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
+import io.muster.world.store.RepeatedWrites;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Does the steps of a season that the master asks for. The master repeats a request until the step is done, so a failed
@@ -31,8 +32,9 @@ public final class SeasonKeeper
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
     private final RankQueries ranks;
     private final SeasonArchive archive;
-    private final Store store;
+    private final RepeatedWrites writes;
     private final Outbox outbox;
+    private final Consumer<String> warnings;
 
     private record ClosingSeason(long seasonId, long archiveId, long board, ClosedSeason closed, SeasonRewards rewards)
     {
@@ -43,12 +45,19 @@ public final class SeasonKeeper
         }
     }
 
-    public SeasonKeeper(final Store store, final Outbox outbox)
+    public SeasonKeeper(final Store store, final Outbox outbox, final Consumer<String> warnings)
     {
         ranks = new RankQueries(outbox.queries());
         archive = new SeasonArchive(store);
-        this.store = store;
+        writes = new RepeatedWrites(store);
         this.outbox = outbox;
+        this.warnings = warnings;
+    }
+
+    /** Applies an entry of the feed. The future fails if the entry must be repeated. */
+    public CompletableFuture<Void> on(final LeaderboardDeletedDecoder entry)
+    {
+        return archive.erase(entry.archiveId());
     }
 
     public void on(final SeasonUnscheduledDecoder event)
@@ -129,11 +138,12 @@ public final class SeasonKeeper
             .map((it) -> Change.add(it.getKey(), it.getValue(), reason)).toList();
         final long writer = Writers.ofOperator(Owners.ofBoard(season.archiveId, season.closed.season()));
         return grants.isEmpty() ? CompletableFuture.completedFuture(null) :
-            store.write(new Write(entry.accountId(), writer, 1, 0, 0, false, grants)).thenAccept((outcome) ->
+            writes.write(new Write(entry.accountId(), writer, 1, 0, 0, false, grants)).thenAccept((code) ->
             {
-                if (outcome.result() == WriteResult.UNKNOWN || outcome.code() == RefusalCode.STORE_REJECTED)
+                if (code != RefusalCode.NONE)
                 {
-                    throw new ReadRefusal(outcome.code());
+                    warnings.accept("the ledger of account " + entry.accountId() + " refuses the reward " +
+                        season.rewards.ofRank(entry.rank()) + " for " + reason + " with " + code);
                 }
             });
     }

@@ -132,12 +132,7 @@ public record LeaderboardPages(LeaderboardReader reader, LeaderboardChanges chan
 
     private ObjectNode delete(final JsonNode arguments)
     {
-        final ChangedScore changed = change(arguments, LeaderboardChange.DELETE);
-        if (!changed.isRepeated())
-        {
-            await(changes.eraseSeasons(changed.archiveId()));
-        }
-        return resultOf("deleted", changed);
+        return resultOf("deleted", change(arguments, LeaderboardChange.DELETE));
     }
 
     private ChangedScore change(final JsonNode arguments, final LeaderboardChange change)
@@ -196,7 +191,7 @@ public record LeaderboardPages(LeaderboardReader reader, LeaderboardChanges chan
         {
             case LEADERBOARD_UNKNOWN, SEASON_UNKNOWN, SCORE_UNKNOWN -> ErrorCode.LEADERBOARD_NOT_FOUND;
             case SCORE_CURSOR_INVALID, LIMIT_OUT_OF_RANGE -> ErrorCode.OPTION_INVALID;
-            case STORE_AWAY, ACCOUNTS_AWAY, AUTH_BUSY, MASTER_UNAVAILABLE, QUERIES_FULL ->
+            case STORE_AWAY, ACCOUNTS_AWAY, AUTH_BUSY, MASTER_UNAVAILABLE, QUERIES_FULL, FEED_FULL ->
                 ErrorCode.WORLD_DATABASE_AWAY;
             default -> ErrorCode.LEADERBOARD_CHANGE_REFUSED;
         };

@@ -4,15 +4,23 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.FindScoresDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardDeletedDecoder;
+import io.muster.codecs.LeaderboardDeletedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReleaseSeasonDecoder;
 import io.muster.codecs.ScoresFoundEncoder;
 import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonClosedEncoder;
+import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
+import io.muster.world.store.Change;
 import io.muster.world.store.MemoryStore;
+import io.muster.world.store.RepeatedWrites;
+import io.muster.world.store.Write;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
@@ -23,6 +31,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The test is the master. Its closed season has the accounts from 1 on in that order, with falling values. */
 class SeasonKeeperTest implements WorldBackend
@@ -30,12 +39,16 @@ class SeasonKeeperTest implements WorldBackend
     private static final long SEASON_ID = 9;
     private static final long ARCHIVE_ID = 1_000;
 
-    private final MemoryStore store = new MemoryStore(() -> 1);
+    private final MemoryStore store = new MemoryStore(() -> 1, this::execute, 1);
     private final SeasonArchive archive = new SeasonArchive(store);
     private final Outbox outbox = new Outbox(() -> {});
-    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox);
+    private final List<String> warnings = new ArrayList<>();
+    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, warnings::add);
     private final List<Long> released = new ArrayList<>();
     private int total;
+
+    /** The store is away for the one operation that counts this number down to 0. */
+    private int untilOutage;
     private long topValue = 500;
     /** The store loses its first reply after the query for the entries behind this rank. */
     private long failingRank = -1;
@@ -78,6 +91,46 @@ class SeasonKeeperTest implements WorldBackend
         close(80);
 
         assertEquals(List.of(SEASON_ID), released);
+    }
+
+    @Test
+    void shouldLogRefusedRewardsAndStillCloseTheSeason()
+    {
+        store.write(new Write(1, 1, 1, 0, 0, false, List.of(Change.add("coins", StoreLimits.BALANCE_MAX, "gift"))));
+        store.setRejected(2, true);
+
+        LongStream.rangeClosed(0, RepeatedWrites.REJECTIONS_MAX).forEach((attempt) -> close(3));
+
+        assertEquals(List.of(SEASON_ID), released);
+        assertEquals(10, coinsOf(3));
+        assertEquals(List.of(
+            "the ledger of account 1 refuses the reward {coins=110} for laps season 1 #1 with BALANCE_TOO_HIGH",
+            "the ledger of account 2 refuses the reward {coins=10} for laps season 1 #2 with STORE_REJECTED"),
+            warnings.stream().distinct().toList());
+    }
+
+    @Test
+    void shouldEraseTheSeasonsOfADeletedLeaderboardInARepeat()
+    {
+        close(3);
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        new LeaderboardDeletedEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).archiveId(ARCHIVE_ID);
+        final LeaderboardDeletedDecoder entry =
+            new LeaderboardDeletedDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+        untilOutage = 2;
+        assertTrue(keeper.on(entry).isCompletedExceptionally());
+
+        keeper.on(entry).join();
+        keeper.on(entry).join();
+
+        assertEquals(RefusalCode.OWNER_DELETED, store.peek(Owners.ofBoard(ARCHIVE_ID, 1)).code());
+        assertEquals(RefusalCode.OWNER_DELETED, store.peek(Owners.ofBoard(ARCHIVE_ID, 0)).code());
+    }
+
+    private void execute(final Runnable operation)
+    {
+        store.setAway(--untilOutage == 0);
+        operation.run();
     }
 
     private void close(final int entries)

@@ -77,8 +77,8 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
-                (outbox) -> started(
-                    new WorldFeatures(outbox, store, new SimulatedLogins(outbox), stream.newPublisher(outbox)))));
+                (outbox) -> started(new WorldFeatures(
+                    outbox, store, new SimulatedLogins(outbox), stream.newPublisher(outbox), (warning) -> {}))));
         }
         worldNodes.forEach(world::add);
         world.players().addFacet((player) ->

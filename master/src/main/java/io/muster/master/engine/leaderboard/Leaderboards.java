@@ -5,6 +5,7 @@ import io.muster.codecs.ChangeLeaderboardDecoder;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChangedEncoder;
+import io.muster.codecs.LeaderboardDeletedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
@@ -18,6 +19,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.slab.Slab;
@@ -32,6 +34,7 @@ import java.util.function.LongPredicate;
 public final class Leaderboards implements Feature
 {
     private final LeaderboardChangedEncoder reply = new LeaderboardChangedEncoder();
+    private final LeaderboardDeletedEncoder deleted = new LeaderboardDeletedEncoder();
     private final BoardDirectory boards;
     private final SeasonDirectory seasons;
     private final ScoreDirectory scores;
@@ -40,6 +43,7 @@ public final class Leaderboards implements Feature
     private final LeaderboardQueries queries;
     private final OutboxWriter outboxes;
     private final RefusalCounts refusals;
+    private final Feed feed;
     private final LogClock clock;
     private final LongPredicate isDeleted;
     /** Closing a season sends events, so the reply has a buffer of its own until it is sent. */
@@ -51,7 +55,11 @@ public final class Leaderboards implements Feature
      * @param isDeleted   true for an account that was deleted lately, and for which a game may still score.
      */
     public Leaderboards(
-        final Directories directories, final Events events, final LogClock clock, final LongPredicate isDeleted)
+        final Directories directories,
+        final Events events,
+        final Feed feed,
+        final LogClock clock,
+        final LongPredicate isDeleted)
     {
         boards = new BoardDirectory(directories.tables());
         seasons = new SeasonDirectory(directories.tables(), boards);
@@ -61,6 +69,7 @@ public final class Leaderboards implements Feature
         refusals = events.refusals();
         cycle = new SeasonCycle(boards, seasons, scores, directories.nodes(), outboxes, clock);
         queries = new LeaderboardQueries(boards, seasons, scores, directories.guildMembers());
+        this.feed = feed;
         this.clock = clock;
         this.isDeleted = isDeleted;
     }
@@ -125,7 +134,7 @@ public final class Leaderboards implements Feature
             return RefusalCode.NONE;
         }
 
-        describe(board, cycle.advance(board), Slab.NONE);
+        describe(cycle.advance(board), Slab.NONE);
         boards.slab.put(board, BoardDirectory.IS_DECLARED, isOfGame ? 1 : 0);
         if (boards.setTexts(board, command))
         {
@@ -163,7 +172,7 @@ public final class Leaderboards implements Feature
             scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
         if (code == RefusalCode.NONE && command.key() != 0)
         {
-            describe(board, season, scores.find(season, command.accountId()));
+            describe(season, scores.find(season, command.accountId()));
         }
         return code;
     }
@@ -182,20 +191,20 @@ public final class Leaderboards implements Feature
         final int season = cycle.advance(board);
         return switch (command.change())
         {
-            case STRIKE -> strike(board, season, scores.find(season, command.accountId()));
+            case STRIKE -> strike(season, scores.find(season, command.accountId()));
             case CLOSE -> close(board, season);
             case DELETE -> delete(board, season);
             default -> RefusalCode.FRAME_MALFORMED;
         };
     }
 
-    private RefusalCode strike(final int board, final int season, final int entry)
+    private RefusalCode strike(final int season, final int entry)
     {
         if (entry == Slab.NONE)
         {
             return RefusalCode.SCORE_UNKNOWN;
         }
-        describe(board, season, entry);
+        describe(season, entry);
         scores.remove(entry);
         return RefusalCode.NONE;
     }
@@ -206,7 +215,7 @@ public final class Leaderboards implements Feature
         {
             return RefusalCode.LEADERBOARDS_FULL;
         }
-        describe(board, season, Slab.NONE);
+        describe(season, Slab.NONE);
         cycle.close(board, Math.max(clock.timestampMs(), seasons.slab.get(season, SeasonDirectory.STARTS_MS)));
         return RefusalCode.NONE;
     }
@@ -218,8 +227,14 @@ public final class Leaderboards implements Feature
         {
             return RefusalCode.LEADERBOARD_BUSY;
         }
-        describe(board, season, Slab.NONE);
+        if (!feed.hasRoom(1, MessageHeaderEncoder.ENCODED_LENGTH + LeaderboardDeletedEncoder.BLOCK_LENGTH))
+        {
+            return RefusalCode.FEED_FULL;
+        }
+        describe(season, Slab.NONE);
         seasons.slab.put(season, SeasonDirectory.STATE, SeasonDirectory.RELEASED);
+        feed.append(deleted.wrapAndApplyHeader(feed.scratch(), 0, feed.header())
+            .archiveId(boards.slab.get(board, BoardDirectory.ARCHIVE_ID)).limit());
         boards.remove(board);
         return RefusalCode.NONE;
     }
@@ -248,10 +263,9 @@ public final class Leaderboards implements Feature
         return true;
     }
 
-    private void describe(final int board, final int season, final int entry)
+    private void describe(final int season, final int entry)
     {
-        reply.archiveId(boards.slab.get(board, BoardDirectory.ARCHIVE_ID))
-            .season((int)seasons.slab.get(season, SeasonDirectory.NUMBER));
+        reply.season((int)seasons.slab.get(season, SeasonDirectory.NUMBER));
         if (entry != Slab.NONE)
         {
             reply.rank(scores.rank(entry)).value(scores.value(entry)).subValue(scores.subValue(entry))

@@ -4,11 +4,13 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeGuildEncoder;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
+import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FindScoresEncoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChange;
+import io.muster.codecs.LeaderboardDeletedDecoder;
 import io.muster.codecs.LeaderboardView;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -130,6 +132,23 @@ class LeaderboardsTest
         score(game, 0, 8, 2, 0);
 
         assertEquals(List.of("9=1/0"), entries(log.engine(), 0));
+    }
+
+    @Test
+    void shouldLeaveTheErasureOfADeletedLeaderboardInTheFeed()
+    {
+        define(ScoreOperator.BEST, "");
+        final long archiveId = log.timestampMs() + 1;
+
+        world.send((it) -> it.add((buffer, at) -> new ChangeLeaderboardEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(5).board(BOARD).change(LeaderboardChange.DELETE).encodedLength()));
+
+        assertEquals(List.of(archiveId), world.receive(FeedAppendedDecoder.TEMPLATE_ID, (buffer, at) ->
+        {
+            final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
+            new FeedAppendedDecoder().wrapAndApplyHeader(buffer, at, new MessageHeaderDecoder()).wrapMessage(entry);
+            return new LeaderboardDeletedDecoder().wrapAndApplyHeader(entry, 0, new MessageHeaderDecoder()).archiveId();
+        }));
     }
 
     @Test

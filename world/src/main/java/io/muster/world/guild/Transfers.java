@@ -1,0 +1,131 @@
+package io.muster.world.guild;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.Writers;
+import io.muster.world.link.ReadRefusal;
+import io.muster.world.store.Change;
+import io.muster.world.store.RepeatedWrites;
+import io.muster.world.store.Store;
+import io.muster.world.store.Write;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Moves assets between a guild and an account. A future fails if the transfer must be repeated. A transfer may be
+ * repeated after any step, also on two nodes at once. So each transfer has a writer of its own, and the store gives
+ * each repeated step its first outcome.
+ * <p>
+ * The store does not remember a write that the database has rejected, so a repeat could still apply that write. An
+ * empty write with the same number cancels the step for all repeats, and only then may a debit be refunded.
+ */
+final class Transfers
+{
+    /** The code of a step whose number an empty write has taken. */
+    private static final RefusalCode CANCELLED = RefusalCode.WRITE_DIVERGED;
+
+    private final Store store;
+    private final RepeatedWrites writes;
+    private final Consumer<String> warnings;
+
+    /** @param id equal in all repeats. */
+    record Transfer(long id, long from, long to, String asset, long amount, String reason)
+    {
+        /** @param sign of the amount; 0 for an empty write. */
+        private Write step(final long owner, final long number, final int sign)
+        {
+            return new Write(owner, Writers.ofWorld(TextHash.of("guild transfer " + id)), number, 0, 0, false,
+                sign == 0 ? List.of() : List.of(Change.add(asset, sign * amount, reason)));
+        }
+    }
+
+    Transfers(final Store store, final Consumer<String> warnings)
+    {
+        this.store = store;
+        writes = new RepeatedWrites(store);
+        this.warnings = warnings;
+    }
+
+    /**
+     * Debits one owner and credits the other. An empty write to the receiver comes first, so that nothing is debited
+     * for a receiver at which the credit could be neither stored nor cancelled.
+     */
+    CompletableFuture<RefusalCode> move(final Transfer transfer)
+    {
+        return writes.write(transfer.step(transfer.to, 1, 0))
+            .thenCompose((probe) ->
+            probe == RefusalCode.STORE_REJECTED ? done(probe) : addOrCancel(transfer, transfer.from, 1, -1))
+            .thenCompose((debit) -> debit == RefusalCode.NONE ? credit(transfer) : done(debit))
+            .thenApply((code) -> code == RefusalCode.STORE_REJECTED ? logIfRefused(transfer, code) :
+            code == CANCELLED ? RefusalCode.STORE_REJECTED : code);
+    }
+
+    /**
+     * The master has ordered the transfer before the end of its receiver, and an erased owner no longer knows whether
+     * it was credited. So the assets end with the receiver, since a refund could double them.
+     */
+    private CompletableFuture<RefusalCode> credit(final Transfer transfer)
+    {
+        return addOrCancel(transfer, transfer.to, 2, 1).thenCompose((code) -> switch (code)
+        {
+            case NONE, OWNER_DELETED -> done(RefusalCode.NONE);
+            case STORE_REJECTED -> done(code);
+            default -> writes.write(transfer.step(transfer.from, 2, 1))
+                .thenApply((refund) -> logIfRefused(transfer, refund)).thenApply((ignored) -> code);
+        });
+    }
+
+    private CompletableFuture<RefusalCode> addOrCancel(
+        final Transfer transfer, final long owner, final long number, final int sign)
+    {
+        return store.write(transfer.step(owner, number, sign)).thenCompose((outcome) -> switch (outcome.code())
+        {
+            case STORE_AWAY -> repeat();
+            case STORE_REJECTED -> cancel(transfer.step(owner, number, 0));
+            default -> done(outcome.code());
+        });
+    }
+
+    /** The empty write diverges if another node has stored the step meanwhile. A repeat then reads that outcome. */
+    private CompletableFuture<RefusalCode> cancel(final Write empty)
+    {
+        return writes.write(empty).thenCompose((code) ->
+            code == RefusalCode.WRITE_DIVERGED ? repeat() : done(code == RefusalCode.NONE ? CANCELLED : code));
+    }
+
+    /**
+     * Moves a whole balance of a guild that has ended. No transfer can follow the end, so the receiver is credited
+     * first, and a repeat finds each balance that is not debited yet.
+     */
+    CompletableFuture<RefusalCode> payOut(final Transfer transfer)
+    {
+        return writes.write(transfer.step(transfer.to, 1, 1))
+            .thenCompose((code) ->
+            code == RefusalCode.NONE ? writes.write(transfer.step(transfer.from, 1, -1)) : done(code))
+            .thenApply((code) -> logIfRefused(transfer, code));
+    }
+
+    private RefusalCode logIfRefused(final Transfer transfer, final RefusalCode code)
+    {
+        if (code != RefusalCode.NONE && code != RefusalCode.OWNER_DELETED)
+        {
+            warnings.accept("the transfer of " + transfer.asset + "=" + transfer.amount + " of account " +
+                (Owners.isAccount(transfer.to) ? transfer.to : transfer.from) + " (" + transfer.reason +
+                ") is given up with " + code + "; check the ledger, and grant what is missing");
+        }
+        return code;
+    }
+
+    private static CompletableFuture<RefusalCode> done(final RefusalCode code)
+    {
+        return CompletableFuture.completedFuture(code);
+    }
+
+    private static CompletableFuture<RefusalCode> repeat()
+    {
+        return CompletableFuture.failedFuture(new ReadRefusal(RefusalCode.STORE_AWAY));
+    }
+}
