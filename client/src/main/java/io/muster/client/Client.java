@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 
 /**
  * The connections of any number of players, and their common list of session nodes. A client has no thread: call
@@ -181,6 +182,13 @@ public final class Client implements AutoCloseable
     NodeAddresses addresses()
     {
         return addresses;
+    }
+
+    /** Returns null for no TLS. After an initial {@code wss://} address, no listed node turns TLS off. */
+    SSLContext tlsFor(final SessionNode node)
+    {
+        final boolean isRequired = node.isSecure() || settings.sessionNodes.stream().anyMatch(SessionNode::isSecure);
+        return settings.tls == null && isRequired ? Trust.system() : settings.tls;
     }
 
     KnownNodes nodes()

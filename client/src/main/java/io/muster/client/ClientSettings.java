@@ -15,7 +15,8 @@ public final class ClientSettings
 
     /**
      * The certificates to trust, from {@link Trust}; null for no TLS. With a value every connection uses TLS, and the
-     * certificate of a node must be for the host name by which the client reaches it.
+     * certificate of a node must be for the host name by which the client reaches it. With a {@code wss}
+     * address, null stands for {@link Trust#system}.
      */
     public SSLContext tls;
 

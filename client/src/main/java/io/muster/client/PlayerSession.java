@@ -69,7 +69,6 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.settings = settings;
         this.listener = listener;
         connection = new Connection(this, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN));
-        connection.secure(settings.tls);
         publisher = new SessionPublisher(player, client, connection);
         adapter = new SessionAdapter(player, this, client);
     }
@@ -396,6 +395,8 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         if (address != null)
         {
             become(PlayerState.CONNECTING);
+            connection.secure(client.tlsFor(node));
+            connection.webSocket(node.url());
             connection.open(address, client.selector());
         }
     }

@@ -267,17 +267,7 @@ final class SessionAdapter
 
     private void on(final SessionNodesDecoder message)
     {
-        final List<SessionNode> nodes = new ArrayList<>();
-        for (final SessionNodesDecoder.NodesDecoder node : message.nodes())
-        {
-            final int tcpPort = node.tcpPort();
-            final SessionNode next = new SessionNode(node.nodeId(), node.host(), tcpPort);
-            if (SessionNode.isPort(tcpPort))
-            {
-                nodes.add(next);
-            }
-        }
-        client.onSessionNodes(nodes);
+        client.onSessionNodes(ListedNodes.read(message, session.node()));
     }
 
     private void on(final WelcomeDecoder message)

@@ -18,7 +18,8 @@ class SessionNodeTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"play.example.com", ":7000", "fd00::4:7000", "[fd00::4]", "host:0", "host:65536"})
+    @ValueSource(strings = {"play.example.com", ":7000", "fd00::4:7000", "[fd00::4]", "host:0", "host:65536",
+        "ws://", "ws:///path", "ws://host:0", "http://host:80", "ws://user@host"})
     void shouldRejectATextWithoutHostOrPort(final String text)
     {
         assertThrows(IllegalArgumentException.class, () -> SessionNode.of(text));

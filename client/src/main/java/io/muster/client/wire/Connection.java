@@ -2,6 +2,7 @@ package io.muster.client.wire;
 
 import io.muster.codecs.RefusalCode;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SelectionKey;
@@ -19,7 +21,8 @@ import javax.net.ssl.SSLContext;
 
 /**
  * A non-blocking TCP connection with frames: a FIX Simple Open Framing Header (length, then encoding type 0xEB50, both
- * big endian) and a message. It may use TLS, and can be opened again after it was closed or lost.
+ * big endian) and a message. With WebSocket, each message is one binary message without that header. The connection
+ * may use TLS, and can be opened again after it was closed or lost.
  * <p>
  * Outgoing frames are collected in a buffer of this connection until {@link #flush}. Incoming frames are read into a
  * buffer that all connections of a client share; only an incomplete frame is copied until the rest arrives.
@@ -53,6 +56,11 @@ public final class Connection implements AutoCloseable
     private InetSocketAddress peer;
     /** Null without TLS. */
     private TlsStream tls;
+    private URI webSocketUrl;
+    /** Null without WebSocket. */
+    private WebSocketFraming webSocket;
+    /** Null unless a WebSocket connection is being opened. */
+    private WebSocketHandshake handshake;
 
     /**
      * @param listener     receives events and frames.
@@ -74,6 +82,12 @@ public final class Connection implements AutoCloseable
         tlsContext = context;
     }
 
+    /** Makes later connections use WebSocket with the host and path of a URL, or no WebSocket for null. */
+    public void webSocket(final URI url)
+    {
+        webSocketUrl = url;
+    }
+
     /** Starts to connect; the listener is notified of the result. Closes an earlier connection first. */
     public void open(final InetSocketAddress address, final Selector selector)
     {
@@ -89,6 +103,8 @@ public final class Connection implements AutoCloseable
     {
         close();
         peer = address;
+        webSocket = webSocketUrl == null ? null : new WebSocketFraming(this);
+        handshake = webSocketUrl == null ? null : new WebSocketHandshake(webSocketUrl);
         try
         {
             channel = SocketChannel.open();
@@ -128,22 +144,34 @@ public final class Connection implements AutoCloseable
      */
     public int claim(final int length)
     {
-        final int frameLength = FRAME_HEADER_BYTES + length;
+        return claim(WebSocketFraming.BINARY, length);
+    }
+
+    private int claim(final int opcode, final int length)
+    {
+        final int frameLength = length +
+            (webSocket == null ? FRAME_HEADER_BYTES : WebSocketFraming.headerBytes(length));
         if (sendTail + frameLength > sendBuffer.capacity())
         {
             sendBuffer.putBytes(0, sendBuffer, sendHead, sendTail - sendHead);
             sendTail -= sendHead;
             sendHead = 0;
         }
-        if (channel == null || sendTail + frameLength > sendBuffer.capacity())
+        if (channel == null || handshake != null || sendTail + frameLength > sendBuffer.capacity())
         {
             return -1;
         }
-        sendBuffer.putInt(sendTail, frameLength, ByteOrder.BIG_ENDIAN);
-        sendBuffer.putShort(sendTail + Integer.BYTES, ENCODING_TYPE, ByteOrder.BIG_ENDIAN);
-        final int offset = sendTail + FRAME_HEADER_BYTES;
+        if (webSocket == null)
+        {
+            sendBuffer.putInt(sendTail, frameLength, ByteOrder.BIG_ENDIAN);
+            sendBuffer.putShort(sendTail + Integer.BYTES, ENCODING_TYPE, ByteOrder.BIG_ENDIAN);
+        }
+        else
+        {
+            webSocket.putHeader(sendBuffer, sendTail, opcode, length);
+        }
         sendTail += frameLength;
-        return offset;
+        return sendTail - length;
     }
 
     /** Returns the buffer for claimed messages. */
@@ -158,6 +186,10 @@ public final class Connection implements AutoCloseable
         if (sendHead == sendTail && tls == null || channel == null || !channel.isConnected())
         {
             return;
+        }
+        if (webSocket != null)
+        {
+            webSocket.mask(sendBuffer, sendTail);
         }
         try
         {
@@ -228,11 +260,39 @@ public final class Connection implements AutoCloseable
         sendTail = 0;
     }
 
+    void onMessage(final DirectBuffer buffer, final int offset, final int length)
+    {
+        frame.wrap(buffer, offset, length);
+        listener.onFrame(frame);
+    }
+
+    /** Replies with a pong, unless the send buffer is full. */
+    void onPing(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int at = claim(WebSocketFraming.PONG, length);
+        if (at >= 0)
+        {
+            sendBuffer.putBytes(at, buffer, offset, length);
+            flush();
+        }
+    }
+
     private void connected() throws IOException
     {
         tls = tlsContext == null ? null : new TlsStream(tlsContext, peer, channel);
         key.interestOps(tls == null ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
-        listener.onConnected();
+        if (handshake == null)
+        {
+            listener.onConnected();
+            return;
+        }
+        final String request = handshake.request();
+        if (request.length() > sendBuffer.capacity())
+        {
+            throw new IOException("the URL is longer than the send buffer");
+        }
+        sendTail = sendBuffer.putStringWithoutLengthAscii(0, request);
+        flush();
     }
 
     private void setWriteInterest(final boolean isInterested)
@@ -269,23 +329,53 @@ public final class Connection implements AutoCloseable
     }
 
     /** Stops if the listener closes or reopens the connection during a frame. */
-    private int readFrames(final int limit)
+    private int readFrames(final int limit) throws IOException
     {
         final SocketChannel current = channel;
         int offset = 0;
-        while (channel == current && limit - offset >= FRAME_HEADER_BYTES)
+        while (channel == current && offset < limit)
         {
-            final int length = receiveBuffer.getInt(offset, ByteOrder.BIG_ENDIAN);
-            if (!isFrame(length, receiveBuffer.getShort(offset + Integer.BYTES, ByteOrder.BIG_ENDIAN)) ||
-                limit - offset < length)
+            final int length = webSocket == null ?
+                readFrame(offset, limit - offset) : readWebSocket(offset, limit - offset);
+            if (length == 0)
             {
                 break;
             }
-            frame.wrap(receiveBuffer, offset + FRAME_HEADER_BYTES, length - FRAME_HEADER_BYTES);
-            listener.onFrame(frame);
             offset += length;
         }
         return offset;
+    }
+
+    /** Returns the length of the frame, or 0 if the frame is incomplete or invalid. */
+    private int readFrame(final int offset, final int available)
+    {
+        if (available < FRAME_HEADER_BYTES)
+        {
+            return 0;
+        }
+        final int length = receiveBuffer.getInt(offset, ByteOrder.BIG_ENDIAN);
+        if (!isFrame(length, receiveBuffer.getShort(offset + Integer.BYTES, ByteOrder.BIG_ENDIAN)) ||
+            available < length)
+        {
+            return 0;
+        }
+        onMessage(receiveBuffer, offset + FRAME_HEADER_BYTES, length - FRAME_HEADER_BYTES);
+        return length;
+    }
+
+    private int readWebSocket(final int offset, final int available) throws IOException
+    {
+        if (handshake == null)
+        {
+            return webSocket.read(receiveBuffer, offset, available);
+        }
+        final int length = handshake.read(receiveBuffer, offset, available);
+        if (length > 0)
+        {
+            handshake = null;
+            listener.onConnected();
+        }
+        return length;
     }
 
     private boolean isFrame(final int length, final short encodingType)
@@ -323,7 +413,7 @@ public final class Connection implements AutoCloseable
         incompleteLength = length;
     }
 
-    private void lose(final RefusalCode code, final String sentence)
+    void lose(final RefusalCode code, final String sentence)
     {
         close();
         listener.onLost(code, sentence);
@@ -339,7 +429,9 @@ public final class Connection implements AutoCloseable
         }
         else
         {
-            lose(ex instanceof TlsStream.PlainPeerException ? RefusalCode.TLS_MISMATCH : RefusalCode.NONE, sentence);
+            final boolean isMismatch =
+                ex instanceof TlsStream.PlainPeerException || ex instanceof WebSocketHandshake.TlsPeerException;
+            lose(isMismatch ? RefusalCode.TLS_MISMATCH : RefusalCode.NONE, sentence);
         }
     }
 }

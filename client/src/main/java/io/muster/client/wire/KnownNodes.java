@@ -81,6 +81,12 @@ public final class KnownNodes
 
     private static boolean isSame(final SessionNode one, final SessionNode other)
     {
-        return one.host().equals(other.host()) && one.tcpPort() == other.tcpPort();
+        return one.host().equals(other.host()) && one.tcpPort() == other.tcpPort() && path(one).equals(path(other));
+    }
+
+    /** Nodes behind one load balancer may differ only in the path or the query of their URLs. */
+    private static String path(final SessionNode node)
+    {
+        return node.url() == null ? "" : node.url().toString().replaceFirst("wss?://[^/?]*/?", "");
     }
 }

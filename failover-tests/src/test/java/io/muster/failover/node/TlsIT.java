@@ -47,6 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class TlsIT
 {
     private static final Pattern TCP_PORT = Pattern.compile("tcpPort=(\\d+)");
+    private static final int WSS_OFFSET = 34;
     private static final String PASSWORD = "changeit";
     private static final List<Throwable> FAILURES = new CopyOnWriteArrayList<>();
     private static final List<Node> NODES = new ArrayList<>();
@@ -70,6 +71,7 @@ class TlsIT
             "master.usersMax", "1000", "master.lease", "600s"));
         start(GameNode::new, Map.of("node.id", "2"));
         securePort = start(io.muster.session.SessionNode::new, Map.of("node.id", "1", "session.keyFile", keys,
+            "session.webSocketPort", String.valueOf(ports.port(WSS_OFFSET)),
             "session.tlsCertFile", certificate.toString(), "session.tlsKeyFile", dir.resolve("key.pem").toString()));
         plainPort = start(io.muster.session.SessionNode::new, Map.of("node.id", "3", "session.keyFile", keys));
     }
@@ -112,6 +114,18 @@ class TlsIT
     {
         assertEquals(RefusalCode.TLS_MISMATCH, login("127.0.0.1:" + securePort, null));
         assertEquals(RefusalCode.TLS_MISMATCH, login("127.0.0.1:" + plainPort, Trust.of(certificate)));
+    }
+
+    @Test
+    void shouldPlayOverSecureWebSocket()
+    {
+        final String address = "127.0.0.1:" + ports.port(WSS_OFFSET);
+        final MusterProcess bots = MusterProcess.run(dir, 120, "bots", "--nodes", "wss://" + address,
+            "--trust", certificate.toString(), "--game", "lobby", "--players", "4", "--seconds", "3");
+
+        assertTrue(bots.out().contains("Verdict: ok"), bots::text);
+        assertEquals(RefusalCode.CERTIFICATE_UNTRUSTED, login("wss://" + address, null));
+        assertEquals(RefusalCode.TLS_MISMATCH, login("ws://" + address, null));
     }
 
     /** Returns the code with which a login ends, or NONE after a Welcome. */
