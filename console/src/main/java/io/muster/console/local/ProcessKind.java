@@ -201,7 +201,7 @@ public enum ProcessKind
      * node stops by itself, after it has named the instance.</li>
      * </ul>
      */
-    List<String> jvmFlags()
+    public List<String> jvmFlags()
     {
         return JvmCommandLine.quickStart(
             "-Xms" + heapMb / 4 + "m",

@@ -1,0 +1,167 @@
+package io.muster.benchmarks.play;
+
+import io.muster.client.Client;
+import io.muster.client.ClientSettings;
+import io.muster.client.Output;
+import io.muster.client.Player;
+import io.muster.client.PlayerListener;
+import io.muster.client.SessionNode;
+import io.muster.client.simulation.games.InstanceChoice;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Connects players to Muster with the Java SDK. The first player of a room creates each round, and the others join it
+ * by its id, so that rooms are as full as on the other servers. Each player also searches once a round, as bots do.
+ */
+final class MusterArenaClient implements ArenaClient
+{
+    private static final String GAME = "arena";
+    private static final int ENVELOPE_BYTES =
+        MessageHeaderDecoder.ENCODED_LENGTH + OutputDecoder.BLOCK_LENGTH + OutputDecoder.payloadHeaderLength();
+
+    private final Client client;
+    private int disconnects;
+
+    MusterArenaClient(final LocalCluster cluster)
+    {
+        final ClientSettings settings = new ClientSettings();
+        settings.sessionNodes = cluster.nodes(ProcessKind.SESSION).stream()
+            .map((node) -> SessionNode.of("ws://" + node.spec().host() + ":" + node.spec().webSocketPort())).toList();
+        settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
+        client = new Client(settings);
+    }
+
+    /** Returns the number of lost connections. Their players have resumed. */
+    int disconnects()
+    {
+        return disconnects;
+    }
+
+    @Override
+    public void openRoom(final int room, final List<ArenaPlayer> players)
+    {
+        final List<RoomMember> members = new ArrayList<>();
+        for (final ArenaPlayer player : players)
+        {
+            final RoomMember member = new RoomMember(player, members);
+            member.sdk.login("player-" + room + "-" + members.size());
+            members.add(member);
+        }
+    }
+
+    @Override
+    public void poll(final long nowNs)
+    {
+        client.poll(nowNs);
+    }
+
+    @Override
+    public void close()
+    {
+        client.close();
+    }
+
+    private final class RoomMember implements PlayerListener
+    {
+        private final Player sdk = client.player(this);
+        private final ArenaPlayer arena;
+        private final List<RoomMember> members;
+        private boolean isLoggedIn;
+        private boolean isWaiting;
+        private boolean isPlaying;
+
+        RoomMember(final ArenaPlayer arena, final List<RoomMember> members)
+        {
+            this.arena = arena;
+            this.members = members;
+        }
+
+        @Override
+        public void onWelcome(final Player player, final boolean resumed)
+        {
+            if (!isLoggedIn)
+            {
+                isLoggedIn = true;
+                awaitRound();
+            }
+        }
+
+        @Override
+        public void onSeatGranted(final Player player, final long requestSeq)
+        {
+            if (this == members.get(0))
+            {
+                members.forEach((member) -> member.isWaiting = false);
+                members.stream().skip(1).forEach((member) -> member.sdk.join(player.instanceId()));
+            }
+        }
+
+        @Override
+        public void onAttached(final Player player)
+        {
+            if (!isPlaying)
+            {
+                isPlaying = true;
+                arena.onSeated(player.seat(), (input) -> player.input(input, 0, input.capacity()) != 0);
+            }
+        }
+
+        @Override
+        public void onOutput(final Player player, final Output output)
+        {
+            final long nowNs = System.nanoTime();
+            if (arena.onOutput(output.payload(), 0, ENVELOPE_BYTES + output.payload().capacity(), nowNs))
+            {
+                arena.onRoundOver(output.ackedInputSeq(), nowNs);
+            }
+        }
+
+        @Override
+        public void onSeatClosed(
+            final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+        {
+            isPlaying = false;
+            arena.onSeatClosed();
+            awaitRound();
+        }
+
+        private void awaitRound()
+        {
+            sdk.find(GAME, InstanceChoice.FIND_MAX);
+            isWaiting = true;
+            if (members.stream().allMatch((member) -> member.isWaiting))
+            {
+                members.get(0).sdk.create(GAME, ArenaLoad.SEATS);
+            }
+        }
+
+        @Override
+        public void onRequestRefused(
+            final Player player, final long requestSeq, final RefusalCode code, final String sentence)
+        {
+            throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + sentence);
+        }
+
+        @Override
+        public void onDisconnected(final Player player, final RefusalCode code, final String sentence)
+        {
+            disconnects++;
+        }
+
+        @Override
+        public void onClosed(final Player player, final RefusalCode code, final String sentence)
+        {
+            throw new CodedException(ErrorCode.LOAD_ENDED, "a player was logged out: " + sentence);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.muster.benchmarks.play;
+
+import org.HdrHistogram.Histogram;
+
+import java.util.concurrent.TimeUnit;
+
+/** The packets of all players since the end of the warm-up, and their lost inputs since the start. */
+final class PacketCounts
+{
+    /** From the due time of an input to the first output that shows the input. */
+    final Histogram latencyNs = new Histogram(TimeUnit.HOURS.toNanos(2), 3);
+    /** Only inputs that an output has shown. */
+    long inputs;
+    long outputs;
+    long outputBytes;
+    long inputsLost;
+
+    void endWarmUp()
+    {
+        latencyNs.reset();
+        inputs = 0;
+        outputs = 0;
+        outputBytes = 0;
+    }
+}

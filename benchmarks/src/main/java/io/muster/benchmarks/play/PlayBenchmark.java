@@ -1,0 +1,136 @@
+package io.muster.benchmarks.play;
+
+import io.muster.console.command.ProgressLine;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Starts a server, plays on it, adds the result to the report, and stops the server. */
+final class PlayBenchmark
+{
+    private static final int START_TIMEOUT_S = 60;
+
+    private final int players;
+    private final int warmUpSeconds;
+    private final int seconds;
+    private final PlayReport report;
+    private final ProgressLine progress = new ProgressLine();
+
+    PlayBenchmark(final int players, final int warmUpSeconds, final int seconds)
+    {
+        this.players = players;
+        this.warmUpSeconds = warmUpSeconds;
+        this.seconds = seconds;
+        report = new PlayReport(players, warmUpSeconds, seconds);
+    }
+
+    PlayReport run(final List<PlayServer> servers, final ColyseusServer colyseus)
+    {
+        try
+        {
+            for (final PlayServer server : servers.stream().distinct().toList())
+            {
+                progress.printLine("Starting " + server + " for " + players + " players ...");
+                switch (server)
+                {
+                    case MUSTER -> runMuster();
+                    case COLYSEUS -> runColyseus(colyseus);
+                    default -> runReference(server, FloorServer.command(), FloorServer::reserve);
+                }
+            }
+            return report;
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.LOAD_ENDED, "a server failed: " + ex.getMessage());
+        }
+        finally
+        {
+            progress.clear();
+        }
+    }
+
+    private void runMuster() throws IOException
+    {
+        try (LocalCluster cluster = new LocalCluster(ClusterPlan.temporary().withAllKinds().capturing(), true);
+            MusterArenaClient client = new MusterArenaClient(cluster))
+        {
+            cluster.start();
+            final PlayMeasurement run = play(client, processes(cluster, ProcessKind.values()));
+            report.add(PlayServer.MUSTER, run, run.coresOf(processes(cluster, ProcessKind.SESSION, ProcessKind.GAME)));
+            for (final ProcessKind kind : ProcessKind.values())
+            {
+                report.addNodes(kind, run, run.coresOf(processes(cluster, kind)));
+            }
+            report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
+            report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
+                sum(cluster, "capture_suspended") > 0);
+        }
+    }
+
+    private static List<ProcessHandle> processes(final LocalCluster cluster, final ProcessKind... kinds)
+    {
+        return Arrays.stream(kinds).flatMap((kind) -> cluster.nodes(kind).stream())
+            .map((node) -> node.process().orElseThrow()).toList();
+    }
+
+    private static long sum(final LocalCluster cluster, final String counter)
+    {
+        return cluster.nodes().stream().mapToLong((node) -> cluster.status(node).orElseThrow(
+            () -> new CodedException(ErrorCode.LOAD_ENDED, node + " does not reply")).number(counter)).sum();
+    }
+
+    private void runColyseus(final ColyseusServer colyseus) throws IOException
+    {
+        try
+        {
+            progress.begin("installing Colyseus");
+            report.addColyseusVersions(colyseus.install());
+        }
+        catch (final IOException ex)
+        {
+            report.note("Colyseus is skipped: " + ex.getMessage());
+            return;
+        }
+        runReference(PlayServer.COLYSEUS, colyseus.command(), ColyseusServer::reserve);
+    }
+
+    private void runReference(
+        final PlayServer server, final ProcessBuilder command, final ReferenceArenaClient.SeatReservation reservation)
+        throws IOException
+    {
+        final Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        try (ArenaClient client = new ReferenceArenaClient(awaitPort(process), reservation))
+        {
+            final List<ProcessHandle> measured = List.of(process.toHandle());
+            final PlayMeasurement run = play(client, measured);
+            report.add(server, run, run.coresOf(measured));
+        }
+        finally
+        {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static int awaitPort(final Process process) throws IOException
+    {
+        return Integer.parseInt(CompletableFuture
+            .supplyAsync(() -> process.inputReader().lines().filter((line) -> line.matches("[0-9]{1,5}")).findFirst())
+            .completeOnTimeout(Optional.empty(), START_TIMEOUT_S, TimeUnit.SECONDS).join()
+            .orElseThrow(() -> new IOException("its process did not start to listen")));
+    }
+
+    private PlayMeasurement play(final ArenaClient client, final List<ProcessHandle> servers) throws IOException
+    {
+        return new ArenaLoad(client, players, progress).run(warmUpSeconds, seconds, servers);
+    }
+}

@@ -1,0 +1,78 @@
+package io.muster.benchmarks.play;
+
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.command.OptionRange;
+import io.muster.node.machine.OpenFileLimit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code muster bench play}: measures the cost of a packet, beside Colyseus and a bare server. */
+@Command(
+    name = "play",
+    header = "Measure the processor time for a packet, beside Colyseus.",
+    description = {
+        "The same players play the arena over WebSocket on three servers, one after the other: a cluster with the" +
+            " nodes of `muster up`, Colyseus, and the floor, a bare Netty server. npm installs Colyseus at the first" +
+            " run; where that fails, Colyseus is skipped."
+    },
+    footer = {
+        "  ./muster bench play --json play.json",
+        "  ./muster bench play --servers muster,floor --players 1000"
+    })
+public final class PlayCommand implements MusterCommand
+{
+    @Option(names = "--players", paramLabel = "N", defaultValue = "512", description = "players, 16 in a room")
+    @OptionRange(min = 1, max = 10_000)
+    private int players;
+
+    @Option(names = "--seconds", paramLabel = "S", defaultValue = "20", description = "duration of each measurement")
+    @OptionRange(min = 1, max = 3_600, unit = "s")
+    private int seconds;
+
+    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20", description = "play before each measurement")
+    @OptionRange(min = 1, max = 600, unit = "s")
+    private int warmUpSeconds;
+
+    @Option(
+        names = "--servers",
+        paramLabel = "NAME",
+        split = ",",
+        defaultValue = "muster,colyseus,floor",
+        description = "the servers that run, in this order")
+    private List<PlayServer> servers;
+
+    @Option(names = "--node", paramLabel = "FILE", defaultValue = "node", description = "Node.js, 22 or later")
+    private Path node;
+
+    @Option(
+        names = "--cache",
+        paramLabel = "DIRECTORY",
+        defaultValue = "${sys:user.home}/.cache/muster",
+        description = "receives the directory colyseus (default: ~/.cache/muster)")
+    private Path cache;
+
+    @Mixin
+    private JsonFileOption json;
+
+    @Override
+    public String parent()
+    {
+        return "bench";
+    }
+
+    @Override
+    public Integer call()
+    {
+        OpenFileLimit.ofThisProcess().require(players);
+        final PlayReport report = new PlayBenchmark(players, warmUpSeconds, seconds)
+            .run(servers, new ColyseusServer(node, cache.resolve("colyseus")));
+        report.print(System.out);
+        json.write(report.json());
+        return 0;
+    }
+}

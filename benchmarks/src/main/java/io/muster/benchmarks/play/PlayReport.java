@@ -1,0 +1,124 @@
+package io.muster.benchmarks.play;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.local.ProcessKind;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The result of {@code muster bench play}, as a table and as JSON. A server that did not run has no keys. */
+final class PlayReport
+{
+    /** Below this share of the planned packets, a server did not carry the same load as the others. */
+    private static final double PACKET_SHARE_MIN = 0.9;
+    private static final String COST = "usPerPacket";
+
+    private final ObjectNode json = new ObjectMapper().createObjectNode();
+    private final List<String> rows = new ArrayList<>();
+    private final int plannedPerSecond;
+
+    PlayReport(final int players, final int warmUpSeconds, final int seconds)
+    {
+        plannedPerSecond = 2 * ArenaLoad.RATE * players;
+        json.put("players", players).put("warmUpSeconds", warmUpSeconds).put("seconds", seconds)
+            .put("processors", Runtime.getRuntime().availableProcessors()).put("valid", true).putArray("notes");
+    }
+
+    /** @param cores of the processes that carry the packets. */
+    void add(final PlayServer server, final PlayMeasurement run, final double cores)
+    {
+        rows.add(String.format(Locale.ROOT, "%-16s %10.1f %7.3f %,10.0f %8.1f %8.1f %13.0f %15.3f", server,
+            put(server.key(COST), run.usPerPacket(cores)),
+            put(server.key("cores"), cores),
+            put(server.key("packetsPerSecond"), run.packetsPerSecond()),
+            put(server.key("p50Ms"), run.latencyMs(50)),
+            put(server.key("p99Ms"), run.latencyMs(99)),
+            put(server.key("bytesPerOutput"), run.bytesPerOutput()),
+            put(server.key("playerCores"), run.cores().get(ProcessHandle.current()))));
+        json.put(server.key("inputsLost"), run.inputsLost());
+        require(run.inputsLost() == 0, server + " lost " + run.inputsLost() + " inputs");
+        require(run.packetsPerSecond() >= PACKET_SHARE_MIN * plannedPerSecond,
+            server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
+        putRatio("ratioToColyseus", PlayServer.COLYSEUS);
+        putRatio("ratioToFloor", PlayServer.FLOOR);
+    }
+
+    void addNodes(final ProcessKind kind, final PlayMeasurement run, final double cores)
+    {
+        rows.add(String.format(Locale.ROOT, "  %-14s %10.1f %7.3f", kind.plural(),
+            put(kind.word() + "UsPerPacket", run.usPerPacket(cores)), put(kind.word() + "Cores", cores)));
+    }
+
+    void addCapture(final long messages, final long dropped, final boolean isSuspended)
+    {
+        json.put("captureMessages", messages).put("captureDropped", dropped);
+        require(dropped == 0, "the capture dropped " + dropped + " messages");
+        require(messages > 0 && !isSuspended, "the capture was suspended");
+    }
+
+    void addColyseusVersions(final String versions)
+    {
+        json.put("colyseusVersions", versions);
+    }
+
+    void note(final String sentence)
+    {
+        json.withArray("notes").add(sentence);
+    }
+
+    ObjectNode json()
+    {
+        return json;
+    }
+
+    void print(final PrintStream out)
+    {
+        out.printf(Locale.ROOT, "%n%-16s %10s %7s %10s %8s %8s %13s %15s%n",
+            "server", "us/packet", "cores", "packets/s", "p50 ms", "p99 ms", "bytes/output", "players' cores");
+        rows.forEach(out::println);
+        out.println();
+        if (json.has(COST))
+        {
+            out.println("The row of muster is the sum of its session nodes and game nodes.");
+        }
+        printRatio(out, "ratioToColyseus", "Colyseus");
+        printRatio(out, "ratioToFloor", "the floor");
+        json.get("notes").forEach((note) -> out.println(note.asText()));
+    }
+
+    private void printRatio(final PrintStream out, final String key, final String name)
+    {
+        if (json.has(key))
+        {
+            out.printf(Locale.ROOT, "A packet costs %.2f times as much as on %s.%n", json.get(key).asDouble(), name);
+        }
+    }
+
+    private void putRatio(final String key, final PlayServer reference)
+    {
+        final double referenceUs = json.path(reference.key(COST)).asDouble();
+        if (json.has(COST) && referenceUs > 0)
+        {
+            put(key, json.get(COST).asDouble() / referenceUs);
+        }
+    }
+
+    /** Marks the run as not valid unless a condition holds. */
+    void require(final boolean holds, final String reason)
+    {
+        if (!holds)
+        {
+            json.put("valid", false);
+            note("The run is not valid: " + reason + ".");
+        }
+    }
+
+    private double put(final String key, final double value)
+    {
+        json.put(key, Math.round(value * 1_000) / 1_000.0);
+        return value;
+    }
+}

@@ -1,0 +1,21 @@
+package io.muster.benchmarks.play;
+
+import java.util.Locale;
+
+/** The servers that are compared. */
+enum PlayServer
+{
+    MUSTER, COLYSEUS, FLOOR;
+
+    /** Returns the JSON key of a figure, such as {@code p99Ms} for Muster and {@code floorP99Ms} for the floor. */
+    String key(final String figure)
+    {
+        return this == MUSTER ? figure : toString() + Character.toUpperCase(figure.charAt(0)) + figure.substring(1);
+    }
+
+    @Override
+    public String toString()
+    {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

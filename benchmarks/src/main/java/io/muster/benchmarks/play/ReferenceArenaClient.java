@@ -1,0 +1,129 @@
+package io.muster.benchmarks.play;
+
+import io.muster.client.wire.Connection;
+import io.muster.client.wire.ConnectionListener;
+import io.muster.codecs.RefusalCode;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Connects players to Colyseus or to the floor, with the connections of the Java SDK. Both servers use the messages of
+ * Colyseus: a code, a type, and the bytes of the arena.
+ */
+final class ReferenceArenaClient implements ArenaClient
+{
+    /** Reserves seats on a server. */
+    interface SeatReservation
+    {
+        /** Returns the URL to which the player of a seat connects. */
+        URI reserve(int port, int room, int seat) throws IOException;
+    }
+
+    /** The server's first message, which the client repeats. */
+    static final byte JOIN_ROOM = 10;
+    static final byte ROOM_DATA_BYTES = 17;
+    static final byte MESSAGE_TYPE = 1;
+    static final int PREFIX_BYTES = 2;
+
+    private static final int SEND_BYTES = 8 * 1024;
+
+    private final int port;
+    private final SeatReservation reservation;
+    private final Selector selector;
+    private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(4 * Connection.FRAME_BYTES_MAX);
+    private final List<Connection> connections = new ArrayList<>();
+
+    ReferenceArenaClient(final int port, final SeatReservation reservation) throws IOException
+    {
+        this.port = port;
+        this.reservation = reservation;
+        selector = Selector.open();
+    }
+
+    @Override
+    public void openRoom(final int room, final List<ArenaPlayer> players) throws IOException
+    {
+        for (int seat = 0; seat < players.size(); seat++)
+        {
+            final Connection connection = new SeatConnection(players.get(seat), seat).connection;
+            connections.add(connection);
+            connection.webSocket(reservation.reserve(port, room, seat));
+            connection.open(new InetSocketAddress("127.0.0.1", port), selector);
+        }
+    }
+
+    @Override
+    public void poll(final long nowNs) throws IOException
+    {
+        selector.selectNow((key) -> ((Connection)key.attachment()).onReady());
+        connections.forEach(Connection::flush); // After the reads, as in the SDK.
+    }
+
+    @Override
+    public void close()
+    {
+        connections.forEach(Connection::close);
+        CloseHelper.quietClose(selector);
+    }
+
+    private final class SeatConnection implements ConnectionListener
+    {
+        private final Connection connection = new Connection(this, receiveBytes, SEND_BYTES);
+        private final ArenaPlayer player;
+        private final int seat;
+
+        SeatConnection(final ArenaPlayer player, final int seat)
+        {
+            this.player = player;
+            this.seat = seat;
+        }
+
+        @Override
+        public void onConnected()
+        {
+            // The server sends the first message.
+        }
+
+        @Override
+        public void onFrame(final DirectBuffer frame)
+        {
+            if (frame.getByte(0) == ROOM_DATA_BYTES)
+            {
+                player.onOutput(frame, PREFIX_BYTES, frame.capacity(), System.nanoTime());
+            }
+            else if (frame.getByte(0) == JOIN_ROOM)
+            {
+                connection.buffer().putByte(connection.claim(1), JOIN_ROOM);
+                player.onSeated(seat, this::send);
+            }
+        }
+
+        private boolean send(final DirectBuffer input)
+        {
+            final int at = connection.claim(PREFIX_BYTES + input.capacity());
+            if (at >= 0)
+            {
+                connection.buffer().putByte(at, ROOM_DATA_BYTES);
+                connection.buffer().putByte(at + 1, MESSAGE_TYPE);
+                connection.buffer().putBytes(at + PREFIX_BYTES, input, 0, input.capacity());
+            }
+            return at >= 0;
+        }
+
+        @Override
+        public void onLost(final RefusalCode code, final String sentence)
+        {
+            throw new CodedException(ErrorCode.LOAD_ENDED, "a player lost its connection: " + sentence);
+        }
+    }
+}
