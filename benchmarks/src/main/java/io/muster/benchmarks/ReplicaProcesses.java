@@ -36,7 +36,7 @@ public final class ReplicaProcesses implements AutoCloseable
 {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HOST = "127.0.0.1";
-    private static final int REPLICAS = 3;
+    public static final int REPLICAS = 3;
     private static final int PORTS_EACH = 8;
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int REPLY_TIMEOUT_MS = 1_000;

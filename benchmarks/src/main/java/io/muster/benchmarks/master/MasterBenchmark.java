@@ -135,10 +135,12 @@ final class MasterBenchmark
     private Throughput measure(final Load load, final LongSupplier serversNs)
     {
         final long repliesBefore = load.commands();
-        final long beforeNs = clientNs() + serversNs.getAsLong();
+        final long clientBeforeNs = clientNs();
+        final long serversBeforeNs = serversNs.getAsLong();
         final double perSecond = driver.measure(load, settings.seconds());
-        final long elapsedNs = clientNs() + serversNs.getAsLong() - beforeNs;
-        return new Throughput(perSecond, elapsedNs / 1e3 / Math.max(1, load.commands() - repliesBefore));
+        final long replies = Math.max(1, load.commands() - repliesBefore);
+        final double serversUs = (serversNs.getAsLong() - serversBeforeNs) / 1e3 / replies;
+        return new Throughput(perSecond, serversUs + (clientNs() - clientBeforeNs) / 1e3 / replies, serversUs);
     }
 
     private static long clientNs()

@@ -2,6 +2,7 @@ package io.muster.benchmarks.master;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.benchmarks.ReplicaProcesses;
 
 import java.io.PrintStream;
 import java.util.Locale;
@@ -12,6 +13,7 @@ final class MasterBenchmarkResult
 {
     private static final double RATIO_TO_EQUAL_MIN = 0.85;
     private static final double RATIO_TO_REDIS_MIN = 1;
+    private static final double PROCESSOR_RATIO_TO_REDIS_MAX = 1;
 
     private final MasterBenchmarkSettings settings;
     Throughput commands;
@@ -55,6 +57,17 @@ final class MasterBenchmarkResult
         return commands.perSecond() / redis.perSecond();
     }
 
+    /** Returns the mean of the leader and the followers, with all threads of their processes. */
+    private double replicaUs()
+    {
+        return commands.serversUs() / ReplicaProcesses.REPLICAS;
+    }
+
+    private double processorRatioToRedis()
+    {
+        return replicaUs() / redis.serversUs();
+    }
+
     void print(final PrintStream out)
     {
         out.printf(Locale.ROOT, "%n%-40s %14s %14s%n", "", "raw echo", "master");
@@ -67,6 +80,8 @@ final class MasterBenchmarkResult
             equalProcessorUs(), commands.processorUs());
         out.printf(Locale.ROOT, "%-40s %14s %14.2f%n", "of that the leader's service thread, us", "",
             master.serviceUs());
+        out.printf(Locale.ROOT, "%-40s %14.2f %14.2f%n", "of that one replica, mean of three, us",
+            equalEcho.serversUs() / master.commands() / ReplicaProcesses.REPLICAS, replicaUs());
         row(out, roundTrip("p50"), rawP50Us, p50Us);
         row(out, roundTrip("p99"), rawP99Us, p99Us);
         out.printf(Locale.ROOT, "%-40s %14s %14.3f%n", "bytes allocated per command", "", master.allocatedBytes());
@@ -83,6 +98,10 @@ final class MasterBenchmarkResult
         {
             target(out, String.format(Locale.ROOT, "master / Redis pipelined (%,.0f per second)", redis.perSecond()),
                 RATIO_TO_REDIS_MIN, ratioToRedis());
+            out.printf(Locale.ROOT, "%-55s %14.2f   <= %.2f: %s%n",
+                String.format(Locale.ROOT, "processor time of one replica / Redis (%.2f us)", redis.serversUs()),
+                processorRatioToRedis(), PROCESSOR_RATIO_TO_REDIS_MAX,
+                processorRatioToRedis() <= PROCESSOR_RATIO_TO_REDIS_MAX ? "yes" : "NO");
         }
         printConditions(out);
     }
@@ -140,9 +159,12 @@ final class MasterBenchmarkResult
         {
             json.put("redisPipelinedPerSecond", Math.round(redis.perSecond()));
             json.put("ratioToRedisPipelined", rounded(ratioToRedis()));
+            json.put("redisProcessorUsPerCommand", rounded(redis.serversUs()));
+            json.put("replicaProcessorRatioToRedis", rounded(processorRatioToRedis()));
         }
         json.put("steady", isSteady);
         json.put("processorUsPerCommand", rounded(commands.processorUs()));
+        json.put("replicaProcessorUsPerCommand", rounded(replicaUs()));
         json.put("serviceProcessorUsPerCommand", rounded(master.serviceUs()));
         json.put("rawProcessorUsPerCommand", rounded(rawEcho.processorUs()));
         json.put("equalProcessorUsPerCommand", rounded(equalProcessorUs()));

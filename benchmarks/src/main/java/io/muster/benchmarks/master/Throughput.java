@@ -6,7 +6,8 @@ package io.muster.benchmarks.master;
  * @param perSecond   messages or commands with a reply, per second.
  * @param processorUs processor time of all servers and of the client for each of them, in microseconds. Other processes
  *                    on the machine do not change it much.
+ * @param serversUs   the same without the client.
  */
-record Throughput(double perSecond, double processorUs)
+record Throughput(double perSecond, double processorUs, double serversUs)
 {
 }

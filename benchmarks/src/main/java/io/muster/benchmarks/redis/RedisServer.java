@@ -99,10 +99,10 @@ public final class RedisServer implements AutoCloseable
         }
     }
 
-    /** Returns the processor time that the server has used so far. */
+    /** Returns the processor time that the server has used so far, without the forks that rewrite its file. */
     public long processorNs()
     {
-        return shell.descendants()
+        return shell.children()
             .mapToLong((process) -> process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)).sum();
     }
 

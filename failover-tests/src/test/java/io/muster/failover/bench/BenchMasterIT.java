@@ -40,7 +40,8 @@ class BenchMasterIT
         }
         assertEquals(json.path("masterMessagesPerSecond").asDouble() / json.path("equalMessagesPerSecond").asDouble(),
             json.path("ratioToEqualMessages").asDouble(), 0.01, json::toPrettyString);
-        for (final String key : List.of("redisPipelinedPerSecond", "ratioToRedisPipelined"))
+        for (final String key : List.of("redisPipelinedPerSecond", "ratioToRedisPipelined",
+            "redisProcessorUsPerCommand", "replicaProcessorRatioToRedis"))
         {
             assertEquals(RedisServer.isInstalled(), json.path(key).asDouble() > 0, json::toPrettyString);
         }
