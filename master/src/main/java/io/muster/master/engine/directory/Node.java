@@ -21,6 +21,8 @@ public final class Node
     private final Outbox outbox;
     private final Digest hash = new Digest();
     private final Digest eventsHash = new Digest();
+    /** A copy of the field of the record, since each event looks up its node. */
+    private int id;
     private Registration registration;
     private int unrecordedEvents;
     private boolean isOverflowed;
@@ -350,7 +352,13 @@ public final class Node
     /** Returns the permanent id. */
     public int nodeId()
     {
-        return (int)get(NodeFields.ID);
+        return id;
+    }
+
+    /** Reads the id again, after the record was created, restored or removed. */
+    void loadId()
+    {
+        id = (int)get(NodeFields.ID);
     }
 
     /** Changes the limit of the outbox, in bytes. */

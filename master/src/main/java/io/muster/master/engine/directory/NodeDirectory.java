@@ -91,6 +91,7 @@ public final class NodeDirectory
             final Node forgotten = downForLongest();
             check(forgotten != null, "directory is full");
             table.remove(forgotten.slot());
+            forgotten.loadId();
         }
 
         final int slot = table.allocate();
@@ -137,6 +138,7 @@ public final class NodeDirectory
             slotsUsed = Math.max(slotsUsed, slot + 1);
             nodes[slot] = new Node(table, slot, outboxBytesMax);
         }
+        nodes[slot].loadId();
         return nodes[slot];
     }
 

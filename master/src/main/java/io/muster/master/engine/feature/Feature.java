@@ -79,16 +79,6 @@ public interface Feature
     {
     }
 
-    /** A user has got its seat. The next message to the user must be the SeatGranted that follows. */
-    default void onSeated(final int user)
-    {
-    }
-
-    /** A user was sent SeatGranted, and so were the users that are seated together with it. */
-    default void onSeatGranted(final int user)
-    {
-    }
-
     /**
      * The members of a party are about to be refused the seats that they wait for.
      *
@@ -101,11 +91,6 @@ public interface Feature
     /** A player, but no spectator, does not get the seat that it waits for: it is declined, or the instance ends. */
     default void onSeatRefused(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
-    {
-    }
-
-    /** A player, but no spectator, is about to lose a seat, which it has or still waits for. */
-    default void onUnseated(final int user, final int instance)
     {
     }
 

@@ -5,10 +5,13 @@ import io.muster.codecs.SeatReason;
 import io.muster.master.engine.directory.Node;
 import org.agrona.DirectBuffer;
 
+import java.util.stream.Stream;
+
 /** Passes each notification to all features of an engine, in their fixed order. */
-public final class Features implements Feature
+public final class Features implements SeatFeature
 {
     private Feature[] features;
+    private SeatFeature[] seatFeatures;
 
     /**
      * Sets the features, once. The handlers that notify exist before the features, which use those handlers.
@@ -22,6 +25,7 @@ public final class Features implements Feature
             throw new IllegalStateException("the features are set already");
         }
         features = inOrder.clone();
+        seatFeatures = Stream.of(inOrder).filter(SeatFeature.class::isInstance).toArray(SeatFeature[]::new);
     }
 
     @Override
@@ -144,7 +148,7 @@ public final class Features implements Feature
     @Override
     public void onSeated(final int user)
     {
-        for (final Feature feature : features)
+        for (final SeatFeature feature : seatFeatures)
         {
             feature.onSeated(user);
         }
@@ -153,7 +157,7 @@ public final class Features implements Feature
     @Override
     public void onSeatGranted(final int user)
     {
-        for (final Feature feature : features)
+        for (final SeatFeature feature : seatFeatures)
         {
             feature.onSeatGranted(user);
         }
@@ -181,7 +185,7 @@ public final class Features implements Feature
     @Override
     public void onUnseated(final int user, final int instance)
     {
-        for (final Feature feature : features)
+        for (final SeatFeature feature : seatFeatures)
         {
             feature.onUnseated(user, instance);
         }

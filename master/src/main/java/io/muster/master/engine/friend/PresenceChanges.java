@@ -5,7 +5,7 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
-import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.SeatFeature;
 
 /**
  * A ring of the latest accounts whose presence may have changed, each with the log position of the change.
@@ -13,7 +13,7 @@ import io.muster.master.engine.feature.Feature;
  * The ring is not replicated state. A replica begins it at the first query, so a cluster without friends has no cost.
  * All replicas record the same changes at a position, so a reader can continue with any of them.
  */
-public final class PresenceChanges implements Feature
+public final class PresenceChanges implements SeatFeature
 {
     /** A reader that is further behind reads the presence of all of its accounts again. */
     static final int CHANGES_MAX = 16_384;

@@ -18,7 +18,7 @@ import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
-import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.friend.Presences;
@@ -26,7 +26,7 @@ import io.muster.master.engine.log.LogClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Applies the requests and commands about guilds, and follows the users of their members. */
-public final class Guilds implements Feature
+public final class Guilds implements SeatFeature
 {
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final UserDirectory users;

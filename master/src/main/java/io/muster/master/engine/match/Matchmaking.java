@@ -24,7 +24,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
-import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
@@ -46,7 +46,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  * The master's part of matchmaking. It applies the commands about queues, tickets, matches and results, and follows
  * the seats of matched players through the notifications of a {@link Feature}.
  */
-public final class Matchmaking implements Feature
+public final class Matchmaking implements SeatFeature
 {
     private static final Flow COMMANDS = Flow.of("match>master");
 

@@ -16,7 +16,7 @@ import io.muster.codecs.SubmitPartyTicketDecoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
-import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
@@ -28,7 +28,7 @@ import io.muster.master.engine.slab.Slab;
  * The master's part of parties. It handles the requests of players, and follows their connections and seats. A party
  * belongs to users and not to connections, so a member stays until the master removes its user.
  */
-public final class Parties implements Feature
+public final class Parties implements SeatFeature
 {
     private final UserDirectory users;
     private final PartyDirectory parties;
