@@ -77,7 +77,7 @@ final class Architecture
     List<String> misplacedLibraries()
     {
         return Stream.of(
-            only("io.netty..", "session", "world.web"),
+            only("io.netty..", "session", "world.web", "benchmarks.play"),
             only("com.typesafe.config..", "node"),
             only("com.sun.net.httpserver.."),
             only("picocli..", "console", "admin", "replay", "benchmarks", "failover"),
