@@ -121,7 +121,7 @@ class TlsIT
     {
         final String address = "127.0.0.1:" + ports.port(WSS_OFFSET);
         final MusterProcess bots = MusterProcess.run(dir, 120, "bots", "--nodes", "wss://" + address,
-            "--trust", certificate.toString(), "--game", "lobby", "--players", "4", "--seconds", "3");
+            "--trust", certificate.toString(), "--game", "lobby", "--players", "4", "--seconds", "10");
 
         assertTrue(bots.out().contains("Verdict: ok"), bots::text);
         assertEquals(RefusalCode.CERTIFICATE_UNTRUSTED, login("wss://" + address, null));
