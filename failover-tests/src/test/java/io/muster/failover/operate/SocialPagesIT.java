@@ -90,8 +90,8 @@ class SocialPagesIT
 
     private void moderate(final long accountId)
     {
-        tab.open("chat?channel=lobby").expect("[aria-label='Reports of players']", "<img src=x")
-            .expect("[aria-label=Messages]", "<img src=x")
+        tab.open("chat?channel=lobby").expect("[aria-label='Reports of players']", "Ann<img src=x.*Bob")
+            .expect("[aria-label=Messages]", "Ann<img src=x")
             .press("mute", Long.toString(accountId)).enter("reason", "markup").expectToast(": done")
             .expect("[aria-label=Mutes]", "markup").check("chat");
         assertEquals(0, tab.page.locator("img").count());
@@ -105,7 +105,9 @@ class SocialPagesIT
     private void disband(final long guildId)
     {
         tab.open("guilds?name=night").click(".row-link").expect(".detail", "<img src=x")
-            .expect("[aria-label=Members]", "Ann").expect("[aria-label='Audit trail']", "create").check("guilds");
+            .expect("[aria-label=Members]", "Ann")
+            .expect("[aria-label='Audit trail']", "describeAnn.<img src=x.*admission: open")
+            .expect("[aria-label='Audit trail']", "createAnn").check("guilds");
         assertEquals(0, tab.page.locator("img").count());
         tab.click("[data-do=disband]").enter("typed", Long.toString(guildId)).expectToast(": done")
             .expect("main", "No guild found");

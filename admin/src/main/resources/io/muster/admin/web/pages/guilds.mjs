@@ -8,28 +8,31 @@ import {
     accountLink, button, copyable, detail, emptyState, errorState, facts, head, link, loaded, pageLinks, panel,
     playerText, queryForm, table, withDetail
 } from '../lib/parts.mjs';
-import { opening, route, withQuery } from '../lib/route.mjs';
+import { href, route, withQuery } from '../lib/route.mjs';
 
 export const title = 'Guilds';
 export const key = 'w';
 export const role = 'operator';
 
 const READ_MS = 5_000;
+/** By the values of GuildAdmission in the schema. */
+const ADMISSIONS = ['by application', 'open', 'by invitation'];
 
 export function view({ open, params: { name = '', cursor, after } })
 {
     const found = read(withQuery('/v1/guilds', { name, cursor }), READ_MS);
     const guild = open && read('/v1/guilds/' + open, READ_MS);
+    const list = [queryForm('name', name, 'Beginning of a name', 'cursor'),
+        panel('Guilds', loaded(found, guilds), '', pageLinks('cursor', found))];
     return html`${head(title, 'Lasting groups of accounts, with their ranks and assets.')}
-        ${withDetail([queryForm('name', name, 'Beginning of a name', 'cursor'),
-            panel('Guilds', loaded(found, guilds), '', pageLinks('cursor', found)),
-            guild?.data && [panel('Members', members(guild.data)), auditPanel(open, after)]],
+        ${withDetail(guild?.data ? [panel('Members', members(guild.data)), auditPanel(guild.data, after)] : list,
         open && detail(html`Guild ${copyable(open)}`, loaded(guild, describe)))}`;
 }
 
 const guilds = ({ items }) => !items.length ? emptyState('No guild found', 'Players create guilds.') :
     table('Guilds', [
-        ['Name', guild => link(opening(guild.id), playerText(guild.name), 'row-link')],
+        ['Name', guild =>
+            link(href('guilds/' + guild.id, { ...route().params, after: '' }), playerText(guild.name), 'row-link')],
         ['Leader', guild => accountLink(guild.leaderId), 'p2'],
         ['Admission', guild => guild.admission, 'p2'],
         ['Members', guild => number(guild.memberCount), 'num']
@@ -50,16 +53,26 @@ const members = guild => table('Members', [
         ${button('Kick…', 'expel', accountId, 'small danger')}</span>`, 'num']
 ], guild.members);
 
-function auditPanel(id, after)
+function auditPanel(guild, after)
 {
-    const page = read(withQuery(`/v1/guilds/${id}/audit`, { after }), READ_MS);
+    const page = read(withQuery(`/v1/guilds/${guild.id}/audit`, { after }), READ_MS);
+    const memberLink = id => accountLink(id, guild.members.find(member => member.accountId === id)?.name);
     return panel('Audit trail', loaded(page, ({ items }) => table('Audit trail', [
         ['Time', entry => when(entry.timeMs)],
         ['Action', entry => entry.action],
-        ['By', entry => accountLink(entry.actorId)],
-        ['Account', entry => accountLink(entry.accountId), 'p2'],
-        ['Details', entry => [entry.amount ? number(entry.amount) + ' ' : '', playerText(entry.text)], 'text']
+        ['By', entry => memberLink(entry.actorId)],
+        ['Account', entry => memberLink(entry.accountId), 'p2'],
+        ['Details', detailsOf, 'text']
     ], items)), 'newest first', pageLinks('after', page));
+}
+
+function detailsOf({ action, amount, rank, text })
+{
+    if (action === 'describe')
+    {
+        return [playerText(text), ` (admission: ${ADMISSIONS[amount]})`];
+    }
+    return [action.endsWith('rank') ? `rank ${rank} ` : amount ? number(amount) + ' ' : '', playerText(text)];
 }
 
 const expel = asking(accountId => ({

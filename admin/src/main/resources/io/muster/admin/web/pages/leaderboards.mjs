@@ -41,7 +41,7 @@ function entriesPanel(board, season, cursor)
         ['Value', entry => number(entry.value) + (entry.subValue ? ' / ' + number(entry.subValue) : ''), 'num'],
         ['Time', entry => when(entry.timeMs), 'num p2'],
         ['Made in', ({ instanceId, tick }) => instanceId ?
-            link(href('instances/' + instanceId), `instance ${instanceId}, tick ${tick}`) : 'the admin API', 'p2'],
+            link(href('instances/' + instanceId), `instance ${instanceId}, tick ${tick}`) : 'the admin API', 'num p2'],
         ['Action', entry => season ? '–' : button('Strike…', 'strike', entry.accountId, 'small danger'), 'num']
     ], items)), page.data && 'season ' + page.data.season,
     [pageLinks('cursor', page), !season && button('Close the season…', 'closeSeason', board, 'small', 'admin')]);
