@@ -19,9 +19,11 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.nio.TransportPoller;
 
 import java.nio.MappedByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** One thread for the media driver, the clients' conductors and all agents that never block. */
@@ -32,6 +34,8 @@ final class CompactThreads implements NodeThreads
 
     /** Other threads wake a sleeping one, so this only limits what a missed message would cost. */
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final String ITERATED_SOCKETS_MAX = "64";
 
     private final NodeSettings settings;
     private final ErrorHandler onFailure;
@@ -62,6 +66,8 @@ final class CompactThreads implements NodeThreads
         driverOnly.add(idleStrategy);
         final WakeableIdleStrategy executorIdleStrategy =
             new WakeableIdleStrategy(driverOnly, new ParkPause(), () -> SLEEP_MAX_NS, Long.MAX_VALUE);
+        // With more than five sockets the driver would ask a selector of its own in each duty cycle.
+        System.getProperties().putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, ITERATED_SOCKETS_MAX);
         driver = MediaDriver.launch(context
             .threadingMode(ThreadingMode.INVOKER)
             .asyncExecutorIdleStrategy(executorIdleStrategy)
@@ -140,8 +146,19 @@ final class CompactThreads implements NodeThreads
     @Override
     public IdleStrategy idleStrategy(final LongSupplier timerNs)
     {
+        return parking(timerNs, FIRST_SLEEP_MAX_NS, () -> true);
+    }
+
+    @Override
+    public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier hasWork)
+    {
+        return parking(timerNs, Long.MAX_VALUE, hasWork);
+    }
+
+    private IdleStrategy parking(final LongSupplier timerNs, final long firstSleepMaxNs, final BooleanSupplier hasWork)
+    {
         final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(
-            threads, new ParkPause(), () -> Math.min(SLEEP_MAX_NS, timerNs.getAsLong()), FIRST_SLEEP_MAX_NS);
+            threads, new ParkPause(), () -> Math.min(SLEEP_MAX_NS, timerNs.getAsLong()), firstSleepMaxNs, hasWork);
         threads.add(idleStrategy);
         return idleStrategy;
     }

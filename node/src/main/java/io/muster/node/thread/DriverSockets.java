@@ -17,15 +17,18 @@ import java.util.function.Consumer;
  */
 final class DriverSockets implements Pause, AutoCloseable
 {
-    private static final Consumer<SelectionKey> LEAVE_TO_DRIVER = (ignored) ->
-    {
-    };
+    private static final Consumer<SelectionKey> LEAVE_TO_DRIVER =
+        (key) -> ((SocketReadiness)key.attachment()).onSelected();
+
+    /** Duty cycles after a sleep that need no further look at the sockets: receive, handle, and find nothing. */
+    private static final int CYCLES_PER_SLEEP = 4;
 
     /** Of the thread that sleeps on these sockets. */
     final SleepLimit sleepLimit;
 
     private final Selector selector;
     private boolean hasMessage;
+    private int cyclesLeft;
 
     DriverSockets(final SleepLimit sleepLimit)
     {
@@ -41,11 +44,13 @@ final class DriverSockets implements Pause, AutoCloseable
     }
 
     /** Adds a socket, which is removed some time after it was closed. */
-    void add(final DatagramChannel channel)
+    SocketReadiness add(final DatagramChannel channel)
     {
         try
         {
-            channel.register(selector, SelectionKey.OP_READ);
+            final SocketReadiness readiness = new SocketReadiness();
+            channel.register(selector, SelectionKey.OP_READ, readiness);
+            return readiness;
         }
         catch (final ClosedChannelException ex)
         {
@@ -53,8 +58,26 @@ final class DriverSockets implements Pause, AutoCloseable
         }
     }
 
+    /** Finds the sockets with datagrams, unless a sleep has just done so. Called before each cycle of the driver. */
+    void poll()
+    {
+        if (cyclesLeft > 0)
+        {
+            cyclesLeft--;
+        }
+        else
+        {
+            selectNow();
+        }
+    }
+
     /** Removes closed sockets at once. Their ports are not free before. */
     void removeClosed()
+    {
+        selectNow();
+    }
+
+    private void selectNow()
     {
         try
         {
@@ -91,6 +114,7 @@ final class DriverSockets implements Pause, AutoCloseable
         try
         {
             selector.select(LEAVE_TO_DRIVER, Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
+            cyclesLeft = CYCLES_PER_SLEEP;
         }
         catch (final IOException ex)
         {

@@ -172,6 +172,7 @@ final class DutyCycle implements Agent
     private int invokeDriver()
     {
         watched.cycled();
+        sockets.poll();
         final int work = driver.invoke();
         final long position = clientCommands.consumerPosition();
         if (position != clientCommandsPosition)

@@ -11,6 +11,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -67,6 +68,13 @@ public interface NodeThreads extends AutoCloseable
      * @param timerNs the longest sleep that the agent's timers permit; queried by its thread before each sleep.
      */
     IdleStrategy idleStrategy(LongSupplier timerNs);
+
+    /**
+     * Returns an idle strategy for an agent that knows all its timers, and is woken only for its own messages.
+     *
+     * @param hasWork true if the agent must be woken; queried by the other threads after their work.
+     */
+    IdleStrategy idleStrategy(LongSupplier timerNs, BooleanSupplier hasWork);
 
     /** Wakes sleeping threads. Called by threads without such an idle strategy, after they have written a message. */
     void wake();

@@ -11,11 +11,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 
 /** A socket of the media driver that receives messages, and ends the sleep of the driver's thread. */
 final class ReceivingEndpoint extends VerifyingReceiveEndpoint
 {
     private final DriverSockets sockets;
+    private SocketReadiness readiness;
 
     ReceivingEndpoint(
         final DriverSockets sockets,
@@ -36,8 +38,14 @@ final class ReceivingEndpoint extends VerifyingReceiveEndpoint
         // Without a socket of its own it has one for each destination.
         if (receiveDatagramChannel != null)
         {
-            sockets.add(receiveDatagramChannel);
+            readiness = sockets.add(receiveDatagramChannel);
         }
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer)
+    {
+        return readiness.isReady() ? readiness.onRead(super.receive(buffer)) : null;
     }
 
     @Override

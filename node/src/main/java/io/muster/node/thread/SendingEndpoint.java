@@ -6,6 +6,9 @@ import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.peer.SigningSendEndpoint;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+
 /**
  * A socket of the media driver that sends messages. The receivers' status messages, which permit more, end the sleep of
  * the driver's thread.
@@ -13,6 +16,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 final class SendingEndpoint extends SigningSendEndpoint
 {
     private final DriverSockets sockets;
+    private SocketReadiness readiness;
 
     SendingEndpoint(
         final DriverSockets sockets,
@@ -29,6 +33,12 @@ final class SendingEndpoint extends SigningSendEndpoint
     public void openChannel()
     {
         super.openChannel();
-        sockets.add(receiveDatagramChannel);
+        readiness = sockets.add(receiveDatagramChannel);
+    }
+
+    @Override
+    public InetSocketAddress receive(final ByteBuffer buffer)
+    {
+        return readiness.isReady() ? readiness.onRead(super.receive(buffer)) : null;
     }
 }

@@ -11,6 +11,7 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** A thread for the media driver, for each client's conductor and for each agent. All of them poll. */
@@ -64,6 +65,12 @@ final class SpreadThreads implements NodeThreads
     public IdleStrategy idleStrategy(final LongSupplier ignored)
     {
         return AeronLauncher.idleStrategy(settings);
+    }
+
+    @Override
+    public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier ignored)
+    {
+        return idleStrategy(timerNs);
     }
 
     @Override

@@ -4,6 +4,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,6 +26,7 @@ final class WakeableIdleStrategy implements IdleStrategy
     private final Pause pause;
     private final LongSupplier sleepMaxNs;
     private final long firstSleepMaxNs;
+    private final BooleanSupplier hasWork;
     /** The thread that resets it also ends the sleep. */
     private final AtomicBoolean isWakeable = new AtomicBoolean();
     private int workingCycles;
@@ -38,6 +40,18 @@ final class WakeableIdleStrategy implements IdleStrategy
     WakeableIdleStrategy(
         final WakeGroup group, final Pause pause, final LongSupplier sleepMaxNs, final long firstSleepMaxNs)
     {
+        this(group, pause, sleepMaxNs, firstSleepMaxNs, () -> true);
+    }
+
+    /** @param hasWork is queried by other threads, which end the sleep only if it is true. */
+    WakeableIdleStrategy(
+        final WakeGroup group,
+        final Pause pause,
+        final LongSupplier sleepMaxNs,
+        final long firstSleepMaxNs,
+        final BooleanSupplier hasWork)
+    {
+        this.hasWork = hasWork;
         this.group = group;
         this.pause = pause;
         this.sleepMaxNs = sleepMaxNs;
@@ -93,7 +107,7 @@ final class WakeableIdleStrategy implements IdleStrategy
     /** Ends the sleep of the thread, or prevents the next one. Any thread may call it. */
     void wake()
     {
-        if (isWakeable.get() && isWakeable.compareAndSet(true, false))
+        if (isWakeable.get() && hasWork.getAsBoolean() && isWakeable.compareAndSet(true, false))
         {
             pause.end();
         }

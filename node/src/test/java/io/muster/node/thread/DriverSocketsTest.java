@@ -1,6 +1,7 @@
 package io.muster.node.thread;
 
 import com.sun.management.ThreadMXBean;
+import io.muster.node.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A datagram ends the sleep, and a closed socket frees its port. */
@@ -21,6 +23,8 @@ class DriverSocketsTest
     private static final int SLEEPS = 20_000;
 
     private final DriverSockets sockets = new DriverSockets(new SleepLimit(System::nanoTime, 1));
+
+    private SocketReadiness readiness;
 
     @AfterEach
     void close()
@@ -33,7 +37,7 @@ class DriverSocketsTest
         final DatagramChannel channel = DatagramChannel.open();
         channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         channel.configureBlocking(false);
-        sockets.add(channel);
+        readiness = sockets.add(channel);
         return channel;
     }
 
@@ -44,6 +48,23 @@ class DriverSocketsTest
         {
             sender.send(ByteBuffer.allocate(8), receiver.getLocalAddress());
             sockets.await(HOUR_NS);
+        }
+    }
+
+    @Test
+    void shouldFindADatagramWithoutASleep() throws IOException
+    {
+        try (DatagramChannel receiver = opened(0); DatagramChannel sender = DatagramChannel.open())
+        {
+            sockets.await(1);
+            assertFalse(readiness.isReady());
+
+            sender.send(ByteBuffer.allocate(8), receiver.getLocalAddress());
+            Await.until("the datagram", readiness::isReady, sockets::poll);
+            readiness.onRead((InetSocketAddress)receiver.receive(ByteBuffer.allocate(8)));
+            assertTrue(readiness.isReady());
+            readiness.onRead((InetSocketAddress)receiver.receive(ByteBuffer.allocate(8)));
+            assertFalse(readiness.isReady());
         }
     }
 
