@@ -32,6 +32,7 @@ import io.netty.util.concurrent.EventExecutor;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -89,8 +90,9 @@ public final class Gateway implements AutoCloseable
         this.certificate = certificate;
         refusals = new RefusalCounters(counters);
         final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
-        eventLoops = new MultiThreadIoEventLoopGroup(
-            settings.eventLoops, new DefaultThreadFactory("gateway"), NioIoHandler.newFactory());
+        eventLoops = new MultiThreadIoEventLoopGroup(settings.eventLoops, new DefaultThreadFactory("gateway"),
+            (executor) -> new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
+            SystemNanoClock.INSTANCE, settings.gatherNs, inbound::wakeAgent));
         final GatewayErrorHandler errors = new GatewayErrorHandler(gatewayCounters, onFailure, onBug);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];

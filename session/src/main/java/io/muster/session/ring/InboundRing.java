@@ -24,6 +24,9 @@ public final class InboundRing
     private static final int CLOSED = 3;
     private static final int LEFT = 4;
 
+    /** The agent is woken before the end of a batch that fills this part of the ring. */
+    private static final int WAKING_SHARE = 16;
+
     private final RingBuffer ring;
     private final MessageHandler dispatch = this::dispatch;
     private InboundListener listener;
@@ -41,6 +44,15 @@ public final class InboundRing
     public void onWritten(final Runnable wakeAgent)
     {
         onWritten = wakeAgent;
+    }
+
+    /** Wakes the agent if there are messages. Called by an event loop after a batch. */
+    public void wakeAgent()
+    {
+        if (ring.size() > 0)
+        {
+            onWritten.run();
+        }
     }
 
     /** Reads messages. Called by the agent. */
@@ -96,7 +108,10 @@ public final class InboundRing
     {
         scratch.putLong(0, connectionId);
         final boolean isWritten = ring.write(type, scratch, 0, FRAME_OFFSET + length);
-        onWritten.run();
+        if (ring.size() > ring.capacity() / WAKING_SHARE)
+        {
+            onWritten.run();
+        }
         return isWritten;
     }
 

@@ -66,7 +66,9 @@ public final class OutboundRing
     public int drain(final OutboundListener newListener, final int messagesMax)
     {
         listener = newListener;
-        return ring.read(dispatch, messagesMax);
+        // A read stops at the end of the buffer, and nothing wakes the loop for the messages at its beginning.
+        final int read = ring.read(dispatch, messagesMax);
+        return read + ring.read(dispatch, messagesMax - read);
     }
 
     private void dispatch(final int type, final DirectBuffer buffer, final int index, final int length)

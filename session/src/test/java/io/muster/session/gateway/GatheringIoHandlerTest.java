@@ -1,0 +1,94 @@
+package io.muster.session.gateway;
+
+import io.netty.channel.IoHandle;
+import io.netty.channel.IoHandler;
+import io.netty.channel.IoHandlerContext;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.ManualIoEventLoop;
+import org.agrona.concurrent.CachedNanoClock;
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The interval is an hour, so a missed wake-up would hang a test. */
+class GatheringIoHandlerTest
+{
+    private static final long GATHER_NS = TimeUnit.HOURS.toNanos(1);
+
+    private final CachedNanoClock clock = new CachedNanoClock();
+    private final ManualIoEventLoop loop =
+        new ManualIoEventLoop(null, (executor) -> new GatheringIoHandler(new OneReady(), clock, GATHER_NS, () -> {}));
+
+    @Test
+    void shouldServeAFewSocketsAtOnceAndTheOthersInTheNextInterval()
+    {
+        serveUntilThePause();
+        clock.advance(GATHER_NS - 1);
+        assertEquals(0, loop.runNow());
+
+        clock.advance(1);
+        assertEquals(1, loop.runNow());
+    }
+
+    @Test
+    void shouldEndThePauseForEveryTask() throws InterruptedException
+    {
+        serveUntilThePause();
+        final AtomicInteger done = new AtomicInteger();
+        final Thread agent = new Thread(() ->
+        {
+            for (int i = 0; i < 2_000; i++)
+            {
+                loop.submit(done::incrementAndGet).syncUninterruptibly();
+            }
+        });
+        agent.start();
+
+        int handled = 0;
+        while (done.get() < 2_000)
+        {
+            handled += loop.run(0);
+        }
+        agent.join();
+        assertEquals(2_000, handled, "only tasks, and no sockets");
+    }
+
+    private void serveUntilThePause()
+    {
+        loop.setOwningThread(Thread.currentThread());
+        for (int i = 0; i < GatheringIoHandler.EAGER_READS; i++)
+        {
+            assertEquals(1, loop.runNow());
+        }
+    }
+
+    /** Always has one socket to serve. */
+    private static final class OneReady implements IoHandler
+    {
+        @Override
+        public int run(final IoHandlerContext context)
+        {
+            return 1;
+        }
+
+        @Override
+        public IoRegistration register(final IoHandle handle)
+        {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void wakeup()
+        {
+        }
+
+        @Override
+        public boolean isCompatible(final Class<? extends IoHandle> handleType)
+        {
+            return false;
+        }
+    }
+}
