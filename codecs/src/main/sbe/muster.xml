@@ -1391,6 +1391,21 @@
         <field name="eventSeq" id="9" type="int64" sinceVersion="4" description="As in SeatAttached"/>
         <data name="payload" id="8" type="outputBytes"/>
     </sbe:message>
+    <sbe:message name="TickOutputs" id="114" semanticType="game>session" sinceVersion="5" description="The outputs and states of one instance for the players of one session node. A payload that several players get is contained once. Sent only for a seat whose AttachSeat had version 5 or later">
+        <field name="instanceId" id="1" type="int64"/>
+        <group name="deliveries" id="2" dimensionType="groupSizeEncoding" description="Each stands for one SeatOutput or SeatState">
+            <field name="userId" id="3" type="int64"/>
+            <field name="eventSeq" id="4" type="int64" description="As in SeatAttached"/>
+            <field name="seq" id="5" type="int64" description="The number of the output or of the state"/>
+            <field name="previousStateSeq" id="6" type="int64" description="As in State; 0 for an output"/>
+            <field name="ackedInputSeq" id="7" type="int64"/>
+            <field name="tick" id="8" type="int64"/>
+            <field name="payloadOffset" id="9" type="uint16" description="In payloads"/>
+            <field name="payloadLength" id="10" type="uint16"/>
+            <field name="key" id="11" type="uint8" description="Of a state; 255 for an output"/>
+        </group>
+        <data name="payloads" id="12" type="varBytes"/>
+    </sbe:message>
 
     <!-- Queries, which any replica answers outside the log -->
     <sbe:message name="FindUser" id="122" semanticType="session>replica" description="Reads one user by id">

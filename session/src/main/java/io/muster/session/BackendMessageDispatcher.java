@@ -27,6 +27,7 @@ import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StoredTicketDecoder;
+import io.muster.codecs.TickOutputsDecoder;
 import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
@@ -76,6 +77,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final SeatAttachedDecoder seatAttached = new SeatAttachedDecoder();
     private final SeatOutputDecoder seatOutput = new SeatOutputDecoder();
     private final SeatStateDecoder seatState = new SeatStateDecoder();
+    private final TickOutputsDecoder tickOutputs = new TickOutputsDecoder();
     private final SeatRefusedDecoder seatRefused = new SeatRefusedDecoder();
     private final SeatFlushedDecoder seatFlushed = new SeatFlushedDecoder();
     private final QueueChangedDecoder queueChanged = new QueueChangedDecoder();
@@ -255,6 +257,8 @@ final class BackendMessageDispatcher implements BackendListener
         }
         switch (FrameSchema.templateId(buffer, offset))
         {
+            case TickOutputsDecoder.TEMPLATE_ID ->
+                features.seats.on(tickOutputs.wrapAndApplyHeader(buffer, offset, header));
             case SeatOutputDecoder.TEMPLATE_ID ->
                 features.seats.on(seatOutput.wrapAndApplyHeader(buffer, offset, header));
             case SeatStateDecoder.TEMPLATE_ID ->

@@ -8,6 +8,8 @@ import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
+import io.muster.codecs.TickOutputsDecoder;
+import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
@@ -19,6 +21,7 @@ import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.Seat;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Manages the seats of players, and forwards packets between players and their game nodes. AttachSeat is repeated until
@@ -26,6 +29,7 @@ import org.agrona.concurrent.NanoClock;
  */
 final class SeatHandler implements Feature
 {
+    private final UnsafeBuffer payloads = new UnsafeBuffer(0, 0);
     private final NanoClock clock;
     private final Players players;
     private final PlayerPublisher publisher;
@@ -71,6 +75,42 @@ final class SeatHandler implements Feature
         {
             player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.outputSeq());
             play.seatAck(player, message);
+        }
+    }
+
+    /** Copies the payloads of a tick to their players. */
+    void on(final TickOutputsDecoder packet)
+    {
+        for (final DeliveriesDecoder delivery : packet.deliveries())
+        {
+            delivery.sbeSkip();
+        }
+        packet.wrapPayloads(payloads);
+
+        final long instanceId = packet.instanceId();
+        for (final DeliveriesDecoder delivery : packet.sbeRewind().deliveries())
+        {
+            if (delivery.payloadOffset() + delivery.payloadLength() > payloads.capacity())
+            {
+                counters.messagesUnknown.increment();
+                return;
+            }
+            deliver(instanceId, delivery);
+        }
+    }
+
+    private void deliver(final long instanceId, final DeliveriesDecoder delivery)
+    {
+        final Player player = playerWithSeat(delivery.userId(), instanceId, delivery.eventSeq());
+        if (player != null && delivery.key() == DeliveriesDecoder.keyNullValue())
+        {
+            publisher.output(player, delivery, payloads);
+            counters.outputs.increment();
+        }
+        else if (player != null)
+        {
+            publisher.state(player, delivery, payloads);
+            counters.states.increment();
         }
     }
 

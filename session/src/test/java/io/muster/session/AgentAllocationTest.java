@@ -10,8 +10,8 @@ import io.muster.codecs.PlayerReplyEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RoomsFoundEncoder;
 import io.muster.codecs.SeatAttachedEncoder;
-import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SlotsChangedEncoder;
+import io.muster.codecs.TickOutputsEncoder;
 import io.muster.codecs.UserEnteredEncoder;
 import io.muster.codecs.UserMessageEncoder;
 import io.muster.codecs.UserRequestDecoder;
@@ -232,7 +232,7 @@ class AgentAllocationTest implements OutboundListener
     {
         private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
         private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        private final SeatOutputEncoder output = new SeatOutputEncoder();
+        private final TickOutputsEncoder output = new TickOutputsEncoder();
         private final MessageHeaderDecoder commandHeader = new MessageHeaderDecoder();
         private final UserMessageEncoder message = new UserMessageEncoder();
         private final PlayerReplyEncoder playerReply = new PlayerReplyEncoder();
@@ -318,9 +318,9 @@ class AgentAllocationTest implements OutboundListener
                 return 0;
             }
             outputs--;
-            output.wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(INSTANCE_ID).userId(USER_ID).eventSeq(1).outputSeq(1).ackedInputSeq(1).tick(1)
-                .putPayload(buffer, 256, 200);
+            output.wrapAndApplyHeader(buffer, 0, header).instanceId(INSTANCE_ID).deliveriesCount(1).next()
+                .userId(USER_ID).eventSeq(1).seq(1).key((short)255).payloadOffset(0).payloadLength(200);
+            output.putPayloads(buffer, 300, 200);
             listener.onPacket(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + output.encodedLength());
             return 1;
         }

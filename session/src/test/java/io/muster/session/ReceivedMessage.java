@@ -11,6 +11,7 @@ import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
+import io.muster.codecs.StateDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -85,6 +86,11 @@ public record ReceivedMessage(byte[] bytes)
     public OutputDecoder output()
     {
         return new OutputDecoder().wrapAndApplyHeader(buffer(), 0, new MessageHeaderDecoder());
+    }
+
+    public StateDecoder state()
+    {
+        return new StateDecoder().wrapAndApplyHeader(buffer(), 0, new MessageHeaderDecoder());
     }
 
     public AttachedDecoder attached()

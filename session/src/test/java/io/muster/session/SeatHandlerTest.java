@@ -5,6 +5,7 @@ import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.DetachSeatDecoder;
 import io.muster.codecs.InputBytesDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
@@ -13,8 +14,11 @@ import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.StateDecoder;
+import io.muster.codecs.TickOutputsEncoder;
 import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -83,6 +88,31 @@ class SeatHandlerTest
         rig.expectMessage(player, SeatClosedDecoder.TEMPLATE_ID);
         player.sendMessage(PlayerFrameEncoder.input(70, 1, 0, 4));
         assertEquals(70, nextInput().instanceId());
+    }
+
+    @Test
+    void shouldCopyThePayloadsOfATickToTheirPlayers()
+    {
+        final RawPlayer ada = rig.seated(500, 70);
+        final RawPlayer bob = rig.seated(501, 70);
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final TickOutputsEncoder packet =
+            new TickOutputsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).instanceId(70);
+        packet.deliveriesCount(4)
+            .next().userId(500).eventSeq(0).seq(2).key((short)255).payloadLength(1) // Of an earlier seat.
+            .next().userId(500).eventSeq(9).seq(3).ackedInputSeq(6).tick(12).key((short)255).payloadLength(3)
+            .next().userId(501).eventSeq(9).seq(8).previousStateSeq(7).key((short)4).payloadOffset(2).payloadLength(1)
+            .next().userId(501).eventSeq(9).payloadOffset(2).payloadLength(2); // Beyond the payloads.
+        rig.backend.enqueuePacket(buffer, packet.putPayloads(new byte[]{ 1, 2, 3 }, 0, 3).encodedLength());
+
+        final OutputDecoder output = rig.expectMessage(ada, OutputDecoder.TEMPLATE_ID).output();
+        assertEquals(List.of(70L, 3L, 6L, 12L),
+            List.of(output.instanceId(), output.outputSeq(), output.ackedInputSeq(), output.tick()));
+        assertEquals(3, output.payloadLength());
+        final StateDecoder state = rig.expectMessage(bob, StateDecoder.TEMPLATE_ID).state();
+        assertEquals(List.of(8L, 7L, 4L), List.of(state.stateSeq(), state.previousStateSeq(), (long)state.key()));
+        assertEquals(3, state.buffer().getByte(state.limit() + StateDecoder.payloadHeaderLength()));
+        assertEquals(1, rig.count("messages_unknown_total"));
     }
 
     @Test

@@ -112,8 +112,8 @@ public final class GameNode implements Node
         resources.add(threads.run(host.agent()));
         resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
-        host.workers().forEach(
-            (worker) -> resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs), onFailure));
+        host.workers().forEach((worker) ->
+            resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs, worker::hasUrgent), onFailure));
         resources.add(host.agent()::beginStop);
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
         new StorePages(spool.channel())

@@ -8,11 +8,13 @@ import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
+import io.muster.codecs.SeatInputDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
+import io.muster.game.worker.WorkerChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -79,10 +81,14 @@ final class PacketRouter implements FragmentHandler
             remember(stream.sessionId(), senderId);
         }
         final int nodeId = nodeByStream.get(stream.sessionId());
-        if (!workers.workerOf(instanceId(buffer, offset)).channel.fromPlayers().write(nodeId + 1, buffer, offset,
-            length))
+        final WorkerChannel channel = workers.workerOf(instanceId(buffer, offset)).channel;
+        if (!channel.fromPlayers().write(nodeId + 1, buffer, offset, length))
         {
             counters.packetsBackPressured.increment();
+        }
+        else if (templateId != SeatInputDecoder.TEMPLATE_ID)
+        {
+            channel.urgentPosition().setRelease(channel.fromPlayers().producerPosition());
         }
     }
 

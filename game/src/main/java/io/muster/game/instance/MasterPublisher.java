@@ -113,6 +113,12 @@ public final class MasterPublisher
         return waiting.isEmpty();
     }
 
+    /** True while commands wait for room in the ring buffer. */
+    public boolean isWaiting()
+    {
+        return !waiting.isEmpty();
+    }
+
     /** Notifies the game agent that the worker has removed an instance. */
     public void instanceRemoved(final long instanceId)
     {

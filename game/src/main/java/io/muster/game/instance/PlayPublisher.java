@@ -7,8 +7,10 @@ import io.muster.codecs.SeatFlushedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatRefusedEncoder;
 import io.muster.codecs.SeatStateEncoder;
+import io.muster.codecs.TickOutputsEncoder.DeliveriesEncoder;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
@@ -25,11 +27,26 @@ public final class PlayPublisher
     private final SeatFlushedEncoder seatFlushed = new SeatFlushedEncoder();
     private final RingBuffer ring;
     private final InstanceCounters counters;
+    private final TickPackets tickPackets;
+    private boolean isInTick;
 
     public PlayPublisher(final RingBuffer ring, final InstanceCounters counters)
     {
         this.ring = ring;
         this.counters = counters;
+        tickPackets = new TickPackets(ring);
+    }
+
+    /** Collects the outputs and states of one instance until {@link #endTick}. */
+    void beginTick()
+    {
+        isInTick = true;
+    }
+
+    void endTick()
+    {
+        isInTick = false;
+        tickPackets.flush();
     }
 
     void seatAttached(final long instanceId, final Seat seat, final long roomCode)
@@ -55,6 +72,16 @@ public final class PlayPublisher
     {
         final UnackedOutputs outputs = seat.outputs;
         final int length = outputs.unsentLength();
+        final DeliveriesEncoder delivery =
+            collect(instanceId, seat, outputs.unsentBuffer(), outputs.unsentOffset(), length);
+        if (delivery != null)
+        {
+            delivery.seq(outputs.unsentSeq()).previousStateSeq(0).tick(outputs.unsentTick())
+                .key(DeliveriesEncoder.keyNullValue());
+            counters.outputsSent.increment();
+            return true;
+        }
+
         final int index = claim(
             seat.nodeId, SeatOutputEncoder.BLOCK_LENGTH + SeatOutputEncoder.payloadHeaderLength() + length);
         if (index < 0)
@@ -80,6 +107,16 @@ public final class PlayPublisher
     {
         final UnackedStates states = seat.states;
         final int length = states.unsentLength();
+        final DeliveriesEncoder delivery =
+            collect(instanceId, seat, states.unsentBuffer(), states.unsentOffset(), length);
+        if (delivery != null)
+        {
+            delivery.seq(states.unsentSeq()).previousStateSeq(states.previousSeq()).tick(states.unsentTick())
+                .key((short)states.unsentKey());
+            counters.statesSent.increment();
+            return true;
+        }
+
         final int index = claim(
             seat.nodeId, SeatStateEncoder.BLOCK_LENGTH + SeatStateEncoder.payloadHeaderLength() + length);
         if (index < 0)
@@ -133,8 +170,19 @@ public final class PlayPublisher
         }
     }
 
+    /** Adds a payload to the packet of this tick. Returns null if the payload needs a packet of its own. */
+    private DeliveriesEncoder collect(
+        final long instanceId, final Seat seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        final DeliveriesEncoder delivery =
+            isInTick && seat.supportsTickOutputs ? tickPackets.add(instanceId, seat, payload, offset, length) : null;
+        return delivery == null ? null :
+            delivery.userId(seat.userId).eventSeq(seat.attachedEventSeq).ackedInputSeq(seat.appliedInputSeq);
+    }
+
     private int claim(final int nodeId, final int bytes)
     {
+        tickPackets.flush();
         final int index = ring.tryClaim(nodeId, MessageHeaderEncoder.ENCODED_LENGTH + bytes);
         if (index < 0)
         {

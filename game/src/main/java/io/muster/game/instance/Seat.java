@@ -20,6 +20,7 @@ final class Seat
 
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
     private static final int RESTARTS_SINCE_VERSION = Causes.SINCE_VERSION;
+    private static final int TICK_OUTPUTS_SINCE_VERSION = 5;
 
     final int number;
     final boolean isSpectator;
@@ -50,6 +51,9 @@ final class Seat
     boolean isOverrun;
     /** Earliest time of the next reply to an input that is out of order. */
     long nextReplyNs;
+
+    /** False for a session node with an earlier schema version, which needs a packet for each output. */
+    boolean supportsTickOutputs;
 
     private final OutputLimits limits;
     private final BufferBudget memory;
@@ -113,6 +117,7 @@ final class Seat
         attachment = packet.attachment();
         attachedEventSeq = Math.max(attachedEventSeq, packet.eventSeq());
         supportsStates = packet.playerVersion() >= STATES_SINCE_VERSION;
+        supportsTickOutputs = packet.actingVersion() >= TICK_OUTPUTS_SINCE_VERSION;
         outputs.rewind();
         outputsTimer.restart(nowNs);
         states.rewind();

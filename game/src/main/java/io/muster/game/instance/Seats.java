@@ -185,12 +185,14 @@ final class Seats
         if (mayHaveUnacked)
         {
             mayHaveUnacked = false;
+            host.players().beginTick();
             for (int i = 0; i < places; i++)
             {
                 final Seat seat = seats[i];
                 seat.flush(instanceId, nowNs, host);
                 mayHaveUnacked |= !seat.isFullyAcked();
             }
+            host.players().endTick();
         }
     }
 

@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A timing wheel for the ticks of all instances of one game type. Each instance ticks once per round, in a fixed slot.
- * Instances are spread over the slots, so that few are due at the same time.
+ * Instances are spread over the slots, so that few are due at the same time. A few instances with short ticks share a
+ * slot, since each slot in use wakes a thread in this node and in every session node.
  * <pre>
  *   round 7:  │slot 0│slot 1│slot 2│ ... │slot 255│  one tick interval
  *                        ▲ due now: its instances tick, then the next slot waits for its moment
@@ -27,6 +28,15 @@ public final class TickWheel
     private static final int SLOTS = 256;
     private static final int SLOT_BITS = 8;
     private static final int SLOT_ROOM = 8;
+
+    /** Instances that share a slot while other slots are empty. */
+    private static final int GROUP_MAX = 4;
+
+    /** The time that the ticks of such a group may take together. */
+    private static final long GROUP_NS_MAX = 1_000_000;
+
+    /** Ticks over which their mean duration is smoothed. */
+    private static final int MEAN_TICKS = 256;
 
     private final GameType type;
     private final AttributeSchema schema;
@@ -44,6 +54,7 @@ public final class TickWheel
     private long position;
     private long nextDueNs;
     private long lateNs;
+    private long meanTickNs;
 
     /**
      * @param clock    also measures the duration of ticks.
@@ -83,16 +94,11 @@ public final class TickWheel
         return nameHead == head && nameTail == tail;
     }
 
-    /** Adds an instance to the slot with the fewest. Its first tick has number 1 and is due within one interval. */
+    /** Adds an instance. Its first tick has number 1 and is due within one interval. */
     public void add(final Instance instance)
     {
-        int slot = 0;
-        for (int i = 1; i < SLOTS; i++)
-        {
-            // In the order 128, 64, 192, 32 ... so that a few instances are far apart.
-            final int candidate = Integer.reverse(i) >>> Integer.SIZE - SLOT_BITS;
-            slot = counts[candidate] < counts[slot] ? candidate : slot;
-        }
+        skipEmptySlots(clock.nanoTime());
+        final int slot = slotForNew();
 
         if (counts[slot] == slots[slot].length)
         {
@@ -105,6 +111,20 @@ public final class TickWheel
         slots[slot][counts[slot]++] = instance;
         count++;
         instancesOfType.incrementAndGet();
+    }
+
+    /** Returns the first slot whose group is not full, or else the slot with the fewest instances. */
+    private int slotForNew()
+    {
+        final long group = Math.max(1, Math.min(GROUP_MAX, GROUP_NS_MAX / Math.max(1, meanTickNs)));
+        int slot = 0;
+        for (int i = 1; i < SLOTS && counts[slot] >= group; i++)
+        {
+            // In the order 128, 64, 192, 32 ... so that a few groups are far apart.
+            final int candidate = Integer.reverse(i) >>> Integer.SIZE - SLOT_BITS;
+            slot = counts[candidate] < counts[slot] ? candidate : slot;
+        }
+        return slot;
     }
 
     public void remove(final Instance instance)
@@ -126,15 +146,33 @@ public final class TickWheel
      */
     public int tickDueSlot(final long nowNs, final InstanceRegistry instances)
     {
-        skipRounds(nowNs);
-        int ticked = 0;
-        while (ticked == 0 && nowNs - nextDueNs >= 0)
+        if (nowNs - nextDueNs < 0)
         {
-            lateNs = nowNs - nextDueNs;
-            ticked = tickSlot(slotOf(position), nowNs, instances);
-            nextDueNs = dueNs(++position);
+            return 0;
         }
+
+        final long duePosition = skipEmptySlots(nowNs);
+        if (position > duePosition)
+        {
+            return 0;
+        }
+
+        final long rounds = (duePosition - position) / SLOTS;
+        if (rounds > 0)
+        {
+            counters.ticksSkipped.getAndAdd(rounds * count);
+            position += rounds * SLOTS;
+        }
+        lateNs = nowNs - dueNs(position);
+        final int ticked = tickSlot(slotOf(position), nowNs, instances);
+        nextDueNs = dueNs(++position);
         return ticked;
+    }
+
+    /** Returns the time until an instance is due, or {@link Long#MAX_VALUE} without instances. */
+    public long untilNextTickNs(final long nowNs)
+    {
+        return count == 0 ? Long.MAX_VALUE : dueNs(nextUsed()) - nowNs;
     }
 
     /** Returns the delay of the last slot. */
@@ -157,22 +195,26 @@ public final class TickWheel
         }
     }
 
-    private void skipRounds(final long nowNs)
+    /** Passes the empty slots through which the worker has slept. Returns the position of the last slot that is due. */
+    private long skipEmptySlots(final long nowNs)
     {
-        if (nowNs - nextDueNs < 0)
-        {
-            return;
-        }
         final long passedNs = nowNs - startNs;
-        final long positionNow = passedNs / SECOND_NS * slotsPerSecond +
-            passedNs % SECOND_NS * slotsPerSecond / SECOND_NS - 1;
-        final long rounds = (positionNow - position) / SLOTS;
-        if (rounds > 0)
+        long duePosition = passedNs / SECOND_NS * slotsPerSecond + passedNs % SECOND_NS * slotsPerSecond / SECOND_NS;
+        duePosition -= nowNs - dueNs(duePosition) < 0 ? 1 : 0;
+        position = Math.max(position, count == 0 ? duePosition + 1 : Math.min(duePosition + 1, nextUsed()));
+        nextDueNs = dueNs(position);
+        return duePosition;
+    }
+
+    /** Returns the position of the next slot with an instance, which must exist. */
+    private long nextUsed()
+    {
+        long next = position;
+        while (counts[slotOf(next)] == 0)
         {
-            counters.ticksSkipped.getAndAdd(rounds * count);
-            position += rounds * SLOTS;
-            nextDueNs = dueNs(position);
+            next++;
         }
+        return next;
     }
 
     /**
@@ -198,6 +240,7 @@ public final class TickWheel
             final long endedNs = clock.nanoTime();
             instance.tickTimes.record(endedNs - startedNs);
             counters.tickDurations.record(endedNs - startedNs, 1);
+            meanTickNs += (endedNs - startedNs - meanTickNs) / MEAN_TICKS;
             startedNs = endedNs;
             if (instance.isClosed())
             {

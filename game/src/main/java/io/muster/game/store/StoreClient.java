@@ -21,6 +21,12 @@ public final class StoreClient
         this.worker = worker;
     }
 
+    /** True if there is a reply. Any thread may call it. */
+    public boolean hasReply()
+    {
+        return !replies.isEmpty();
+    }
+
     /** Returns the next reply, or null. */
     public StoreReply poll()
     {

@@ -37,10 +37,12 @@ final class PlayAdapter implements MessageHandler
         this.players = players;
     }
 
+    /** Reads twice, since a read stops at the end of the buffer and the tick that follows needs all inputs. */
     int poll(final long newNowNs)
     {
         nowNs = newNowNs;
-        return fromPlayers.read(this, PACKET_LIMIT);
+        final int read = fromPlayers.read(this, PACKET_LIMIT);
+        return read + fromPlayers.read(this, PACKET_LIMIT - read);
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.muster.game.worker;
 
 import io.muster.game.GameType;
-import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.MasterPublisher;
+import io.muster.game.instance.TickWheel;
 import io.muster.game.output.BufferPool;
 import io.muster.game.progress.SlowestInstances;
-import io.muster.game.instance.TickWheel;
 import io.muster.game.progress.WorkerProgress;
+import io.muster.game.store.StoreClient;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -24,11 +25,13 @@ import java.util.concurrent.TimeUnit;
 public final class WorkerAgent implements Agent
 {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Delays ticks by half as much on average, and limits the duty cycles of a worker with few instances. */
-    private static final long TICK_DELAY_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Sleep while the worker waits for another thread. Also the least time between two wake-ups for ticks. */
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final int index;
     private final NanoClock clock;
+    private final WorkerChannel channel;
+    private final StoreClient store;
     private final WorkerProgress progress;
     private final MasterPublisher toMaster;
     private final BufferPool buffers;
@@ -39,6 +42,7 @@ public final class WorkerAgent implements Agent
     private final TickLateness tickLateness;
     private final SlowestInstances slowest = new SlowestInstances();
     private long windowEndNs;
+    private long tickedNs;
 
     /**
      * @param host   the context of all its instances, connected to the same channel.
@@ -55,6 +59,8 @@ public final class WorkerAgent implements Agent
     {
         this.index = index;
         this.clock = clock;
+        this.channel = channel;
+        store = host.store();
         progress = channel.progress();
         toMaster = host.master();
         buffers = host.pool();
@@ -67,6 +73,7 @@ public final class WorkerAgent implements Agent
         final long nowNs = clock.nanoTime();
         tickLateness = new TickLateness(counters, index, nowNs);
         windowEndNs = nowNs + WINDOW_NS;
+        tickedNs = nowNs - POLL_NS;
     }
 
     /** Returns the instances whose ticks took the most time. Any thread may read them. */
@@ -84,7 +91,24 @@ public final class WorkerAgent implements Agent
     /** Returns how long the worker may sleep without a message. Called by its own thread. */
     public long timerNs()
     {
-        return instances.isEmpty() && !fromMaster.isLoading() ? Long.MAX_VALUE : TICK_DELAY_MAX_NS;
+        if (fromMaster.isLoading() || toMaster.isWaiting() || hasUrgent())
+        {
+            return POLL_NS;
+        }
+
+        final long nowNs = clock.nanoTime();
+        long sleepNs = Long.MAX_VALUE;
+        for (final TickWheel wheel : wheels)
+        {
+            sleepNs = Math.min(sleepNs, wheel.untilNextTickNs(nowNs));
+        }
+        return Math.max(sleepNs, tickedNs + POLL_NS - nowNs);
+    }
+
+    /** True if the worker must be woken. An input is no reason: it counts at the next tick. Any thread may call it. */
+    public boolean hasUrgent()
+    {
+        return channel.hasUrgent() || store.hasReply();
     }
 
     /**
@@ -109,6 +133,7 @@ public final class WorkerAgent implements Agent
             {
                 tickLateness.record(now, wheel.lateNs());
                 ticked += now;
+                tickedNs = nowNs;
             }
         }
         tickLateness.publish(nowNs);

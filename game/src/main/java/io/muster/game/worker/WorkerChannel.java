@@ -7,6 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 import static org.agrona.concurrent.ringbuffer.RingBufferDescriptor.TRAILER_LENGTH;
 
 /**
@@ -19,10 +21,16 @@ import static org.agrona.concurrent.ringbuffer.RingBufferDescriptor.TRAILER_LENG
  * @param commands    from the worker to the master. The type id is the worker's incarnation, or {@link
  *                    MasterPublisher#INSTANCE_REMOVED}.
  * @param toPlayers   packets from the worker. The type id is the id of the destination session node.
+ * @param urgentPosition the position in {@code fromPlayers} up to which the worker must not wait for a tick.
  * @param progress    of the worker.
  */
 public record WorkerChannel(
-    RingBuffer events, RingBuffer fromPlayers, RingBuffer commands, RingBuffer toPlayers, WorkerProgress progress)
+    RingBuffer events,
+    RingBuffer fromPlayers,
+    RingBuffer commands,
+    RingBuffer toPlayers,
+    AtomicLong urgentPosition,
+    WorkerProgress progress)
 {
     /** An event of the master, with its message header. */
     public static final int EVENT = 1;
@@ -33,11 +41,21 @@ public record WorkerChannel(
     /** The id of a lost session node, an int. */
     public static final int NODE_GONE = 3;
 
+    /** Inputs that wait for a sleeping worker: a quarter of the smallest ring buffer. More inputs wake the worker. */
+    private static final int WAITING_INPUT_BYTES_MAX = 16 * 1024;
+
     /** Creates a channel with ring buffers of the given sizes, which must be powers of two. */
     public static WorkerChannel ofBytes(final int controlBytes, final int packetBytes)
     {
-        return new WorkerChannel(
-            ring(controlBytes), ring(packetBytes), ring(controlBytes), ring(packetBytes), new WorkerProgress());
+        return new WorkerChannel(ring(controlBytes), ring(packetBytes), ring(controlBytes), ring(packetBytes),
+            new AtomicLong(), new WorkerProgress());
+    }
+
+    /** True if the worker has messages that must not wait for its next tick. Any thread may call it. */
+    boolean hasUrgent()
+    {
+        return events.size() > 0 || urgentPosition.get() > fromPlayers.consumerPosition() ||
+            fromPlayers.size() > WAITING_INPUT_BYTES_MAX;
     }
 
     private static RingBuffer ring(final int bytes)

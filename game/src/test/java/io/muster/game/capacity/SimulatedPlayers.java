@@ -4,7 +4,8 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.SeatOutputDecoder;
+import io.muster.codecs.TickOutputsDecoder;
+import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.samples.ArenaMoveEncoder;
 import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.host.MasterPort;
@@ -33,7 +34,7 @@ final class SimulatedPlayers implements PlayPort, MasterPort
     private final Header header = new Header(0, 16);
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH]);
     private final MessageHeaderDecoder packetHeader = new MessageHeaderDecoder();
-    private final SeatOutputDecoder output = new SeatOutputDecoder();
+    private final TickOutputsDecoder output = new TickOutputsDecoder();
     private final byte[] move = new byte[MessageHeaderEncoder.ENCODED_LENGTH + ArenaMoveEncoder.BLOCK_LENGTH];
     private final long[] receivedSeq;
     private final long[] inputSeq;
@@ -132,10 +133,12 @@ final class SimulatedPlayers implements PlayPort, MasterPort
     @Override
     public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (packetHeader.wrap(buffer, offset).templateId() == SeatOutputDecoder.TEMPLATE_ID)
+        if (packetHeader.wrap(buffer, offset).templateId() == TickOutputsDecoder.TEMPLATE_ID)
         {
-            output.wrapAndApplyHeader(buffer, offset, packetHeader);
-            receivedSeq[(int)output.userId()] = output.outputSeq();
+            for (final DeliveriesDecoder it : output.wrapAndApplyHeader(buffer, offset, packetHeader).deliveries())
+            {
+                receivedSeq[(int)it.userId()] = it.seq();
+            }
         }
         return true;
     }

@@ -8,6 +8,7 @@ import io.muster.codecs.NodeKind;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.game.journal.Journal;
 import io.muster.game.worker.MessageSummary;
+import io.muster.game.worker.PacketSplitter;
 import io.muster.game.worker.ScriptedGame;
 import io.muster.game.worker.TestMessages;
 import io.muster.node.AeronLauncher;
@@ -20,6 +21,7 @@ import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -170,7 +172,9 @@ class AeronPlayTest
     private void work()
     {
         host.doWork();
-        session.poll((buffer, offset, length, header) -> onPacket(buffer, offset), 10);
+        final PacketSplitter splitter = new PacketSplitter((node, buffer, offset, length) -> onPacket(buffer, offset));
+        session.poll((buffer, offset, length, header) ->
+            splitter.onMessage(GAME_NODE, (MutableDirectBuffer)buffer, offset, length), 10);
     }
 
     private void onPacket(final DirectBuffer buffer, final int offset)

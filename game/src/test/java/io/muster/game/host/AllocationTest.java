@@ -7,6 +7,7 @@ import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.samples.ArenaMoveEncoder;
 import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.journal.Journal;
+import io.muster.game.worker.PacketSplitter;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
 import io.muster.node.settings.Settings;
@@ -81,7 +82,7 @@ class AllocationTest
     /** Starts a new round of every arena, with all seats taken. */
     private void begin(final int round)
     {
-        fixture.players.listener = this::onPacket;
+        fixture.players.listener = new PacketSplitter(this::onPacket);
         firstUserId = 1_000L * (round + 1);
         inputSeq = 0;
         for (int arena = 0; arena < ARENAS; arena++)

@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.worker.WorkerAgent;
 import io.muster.game.worker.WorkerChannel;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,31 @@ class GameAgentTest
         fixture.deliver(NODE, fixture.messages.seatAck(7, 11, 1));
         fixture.work();
         assertEquals(List.of("started 7", "accepted 11", "over 7", "ended 7"), fixture.master.received);
+    }
+
+    @Test
+    void shouldWakeAWorkerForAnAttachmentOrManyInputsButNotForOneInput()
+    {
+        fixture.seat(7, "parrot", 2, 11);
+        fixture.input(NODE, 7, 11, 1, "e!");
+        assertEquals(0, wokenWorkers());
+
+        fixture.attach(NODE, 7, 11);
+        assertEquals(1, wokenWorkers());
+        fixture.work();
+        assertEquals(0, wokenWorkers());
+
+        for (int seq = 2; seq < 20; seq++)
+        {
+            fixture.input(NODE, 7, 11, seq, "e".repeat(1_000));
+        }
+        assertEquals(1, wokenWorkers());
+    }
+
+    private long wokenWorkers()
+    {
+        fixture.agent.doWork();
+        return fixture.host.workers().stream().filter(WorkerAgent::hasUrgent).count();
     }
 
     @Test

@@ -5,9 +5,10 @@ import io.muster.game.instance.InstanceCounters;
 import io.muster.game.journal.Journal;
 import io.muster.game.samples.Arena;
 import io.muster.game.samples.ConnectFour;
-import io.muster.game.worker.TestMessages;
-import io.muster.game.worker.ScriptedGame;
 import io.muster.game.worker.MessageSummary;
+import io.muster.game.worker.PacketSplitter;
+import io.muster.game.worker.ScriptedGame;
+import io.muster.game.worker.TestMessages;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 
@@ -34,7 +35,7 @@ final class HostFixture
     final InstanceCounters counted;
     final GameAgent agent;
     private final Counters counters = new Counters();
-    private final GameHost host;
+    final GameHost host;
     private long nowNs;
 
     HostFixture()
@@ -54,8 +55,8 @@ final class HostFixture
         final GameSettings settings = new GameSettings(Settings.of(null, Map.of(
             "game.workers", String.valueOf(WORKERS), "game.instancesMax", "1000", "game.outputsMax", "64k",
             "game.controlRing", "64k", "game.packetRing", "1m", "game.bufferMax", bufferMax)));
-        players.listener = (nodeId, buffer, index, length) -> packets.add(nodeId + " " + MessageSummary.of(buffer,
-            index));
+        players.listener = new PacketSplitter(
+            (nodeId, buffer, index, length) -> packets.add(nodeId + " " + MessageSummary.of(buffer, index)));
         host = new GameHost(settings, types, () -> nowNs, counters,
             new HostEnvironment(master::join, players, loading::add, () -> journal, reports));
         counted = host.counted();

@@ -39,7 +39,7 @@ final class WorkerFixture
     final TestMessages messages = new TestMessages();
     /** Formats the commands and packets of the worker. */
     BiFunction<DirectBuffer, Integer, String> summary = MessageSummary::of;
-    private final WorkerAgent worker;
+    final WorkerAgent worker;
     private long nowNs;
 
     WorkerFixture(final InstanceLimits limits, final GameType... others)
@@ -191,8 +191,8 @@ final class WorkerFixture
         final List<String> sent = new ArrayList<>();
         while (channel.toPlayers().size() > 0)
         {
-            channel.toPlayers().read(
-                (nodeId, buffer, index, length) -> sent.add(nodeId + " " + summary.apply(buffer, index)));
+            channel.toPlayers().read(new PacketSplitter(
+                (nodeId, buffer, index, length) -> sent.add(nodeId + " " + summary.apply(buffer, index))));
         }
         return sent;
     }
@@ -202,7 +202,7 @@ final class WorkerFixture
         channel.events().write(WorkerChannel.EVENT, messages.buffer, 0, length);
     }
 
-    private void packet(final int nodeId, final int length)
+    void packet(final int nodeId, final int length)
     {
         channel.fromPlayers().write(nodeId + 1, messages.buffer, 0, length);
     }

@@ -15,6 +15,7 @@ import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.StateEncoder;
+import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.UserDescribedEncoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
@@ -307,6 +308,43 @@ public final class PlayerPublisher
             .key(packet.key())
             .putPayload(packet.buffer(), packet.limit() + SeatStateDecoder.payloadHeaderLength(), payloadLength);
         outbound.commit();
+    }
+
+    /** Forwards an output of a tick. Drops it if the ring is full. */
+    public void output(final Player player, final DeliveriesDecoder delivery, final DirectBuffer payloads)
+    {
+        final int length = delivery.payloadLength();
+        final int index =
+            claimForPlay(player, OutputEncoder.BLOCK_LENGTH + OutputEncoder.payloadHeaderLength(), length);
+        if (index > 0)
+        {
+            output.wrapAndApplyHeader(outbound.buffer(), index, header)
+                .instanceId(player.seat.instanceId)
+                .outputSeq(delivery.seq())
+                .ackedInputSeq(delivery.ackedInputSeq())
+                .tick(delivery.tick())
+                .putPayload(payloads, delivery.payloadOffset(), length);
+            outbound.commit();
+        }
+    }
+
+    /** Forwards a state of a tick. Drops it if the ring is full. */
+    public void state(final Player player, final DeliveriesDecoder delivery, final DirectBuffer payloads)
+    {
+        final int length = delivery.payloadLength();
+        final int index = claimForPlay(player, StateEncoder.BLOCK_LENGTH + StateEncoder.payloadHeaderLength(), length);
+        if (index > 0)
+        {
+            state.wrapAndApplyHeader(outbound.buffer(), index, header)
+                .instanceId(player.seat.instanceId)
+                .stateSeq(delivery.seq())
+                .previousStateSeq(delivery.previousStateSeq())
+                .ackedInputSeq(delivery.ackedInputSeq())
+                .tick(delivery.tick())
+                .key(delivery.key())
+                .putPayload(payloads, delivery.payloadOffset(), length);
+            outbound.commit();
+        }
     }
 
     /** Sends Attached: the game node accepts inputs. */
