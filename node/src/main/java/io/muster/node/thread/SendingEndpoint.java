@@ -1,13 +1,22 @@
 package io.muster.node.thread;
 
+import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.peer.SigningSendEndpoint;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+
+import static io.aeron.protocol.DataHeaderFlyweight.BEGIN_AND_END_FLAGS;
+import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
  * A socket of the media driver that sends messages. The receivers' status messages, which permit more, end the sleep of
@@ -15,6 +24,8 @@ import java.nio.ByteBuffer;
  */
 final class SendingEndpoint extends SigningSendEndpoint
 {
+    private final Int2ObjectHashMap<StreamHeartbeats> heartbeatsBySession = new Int2ObjectHashMap<>();
+    private final DataHeaderFlyweight frame = new DataHeaderFlyweight();
     private final DriverSockets sockets;
     private SocketReadiness readiness;
 
@@ -40,5 +51,55 @@ final class SendingEndpoint extends SigningSendEndpoint
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
         return readiness.isReady() ? readiness.onRead(super.receive(buffer)) : null;
+    }
+
+    /** A stream to several receivers, such as the log, keeps all its heartbeats. */
+    @Override
+    public void registerForSend(final NetworkPublication publication)
+    {
+        super.registerForSend(publication);
+        if (!udpChannel().isMultiDestination())
+        {
+            heartbeatsBySession.put(publication.sessionId(), new StreamHeartbeats());
+        }
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication)
+    {
+        super.unregisterForSend(publication);
+        heartbeatsBySession.remove(publication.sessionId());
+    }
+
+    @Override
+    public void onStatusMessage(
+        final StatusMessageFlyweight message,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final DriverConductorProxy conductor)
+    {
+        final StreamHeartbeats heartbeats = heartbeatsBySession.get(message.sessionId());
+        // With a flag the receiver asks for the stream, or leaves it.
+        if (heartbeats != null && message.flags() == 0)
+        {
+            heartbeats.onStatusMessage();
+        }
+        super.onStatusMessage(message, buffer, length, source, conductor);
+    }
+
+    @Override
+    public int send(final ByteBuffer buffer)
+    {
+        return buffer.remaining() == HEADER_LENGTH && isNeedlessHeartbeat(buffer) ? HEADER_LENGTH : super.send(buffer);
+    }
+
+    /** A heartbeat with further flags ends the stream, and is always needed. */
+    private boolean isNeedlessHeartbeat(final ByteBuffer buffer)
+    {
+        frame.wrap(buffer, buffer.position(), HEADER_LENGTH);
+        final StreamHeartbeats heartbeats = heartbeatsBySession.get(frame.sessionId());
+        return heartbeats != null && frame.frameLength() == 0 && frame.flags() == BEGIN_AND_END_FLAGS &&
+            !heartbeats.isNeeded(frame.termId(), frame.termOffset());
     }
 }
