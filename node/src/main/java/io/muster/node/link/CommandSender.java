@@ -5,6 +5,8 @@ import io.muster.codecs.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Sends the commands of one incarnation in batches, and sends them again when necessary.
  * <p>
@@ -19,6 +21,8 @@ final class CommandSender
     private static final int BATCH_BYTES_MAX = 64 * 1024;
     private static final int RESENDS_MAX = 5;
     private static final int HEARTBEATS_PER_LEASE = 4;
+    private static final int MANY_EVENTS_BYTES = 8 * 1024;
+    private static final long SHORT_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int BATCH_HEAD_BYTES = MessageHeaderEncoder.ENCODED_LENGTH +
         CommandBatchEncoder.BLOCK_LENGTH + CommandBatchEncoder.CommandsEncoder.HEADER_SIZE;
 
@@ -38,6 +42,7 @@ final class CommandSender
     private long unsentNs;
     private boolean isAckRequested;
     private long ackRequestNs;
+    private long unackedBytes;
     private long sentNs;
     private long progressNs;
     private int resends;
@@ -119,13 +124,15 @@ final class CommandSender
     }
 
     /** The master waits for an acknowledgement. It is sent with the next batch, or soon with an empty one. */
-    void requestAck(final long nowNs)
+    void requestAck(final long nowNs, final int eventBytes)
     {
         if (!isAckRequested)
         {
             isAckRequested = true;
             ackRequestNs = nowNs;
+            unackedBytes = 0;
         }
+        unackedBytes += eventBytes;
     }
 
     /** Sends the commands that are due, and acknowledges all events up to {@code takenSeq}. @return batches sent. */
@@ -161,13 +168,22 @@ final class CommandSender
     int heartbeat(final long nowNs, final Ingress ingress, final long takenSeq)
     {
         final boolean isDue = nowNs - sentNs >= heartbeatNs ||
-            isAckRequested && nowNs - ackRequestNs >= settings.ackDelayNs;
+            isAckRequested && nowNs - ackRequestNs >= ackDelayNs();
         if (isDue && send(nowNs, ingress, takenSeq, 0))
         {
             counters.heartbeatsSent.incrementRelease();
             return 1;
         }
         return 0;
+    }
+
+    /**
+     * An acknowledgement alone is an entry of the log, which three disks sync, so it waits for a command. Many events
+     * are acknowledged sooner, since they fill the outbox.
+     */
+    private long ackDelayNs()
+    {
+        return unackedBytes < MANY_EVENTS_BYTES ? settings.ackDelayNs : Math.min(settings.ackDelayNs, SHORT_DELAY_NS);
     }
 
     private boolean isInFlight()

@@ -156,11 +156,11 @@ public final class LinkProtocol
         }
         switch (events.onBatch(buffer, offset, length, commands.lastSeq(), consumer))
         {
-            case ACCEPTED -> commands.requestAck(nowNs);
+            case ACCEPTED -> commands.requestAck(nowNs, length);
             case DUPLICATE ->
             {
                 counters.batchesDuplicate.incrementRelease();
-                commands.requestAck(nowNs);
+                commands.requestAck(nowNs, length);
             }
             case POSTPONED -> counters.batchesPostponed.incrementRelease();
             case GAP -> counters.batchesAfterGap.incrementRelease();

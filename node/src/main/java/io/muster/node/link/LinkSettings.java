@@ -41,7 +41,7 @@ public final class LinkSettings
         windowBytes = (int)settings.bytes("link.window", "1m", "16k", "256m", "buffer for commands not yet applied");
         commandsMax = settings.count("link.commandsMax", 16_384, 16, 1 << 20, "limit of commands not yet applied");
         heartbeatNs = settings.durationNs("link.heartbeat", "500ms", "1ms", "10s", "longest interval between batches");
-        ackDelayNs = settings.durationNs("link.ackDelay", "5ms", "0ms", "1s", "longest delay of an acknowledgement");
+        ackDelayNs = settings.durationNs("link.ackDelay", "100ms", "0ms", "1s", "longest delay of an acknowledgement");
         batchDelayNs = settings.durationNs(
             "link.batchDelay", "100us", "0us", "100ms", "delay of a batch while others are in flight");
         resendNs = settings.durationNs("link.resend", "1s", "10ms", "60s", "time without progress until a resend");
@@ -56,6 +56,5 @@ public final class LinkSettings
         queryTimeoutNs = settings.durationNs("queries.timeout", "2s", "1ms", "60s", "timeout of a query");
 
         settings.require(queryTimeoutNs >= queryRetryNs, "queries.timeout must not be less than queries.retry");
-        settings.require(ackDelayNs <= heartbeatNs, "link.ackDelay must not be more than link.heartbeat");
     }
 }

@@ -182,7 +182,7 @@ class LinkProtocolTest
     void shouldAcknowledgeSeveralEventsWithOneBatch()
     {
         register();
-        nowNs += TimeUnit.MILLISECONDS.toNanos(4);
+        nowNs += TimeUnit.MILLISECONDS.toNanos(99);
         link.poll(nowNs, ingress);
         assertEquals(1, master.outboxSize());
         final long before = master.batches;
@@ -193,6 +193,20 @@ class LinkProtocolTest
 
         assertEquals(0, master.outboxSize());
         assertEquals(1, master.batches - before);
+    }
+
+    @Test
+    void shouldAcknowledgeManyEventsSoon()
+    {
+        register();
+        LongStream.rangeClosed(1, 500).forEach(this::send);
+        turn();
+        assertEquals(500, master.outboxSize());
+
+        nowNs += TimeUnit.MILLISECONDS.toNanos(5);
+        link.poll(nowNs, ingress);
+
+        assertEquals(0, master.outboxSize());
     }
 
     @Test
