@@ -80,6 +80,7 @@ final class MasterService implements ClusteredService
     private BackgroundSnapshot snapshot;
     private Handover handover;
     private long appliedPosition;
+    private long appliedDigest;
     private int checkedLevel = FeatureLevel.FIRST;
     private boolean isIdling;
 
@@ -105,6 +106,7 @@ final class MasterService implements ClusteredService
         this.onFailure = onFailure;
         engine = restored.engine();
         restoredPosition = restored.position();
+        appliedDigest = engine.digest();
         refusals = new LinkRefusalSender(engine.nodes());
         operatorReplies = new OperatorReplySender(engine.operationReply());
         witness = new Witness(settings.peerIds(), settings.isWitnessRequired);
@@ -222,7 +224,7 @@ final class MasterService implements ClusteredService
             clockWatch.onTick(timestamp);
             settingsPublisher.onTick(SystemEpochClock.INSTANCE.time() - timestamp, engine.settings());
             // Published at every tick, besides once a cycle, so that replicas are compared at equal positions.
-            witnessChannel.publish(appliedPosition, engine.digest());
+            witnessChannel.publish(appliedPosition, appliedDigest);
             scheduleTick(timestamp);
         }
         catch (final Throwable bug)
@@ -261,7 +263,7 @@ final class MasterService implements ClusteredService
             }
             final boolean isLeader = cluster.role() == Cluster.Role.LEADER;
             channels.poll(nowNs);
-            return witnessChannel.publish(appliedPosition, engine.digest(), nowNs) +
+            return witnessChannel.publish(appliedPosition, appliedDigest, nowNs) +
                 witnessChannel.poll(nowNs) +
                 pollDisk(isLeader, nowNs) +
                 leaderTermPublisher.publish(isLeader) +
@@ -329,7 +331,8 @@ final class MasterService implements ClusteredService
     private void applied()
     {
         appliedPosition = cluster.logPosition();
-        witness.applied(appliedPosition, engine.digest());
+        appliedDigest = engine.digest();
+        witness.applied(appliedPosition, appliedDigest);
     }
 
     /** Stops a replica that lacks the memory for the tables of the feature level, before these tables fill. */

@@ -329,7 +329,7 @@ public final class Replica implements AutoCloseable
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
             .idleStrategySupplier(() -> threads.watch().watch(new DiskSyncTimer(
-                threads.idleStrategy(NodeThreads.NO_TIMER), context::totalWriteTimeCounter, diskSyncs)))
+                threads.idleStrategy(NodeThreads.NO_TIMER, () -> true), context::totalWriteTimeCounter, diskSyncs)))
             .fileSyncLevel(settings.fileSyncLevel)
             .catalogFileSyncLevel(settings.fileSyncLevel)
             .recordChecksum(checksum)
