@@ -56,6 +56,8 @@ public final class SessionNode implements Node
 
     public static void main(final String[] args)
     {
+        // By default Netty records a stack trace for every 128th buffer.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         NodeProcess.run(args, SessionNode::new);
     }
 

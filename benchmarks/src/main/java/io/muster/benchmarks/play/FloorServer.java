@@ -12,6 +12,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.util.ResourceLeakDetector;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,6 +35,7 @@ public final class FloorServer
 
     public static void main(final String[] args) throws IOException
     {
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED); // As in a session node.
         final Map<String, FloorRoom> rooms = new HashMap<>();
         final ServerBootstrap server = transport()
             .childOption(ChannelOption.TCP_NODELAY, true)

@@ -101,10 +101,14 @@ final class FrameFilter
         pauseIfDue(connection);
     }
 
-    /** Receives a complete message of a player within the length limit. */
-    void onMessage(final Connection connection, final ByteBuf in, final int index, final int length)
+    /** Receives a complete message of a player within the length limit. @param mask of WebSocket, big endian. */
+    void onMessage(final Connection connection, final ByteBuf in, final int index, final int length, final int mask)
     {
         in.getBytes(index, frameBytes, FRAME_OFFSET, length);
+        for (int i = 0; i < length && mask != Framing.NO_MASK; i++)
+        {
+            frameBytes[FRAME_OFFSET + i] ^= (byte)(mask >>> 24 - 8 * (i & 3));
+        }
         counters.framesReceived.increment();
 
         final RefusalCode code = check.check(frame, FRAME_OFFSET, length);

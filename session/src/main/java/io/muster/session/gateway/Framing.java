@@ -88,8 +88,12 @@ enum Framing
     /** Maximum length of a message, which must fit a WebSocket length of 16 bits. */
     static final int MESSAGE_BYTES_MAX = 0xFFFF;
 
-    private static final int FINAL_BINARY = 0x82;
-    private static final int LENGTH_OF_16_BITS = 126;
+    /** The mask of a message that is not masked. */
+    static final int NO_MASK = 0;
+
+    static final int FINAL_BINARY = 0x82;
+    static final int LENGTH_OF_16_BITS = 126;
+
     private static final int CLOSE_STATUS_BASE = 4000;
 
     /** Writes the header for a message of a given length. */

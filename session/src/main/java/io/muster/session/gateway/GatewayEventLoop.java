@@ -2,9 +2,9 @@ package io.muster.session.gateway;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.session.frame.BatchClock;
+import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.OutboundListener;
 import io.muster.session.ring.OutboundRing;
-import io.muster.session.ring.EventLoopWaker;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
@@ -115,11 +115,11 @@ final class GatewayEventLoop implements OutboundListener
     }
 
     /** Receives a complete message. Ignored during the handshakes and after Closing. */
-    void onMessage(final Connection connection, final ByteBuf in, final int index, final int length)
+    void onMessage(final Connection connection, final ByteBuf in, final int index, final int length, final int mask)
     {
         if (connection.isOpen && !connection.isClosing)
         {
-            filter.onMessage(connection, in, index, length);
+            filter.onMessage(connection, in, index, length, mask);
         }
     }
 

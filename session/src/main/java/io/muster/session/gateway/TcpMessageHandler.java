@@ -123,7 +123,7 @@ final class TcpMessageHandler extends ChannelInboundHandlerAdapter
                 final int start = in.readerIndex() + Framing.SOFH_LENGTH;
                 in.skipBytes((int)frameLength);
                 loop.onFrame(connection);
-                loop.onMessage(connection, in, start, (int)frameLength - Framing.SOFH_LENGTH);
+                loop.onMessage(connection, in, start, (int)frameLength - Framing.SOFH_LENGTH, Framing.NO_MASK);
             }
         }
         if (connection.isClosing)

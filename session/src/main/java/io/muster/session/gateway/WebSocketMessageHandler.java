@@ -17,7 +17,6 @@ import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
@@ -41,7 +40,7 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
     private final WebSocketDecoderConfig decoding;
     private final ForwardedHeader forwardedHeader;
     private boolean isUpgrading;
-    private FrameDecoder decoder;
+    private WebSocketDecoder decoder;
     /** The beginning of a fragmented message, or null. */
     private ByteBuf fragments;
     /** The content of the last ping without a reply, or null. */
@@ -152,7 +151,7 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
 
     private void onMessage(final ByteBuf content)
     {
-        loop.onMessage(connection, content, content.readerIndex(), content.readableBytes());
+        loop.onMessage(connection, content, content.readerIndex(), content.readableBytes(), Framing.NO_MASK);
     }
 
     /** Appends a fragment of a message. The decoder has checked that fragments of two messages do not mix. */
@@ -236,7 +235,7 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
                 final InetAddress proxy = ((InetSocketAddress)context.channel().remoteAddress()).getAddress();
                 loop.identify(connection, forwardedHeader.playerOf(request.headers(), proxy));
             }
-            decoder = new FrameDecoder(decoding);
+            decoder = new WebSocketDecoder(decoding, loop, connection);
             new Handshaker(decoding, decoder).handshake(context.channel(), request)
                 .addListener((shaken) ->
                 {
@@ -266,20 +265,6 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
             .set(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
             .set(HttpHeaderNames.CONTENT_TYPE, "text/plain");
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    /** A decoder that shows the memory of a frame that is not complete yet. */
-    private static final class FrameDecoder extends WebSocket13FrameDecoder
-    {
-        FrameDecoder(final WebSocketDecoderConfig config)
-        {
-            super(config);
-        }
-
-        int bufferedBytes()
-        {
-            return internalBuffer().capacity();
-        }
     }
 
     /** The handshake of RFC 6455, which installs the given decoder. */

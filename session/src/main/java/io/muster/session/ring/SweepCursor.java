@@ -9,7 +9,7 @@ import java.util.BitSet;
 public final class SweepCursor
 {
     /** Connections that one step checks at least. */
-    static final int STEP_MIN = 1_024;
+    static final int STEP_MIN = 64;
 
     private final BitSet used;
     private int nextSlot;

@@ -2,8 +2,8 @@ package io.muster.session.gateway;
 
 import com.sun.management.ThreadMXBean;
 import io.muster.session.PlayerFrameEncoder;
-import io.muster.session.ReceivedMessage;
 import io.muster.session.RawPlayer;
+import io.muster.session.ReceivedMessage;
 import io.muster.session.SessionFixture;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class GatewayAllocationTest
     private static final int WARM_UP = 2_000;
     private static final int PACKETS = 2_000;
     private static final int TCP_BYTES_MAX = 64;
-    private static final int WEB_SOCKET_BYTES_MAX = 160;
+    private static final int WEB_SOCKET_BYTES_MAX = 64;
     private static final String[] NO_LIMITS = {
         "session.playRate", "100000", "session.heartbeatRate", "100000", "session.frameRate", "100000",
         "session.byteRate", "256m", "session.loginMax", "600s" };

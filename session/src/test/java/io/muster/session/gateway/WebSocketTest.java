@@ -27,6 +27,7 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -218,18 +219,49 @@ class WebSocketTest
     }
 
     @Test
-    void shouldCloseAConnectionThatViolatesTheProtocol() throws IOException
+    void shouldReadWholeMessagesBeforeAndAfterAnIncompleteFrame() throws IOException
     {
-        try (Socket socket = new Socket("127.0.0.1", fixture.gateway.webSocketPort()))
+        final byte[] message = PlayerFrameEncoder.checkIn(1);
+        final ByteBuffer frames = ByteBuffer.allocate(3 * (6 + message.length));
+        while (frames.hasRemaining())
         {
-            socket.getOutputStream().write(("GET / HTTP/1.1\r\nHost: x\r\n" +
-                "Upgrade: websocket\r\nConnection: Upgrade\r\n" +
-                "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n")
-                .getBytes(StandardCharsets.US_ASCII));
-            assertTrue(new BufferedReader(new InputStreamReader(
-                socket.getInputStream(), StandardCharsets.US_ASCII)).readLine().startsWith("HTTP/1.1 101"));
-            // An unmasked frame with reserved bits and an unknown opcode; clients must mask their frames.
-            socket.getOutputStream().write(new byte[]{ (byte)0xFF, 0x02, 1, 2 });
+            frames.put((byte)0x82).put((byte)(0x80 + message.length)).putInt(0x81828384);
+            for (int i = 0; i < message.length; i++)
+            {
+                frames.put((byte)(message[i] ^ 0x81 + i % 4));
+            }
+        }
+
+        final int frameBytes = frames.capacity() / 3;
+        for (int split = frameBytes; split < 2 * frameBytes; split++)
+        {
+            try (Socket socket = rawSocket())
+            {
+                final int[] ends = { 0, split, 2 * frameBytes, 3 * frameBytes };
+                for (int i = 0; i < 3; i++)
+                {
+                    final long before = fixture.count("check_ins_total");
+                    socket.getOutputStream().write(frames.array(), ends[i], ends[i + 1] - ends[i]);
+                    fixture.await(() -> fixture.count("check_ins_total") == before + 1);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reserved bits and an unknown opcode, ff020102",
+        "no mask, 820a00000000000000000000",
+        "a short length in 16 bits, 82fe0002000000000102",
+        "a message among fragments, 0282000000000102 8282000000000102" })
+    void shouldCloseAConnectionThatViolatesTheProtocol(final String fault, final String frames) throws IOException
+    {
+        try (Socket socket = rawSocket())
+        {
+            for (final String frame : frames.split(" "))
+            {
+                socket.getOutputStream().write(HexFormat.of().parseHex(frame));
+            }
             fixture.await(() -> fixture.gateway.refusals().total(RefusalCode.FRAME_MALFORMED) == 1);
         }
         fixture.await(() -> fixture.count("connections") == 0);
@@ -282,6 +314,19 @@ class WebSocketTest
             final InputStream in = socket.getInputStream();
             return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
         }
+    }
+
+    private Socket rawSocket() throws IOException
+    {
+        final Socket socket = new Socket("127.0.0.1", fixture.gateway.webSocketPort());
+        socket.setTcpNoDelay(true);
+        socket.getOutputStream().write(("GET / HTTP/1.1\r\nHost: x\r\n" +
+            "Upgrade: websocket\r\nConnection: Upgrade\r\n" +
+            "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n\r\n")
+            .getBytes(StandardCharsets.US_ASCII));
+        assertTrue(new BufferedReader(new InputStreamReader(
+            socket.getInputStream(), StandardCharsets.US_ASCII)).readLine().startsWith("HTTP/1.1 101"));
+        return socket;
     }
 
     private WebSocket connect()
