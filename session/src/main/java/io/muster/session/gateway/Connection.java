@@ -8,9 +8,13 @@ import io.muster.session.limit.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.nio.AbstractNioChannel;
+import io.netty.handler.ssl.SslHandler;
 import org.agrona.DirectBuffer;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.channels.SocketChannel;
 
 /**
  * The connection of a player in its event loop, with its rate limits, outgoing data and state. Only the thread of the
@@ -64,6 +68,9 @@ final class Connection
     private int incompleteBytes;
     private long userId;
 
+    /** Null with TLS, and during the handshakes. */
+    private SocketChannel plainSocket;
+
     /** @param copy a buffer of the event loop for copies between buffers, as long as the longest message. */
     Connection(
         final long id,
@@ -94,6 +101,8 @@ final class Connection
     void open(final long nowNs)
     {
         isOpen = true;
+        plainSocket = channel.pipeline().get(SslHandler.class) == null ?
+            (SocketChannel)((AbstractNioChannel)channel).unsafe().ch() : null;
         receivedNs = nowNs;
         sentNs = nowNs;
         pingedNs = nowNs;
@@ -154,9 +163,31 @@ final class Connection
      */
     void flush()
     {
-        if (outgoing != null && isDrained())
+        if (outgoing == null || !isDrained())
+        {
+            return;
+        }
+        if (plainSocket != null && writeDirectly())
+        {
+            discardOutgoing();
+        }
+        else
         {
             channel.writeAndFlush(takeOutgoing(), channel.voidPromise());
+        }
+    }
+
+    /** Saves the way through the pipeline. Returns false if Netty must write the rest, or report an error. */
+    private boolean writeDirectly()
+    {
+        try
+        {
+            outgoing.readBytes(plainSocket, outgoing.readableBytes());
+            return !outgoing.isReadable();
+        }
+        catch (final IOException ex)
+        {
+            return false;
         }
     }
 
