@@ -109,8 +109,10 @@ public final class MasterNode implements Node
             .queries(operatorQueries::execute).probes(probes).replicaCounters(MasterCounters.FOR_PEERS)
             .node(new NodeMetrics("master", settings.member.memberId(), settings.aeronDir, replica::threadWatch))
             .metrics(replica::writeTo).start();
-        replica.join(new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
-            operatorQueries, replica.elections(), MasterNode::warn, onFailure));
+        final MasterService service = new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
+            operatorQueries, replica.elections(), MasterNode::warn, onFailure);
+        operatorQueries.onQuery(replica::wake);
+        replica.join(service, service::timerNs, operatorQueries::hasNext);
         watchFiles(onFailure);
         resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS),
             replica.repeatedErrors().before(errors));

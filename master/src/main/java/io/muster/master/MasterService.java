@@ -247,6 +247,13 @@ final class MasterService implements ClusteredService
         }
     }
 
+    /** Returns how long the service's thread may sleep without a message. */
+    long timerNs()
+    {
+        return sender == null ? Long.MAX_VALUE :
+            Math.min(sender.timerNs(), witnessChannel.timerNs(appliedPosition, System.nanoTime()));
+    }
+
     /** Polls the witness channel first: its messages determine how many events may be sent in the same cycle. */
     @Override
     public int doBackgroundWork(final long nowNs)
@@ -325,7 +332,7 @@ final class MasterService implements ClusteredService
         }
         counters.recorded.setRelease(disk.position());
         witnessChannel.publishRecorded(disk.leadershipTermId(), disk.position());
-        return 1;
+        return isLeader ? 0 : 1;
     }
 
     private void applied()

@@ -36,9 +36,12 @@ import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The Aeron Cluster member of this process: media driver, archive, consensus module and service container. In a compact
@@ -88,6 +91,7 @@ public final class Replica implements AutoCloseable
     private final ErrorHandler onError;
     private final ErrorHandler onFailure;
     private final ElectionHooks elections = new ElectionHooks();
+    private final ReplicaWakeUps wakeUps = new ReplicaWakeUps();
     private final RepeatedErrors repeatedErrors = new RepeatedErrors(SystemNanoClock.INSTANCE);
     private final DurationHistogram diskSyncs =
         new DurationHistogram("muster_disk_sync_seconds", "time of the writes and syncs of one cycle of the archive");
@@ -120,7 +124,7 @@ public final class Replica implements AutoCloseable
     public Replica launch(final ClusteredService service)
     {
         launchArchive();
-        join(service);
+        join(service, NodeThreads.NO_TIMER, () -> false);
         return this;
     }
 
@@ -160,7 +164,7 @@ public final class Replica implements AutoCloseable
             .epochClock(MonotonicEpochClock.INSTANCE)
             .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
             .clusterBackupCoolDownIntervalNs(BACKUP_RETRY_NS)
-            .idleStrategySupplier(() -> threads.idleStrategy(NodeThreads.NO_TIMER))
+            .idleStrategySupplier(() -> threads.idleStrategy(NodeThreads.NO_TIMER, NodeThreads.ANY_WORK))
             .errorHandler(onError);
     }
 
@@ -174,11 +178,21 @@ public final class Replica implements AutoCloseable
         return AeronArchive.connect(archiveClientContext().aeron(client).ownsAeronClient(true));
     }
 
-    /** Launches the consensus module and the service. From here on this replica is a member of the cluster. */
-    void join(final ClusteredService service)
+    /**
+     * Launches the consensus module and the service. From here on this replica is a member of the cluster.
+     *
+     * @param timerNs  the longest sleep that the service's timers permit.
+     * @param hasQuery true if another thread has a query for the service. That thread calls {@link #wake}.
+     */
+    void join(final ClusteredService service, final LongSupplier timerNs, final BooleanSupplier hasQuery)
     {
+        // Aeron asks for two idle strategies, and a second strategy would take the wake-ups of the first.
+        final IdleStrategy idleStrategy = threads.watch().watch(threads.idleStrategy(
+            () -> Math.min(settings.node.idleMaxNs, timerNs.getAsLong()),
+            () -> wakeUps.takeServiceWork() || hasQuery.getAsBoolean()));
         // The consensus module waits for the service when it starts.
-        container = ClusteredServiceContainer.launch(containerContext(service));
+        container =
+            ClusteredServiceContainer.launch(containerContext(service).idleStrategySupplier(() -> idleStrategy));
         isLaunching = true;
         threads.execute(this::launchConsensusModule);
     }
@@ -190,7 +204,11 @@ public final class Replica implements AutoCloseable
             final ConsensusModule.Context context = consensusContext();
             consensusModule =
                 ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
-            runningConsensusModule = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
+            final AutoCloseable module = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
+            // A single master sends its log to nobody, so no datagram shows that its archive has work.
+            final AutoCloseable watch = threads.driverInvoker() == null || settings.peerIds().length == 0 ? null :
+                wakeUps.watch(threads, context, archive.context());
+            runningConsensusModule = () -> CloseHelper.closeAll(watch, module);
         }
         finally
         {
@@ -221,6 +239,16 @@ public final class Replica implements AutoCloseable
                 context.clusterId(),
                 ConsensusModuleVersion.VERSION,
                 ConsensusModuleVersion.GIT_SHA));
+    }
+
+    /** Wakes the threads that have work. Any thread may call this. */
+    void wake()
+    {
+        final NodeThreads launched = threads;
+        if (launched != null)
+        {
+            launched.wake();
+        }
     }
 
     /** Returns the objects that the consensus module shares with the service. */
@@ -329,7 +357,8 @@ public final class Replica implements AutoCloseable
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
             .idleStrategySupplier(() -> threads.watch().watch(new DiskSyncTimer(
-                threads.idleStrategy(NodeThreads.NO_TIMER, () -> true), context::totalWriteTimeCounter, diskSyncs)))
+                threads.idleStrategy(NodeThreads.NO_TIMER, wakeUps::takeArchiveWork),
+                context::totalWriteTimeCounter, diskSyncs)))
             .fileSyncLevel(settings.fileSyncLevel)
             .catalogFileSyncLevel(settings.fileSyncLevel)
             .recordChecksum(checksum)
@@ -391,8 +420,6 @@ public final class Replica implements AutoCloseable
             .clusteredService(service)
             .snapshotChannel(SNAPSHOT_CHANNEL)
             .epochClock(MonotonicEpochClock.INSTANCE)
-            .idleStrategySupplier(() ->
-                threads.watch().watch(threads.idleStrategy(() -> settings.node.idleMaxNs)))
             .terminationHook(() -> onTermination("the service terminated itself"))
             .errorHandler(this::onClusterError);
     }

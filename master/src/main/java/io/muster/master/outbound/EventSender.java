@@ -41,6 +41,7 @@ public final class EventSender
     private final OutboundSettings settings;
     private final OutboundCounters counters;
     private boolean wasLeader;
+    private boolean isDelaying;
 
     public EventSender(
         final NodeView nodes,
@@ -60,6 +61,7 @@ public final class EventSender
     {
         final boolean isNew = isLeader && !wasLeader;
         wasLeader = isLeader;
+        isDelaying = false;
         if (!isLeader)
         {
             return 0;
@@ -81,6 +83,12 @@ public final class EventSender
             }
         }
         return sent;
+    }
+
+    /** Returns the time until delayed events are sent, or {@link Long#MAX_VALUE}. */
+    public long timerNs()
+    {
+        return isDelaying ? settings.gatherNs() : Long.MAX_VALUE;
     }
 
     /** Handles a batch that was applied before: the node has not received the events that acknowledge it. */
@@ -118,6 +126,7 @@ public final class EventSender
 
         if (cursor.isBatching(settings.gatherNs(), nowNs))
         {
+            isDelaying |= isReady(cursor.reader, witnessed);
             return 0;
         }
 

@@ -18,6 +18,7 @@ public final class OperatorQueries
     private final AtomicReference<OperatorQuery> next = new AtomicReference<>();
     private final AtomicReference<OperatorQuery> pending = new AtomicReference<>();
     private final long timeoutMs;
+    private volatile Runnable wakeService = () -> {};
 
     /** @param timeoutMs timeout of a query. */
     public OperatorQueries(final long timeoutMs)
@@ -41,6 +42,7 @@ public final class OperatorQueries
         try
         {
             next.set(operatorQuery);
+            wakeService.run();
             return operatorQuery.result.get(timeoutMs, TimeUnit.MILLISECONDS);
         }
         catch (final TimeoutException | ExecutionException silence)
@@ -57,6 +59,18 @@ public final class OperatorQueries
             next.set(null);
             pending.set(null);
         }
+    }
+
+    /** Sets a callback that ends the sleep of the service's thread. */
+    public void onQuery(final Runnable wake)
+    {
+        wakeService = wake;
+    }
+
+    /** True if a query waits for the service's thread. */
+    public boolean hasNext()
+    {
+        return next.get() != null;
     }
 
     /** Returns the next query, once, or null. */

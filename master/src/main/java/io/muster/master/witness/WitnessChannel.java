@@ -42,6 +42,10 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     private static final Flow RECEIVED = Flow.of("replica>replica");
     private static final int FRAGMENT_LIMIT = 32;
     private static final long STANDBY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** Between two followers, each of which has the leader as a witness already. */
+    private static final long FOLLOWERS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final int APPLIED_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + AppliedEncoder.BLOCK_LENGTH;
     private static final int RECORDED_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + RecordedEncoder.BLOCK_LENGTH;
 
@@ -106,15 +110,33 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         for (int i = 0; i < publications.size(); i++)
         {
             final PeerPublication peer = publications.get(i);
-            final long intervalNs = peer.memberId == leaderId ? gatherNs : STANDBY_INTERVAL_NS;
-            if (position > peer.position && nowNs - peer.publishedNs >= intervalNs)
+            if (untilDueNs(peer, position, nowNs) <= 0)
             {
                 peer.publishedNs = nowNs;
                 publish(peer, position, digest);
-                published++;
+                published += peer.isReachable ? 1 : 0;
             }
         }
         return published;
+    }
+
+    /** Returns the time until a delayed position is published, or {@link Long#MAX_VALUE}. */
+    public long timerNs(final long position, final long nowNs)
+    {
+        long timerNs = Long.MAX_VALUE;
+        for (int i = 0; i < publications.size(); i++)
+        {
+            final PeerPublication peer = publications.get(i);
+            timerNs = peer.isReachable ? Math.min(timerNs, untilDueNs(peer, position, nowNs)) : timerNs;
+        }
+        return timerNs;
+    }
+
+    private long untilDueNs(final PeerPublication peer, final long position, final long nowNs)
+    {
+        final long standbyNs = memberId == leaderId ? STANDBY_INTERVAL_NS : FOLLOWERS_INTERVAL_NS;
+        final long intervalNs = peer.memberId == leaderId ? gatherNs : standbyNs;
+        return position > peer.position ? peer.publishedNs + intervalNs - nowNs : Long.MAX_VALUE;
     }
 
     /** Publishes the applied position to all other replicas now. */
@@ -128,7 +150,8 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
 
     private void publish(final PeerPublication peer, final long position, final long digest)
     {
-        if (peer.publication.tryClaim(APPLIED_BYTES, claim))
+        peer.isReachable = peer.publication.tryClaim(APPLIED_BYTES, claim);
+        if (peer.isReachable)
         {
             peer.position = position;
             appliedEncoder.wrapAndApplyHeader(claim.buffer(), claim.offset(), headerEncoder)
@@ -139,12 +162,13 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         }
     }
 
-    /** Publishes the recorded position of a term's log to all other replicas. */
+    /** Publishes the recorded position of a term's log to the leader, which compares it with its own. */
     public void publishRecorded(final long leadershipTermId, final long position)
     {
         for (int i = 0; i < publications.size(); i++)
         {
-            if (publications.get(i).publication.tryClaim(RECORDED_BYTES, claim))
+            final PeerPublication peer = publications.get(i);
+            if (peer.memberId == leaderId && peer.publication.tryClaim(RECORDED_BYTES, claim))
             {
                 recordedEncoder.wrapAndApplyHeader(claim.buffer(), claim.offset(), headerEncoder)
                     .leadershipTermId(leadershipTermId)
@@ -155,7 +179,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         }
     }
 
-    /** Receives messages of the other replicas. */
+    /** Receives messages of the other replicas. Returns 1 if more may wait: work would wake the other threads. */
     public int poll(final long nowNs)
     {
         polledNs = nowNs;
@@ -163,7 +187,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         {
             publications.get(i).publication.poll();
         }
-        return subscription.poll(this, FRAGMENT_LIMIT);
+        return subscription.poll(this, FRAGMENT_LIMIT) / FRAGMENT_LIMIT;
     }
 
     @Override
@@ -207,6 +231,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         private final RetriedPublication publication;
         private long position = -1;
         private long publishedNs;
+        private boolean isReachable;
 
         private PeerPublication(final int memberId, final RetriedPublication publication)
         {

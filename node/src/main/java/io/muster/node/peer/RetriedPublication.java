@@ -2,6 +2,7 @@ package io.muster.node.peer;
 
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
+import io.aeron.Publication;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.BufferClaim;
 import org.agrona.CloseHelper;
@@ -67,10 +68,11 @@ public final class RetriedPublication implements AutoCloseable
         return publication != null && Publications.offer(publication, buffer, offset, length);
     }
 
-    /** Claims space for a message. @return false if there is none now. */
+    /** Claims space for a message, also at the end of a term. @return false if there is none now. */
     public boolean tryClaim(final int length, final BufferClaim claim)
     {
-        return publication != null && publication.tryClaim(length, claim) > 0;
+        final long result = publication == null ? Publication.NOT_CONNECTED : publication.tryClaim(length, claim);
+        return result > 0 || result == Publication.ADMIN_ACTION && publication.tryClaim(length, claim) > 0;
     }
 
     /** Continues to add the publication, without waiting. @return true if it is added. */

@@ -23,15 +23,13 @@ import org.agrona.nio.TransportPoller;
 
 import java.nio.MappedByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** One thread for the media driver, the clients' conductors and all agents that never block. */
 final class CompactThreads implements NodeThreads
 {
-    /** The witness and the event sender delay messages by less than a millisecond to fill a datagram. */
-    private static final long FIRST_SLEEP_MAX_NS = TimeUnit.MICROSECONDS.toNanos(200);
-
     /** Other threads wake a sleeping one, so this only limits what a missed message would cost. */
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -60,12 +58,12 @@ final class CompactThreads implements NodeThreads
         sockets = new DriverSockets(new SleepLimit(SystemNanoClock.INSTANCE, settings.idleMaxNs));
         // The duty cycle wakes the others itself, since most datagrams do not concern them.
         final WakeableIdleStrategy idleStrategy =
-            new WakeableIdleStrategy(new WakeGroup(), sockets, sockets.sleepLimit, Long.MAX_VALUE);
+            new WakeableIdleStrategy(new WakeGroup(), sockets, sockets.sleepLimit, ANY_WORK);
         threads.add(idleStrategy);
         final WakeGroup driverOnly = new WakeGroup();
         driverOnly.add(idleStrategy);
         final WakeableIdleStrategy executorIdleStrategy =
-            new WakeableIdleStrategy(driverOnly, new ParkPause(), () -> SLEEP_MAX_NS, Long.MAX_VALUE);
+            new WakeableIdleStrategy(driverOnly, new ParkPause(), () -> SLEEP_MAX_NS, ANY_WORK);
         // With more than five sockets the driver would ask a selector of its own in each duty cycle.
         System.getProperties().putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, ITERATED_SOCKETS_MAX);
         driver = MediaDriver.launch(context
@@ -144,23 +142,24 @@ final class CompactThreads implements NodeThreads
     }
 
     @Override
-    public IdleStrategy idleStrategy(final LongSupplier timerNs)
+    public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier hasWork)
     {
-        return parking(timerNs, FIRST_SLEEP_MAX_NS, () -> true);
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(
+            threads, new ParkPause(), () -> Math.min(SLEEP_MAX_NS, timerNs.getAsLong()), hasWork);
+        threads.add(idleStrategy);
+        return idleStrategy;
     }
 
     @Override
-    public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier hasWork)
+    public void flagReceived(final int streamId, final AtomicBoolean flag)
     {
-        return parking(timerNs, Long.MAX_VALUE, hasWork);
+        execute(() -> sockets.flagReceived(streamId, flag));
     }
 
-    private IdleStrategy parking(final LongSupplier timerNs, final long firstSleepMaxNs, final BooleanSupplier hasWork)
+    @Override
+    public void flagFannedOut(final AtomicBoolean flag)
     {
-        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(
-            threads, new ParkPause(), () -> Math.min(SLEEP_MAX_NS, timerNs.getAsLong()), firstSleepMaxNs, hasWork);
-        threads.add(idleStrategy);
-        return idleStrategy;
+        execute(() -> sockets.flagFannedOut(flag));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.muster.node.thread;
 
 import org.agrona.CloseHelper;
+import org.agrona.collections.Int2ObjectHashMap;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +29,8 @@ final class DriverSockets implements Pause, AutoCloseable
     final SleepLimit sleepLimit;
 
     private final Selector selector;
+    private final Int2ObjectHashMap<AtomicBoolean> flagByStream = new Int2ObjectHashMap<>();
+    private AtomicBoolean fannedOut = new AtomicBoolean();
     private boolean hasMessage;
     private int cyclesLeft;
 
@@ -92,11 +96,33 @@ final class DriverSockets implements Pause, AutoCloseable
         }
     }
 
-    /** Records that the driver has read a message, not only a heartbeat of Aeron. */
-    void onMessage()
+    void flagReceived(final int streamId, final AtomicBoolean flag)
+    {
+        flagByStream.put(streamId, flag);
+    }
+
+    void flagFannedOut(final AtomicBoolean flag)
+    {
+        fannedOut = flag;
+    }
+
+    /** Records that the driver has stored a message, not only a heartbeat of Aeron. */
+    void onMessage(final int streamId)
     {
         hasMessage = true;
         sleepLimit.onMessage();
+        final AtomicBoolean flag = flagByStream.get(streamId);
+        if (flag != null)
+        {
+            flag.set(true);
+        }
+    }
+
+    /** Records that the driver has sent a message to several receivers. */
+    void onFannedOut()
+    {
+        hasMessage = true;
+        fannedOut.set(true);
     }
 
     /** Returns true if there was a message since the last call. */

@@ -104,7 +104,7 @@ final class DutyCycle implements Agent
     {
         final boolean isOwnThread = Thread.currentThread() == thread;
         final int work = isOwnThread ? invokeDriver() : 0;
-        threads.wakeOthers(isOwnThread ? ownIdleStrategy : null);
+        threads.wakeOthersForReply(isOwnThread ? ownIdleStrategy : null);
         if (work == 0)
         {
             LockSupport.parkNanos(WAIT_NS);

@@ -11,6 +11,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -22,6 +23,9 @@ public interface NodeThreads extends AutoCloseable
 {
     /** For agents without timers of their own. */
     LongSupplier NO_TIMER = () -> Long.MAX_VALUE;
+
+    /** For agents that are woken after any work of another thread. */
+    BooleanSupplier ANY_WORK = () -> true;
 
     /** Launches the media driver of a node. */
     static NodeThreads launch(
@@ -66,15 +70,15 @@ public interface NodeThreads extends AutoCloseable
      * Returns an idle strategy for an agent with a thread of its own.
      *
      * @param timerNs the longest sleep that the agent's timers permit; queried by its thread before each sleep.
-     */
-    IdleStrategy idleStrategy(LongSupplier timerNs);
-
-    /**
-     * Returns an idle strategy for an agent that knows all its timers, and is woken only for its own messages.
-     *
      * @param hasWork true if the agent must be woken; queried by the other threads after their work.
      */
     IdleStrategy idleStrategy(LongSupplier timerNs, BooleanSupplier hasWork);
+
+    /** Sets a flag for {@link #idleStrategy} whenever the driver has received a message of a stream. */
+    void flagReceived(int streamId, AtomicBoolean flag);
+
+    /** Sets a flag for {@link #idleStrategy} whenever the driver has sent a message to several receivers. */
+    void flagFannedOut(AtomicBoolean flag);
 
     /** Wakes sleeping threads. Called by threads without such an idle strategy, after they have written a message. */
     void wake();

@@ -63,10 +63,11 @@ final class ReceivingEndpoint extends VerifyingReceiveEndpoint
         final InetSocketAddress source,
         final int transportIndex)
     {
+        final int stored = super.onDataPacket(header, buffer, length, source, transportIndex);
         if (length > DataHeaderFlyweight.HEADER_LENGTH)
         {
-            sockets.onMessage();
+            sockets.onMessage(header.streamId());
         }
-        return super.onDataPacket(header, buffer, length, source, transportIndex);
+        return stored;
     }
 }

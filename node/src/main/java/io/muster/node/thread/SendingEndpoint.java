@@ -91,6 +91,10 @@ final class SendingEndpoint extends SigningSendEndpoint
     @Override
     public int send(final ByteBuffer buffer)
     {
+        if (buffer.remaining() > HEADER_LENGTH && udpChannel().isMultiDestination())
+        {
+            sockets.onFannedOut();
+        }
         return buffer.remaining() == HEADER_LENGTH && isNeedlessHeartbeat(buffer) ? HEADER_LENGTH : super.send(buffer);
     }
 

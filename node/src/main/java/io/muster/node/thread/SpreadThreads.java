@@ -11,6 +11,7 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -50,7 +51,7 @@ final class SpreadThreads implements NodeThreads
     @Override
     public AutoCloseable run(final Agent agent)
     {
-        final AgentRunner runner = new AgentRunner(watch.watch(idleStrategy(NO_TIMER)), onFailure, null, agent);
+        final AgentRunner runner = new AgentRunner(watch.watch(idleStrategy(NO_TIMER, ANY_WORK)), onFailure, null, agent);
         AgentRunner.startOnThread(runner);
         return runner;
     }
@@ -62,15 +63,21 @@ final class SpreadThreads implements NodeThreads
     }
 
     @Override
-    public IdleStrategy idleStrategy(final LongSupplier ignored)
+    public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier hasWork)
     {
         return AeronLauncher.idleStrategy(settings);
     }
 
     @Override
-    public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier ignored)
+    public void flagReceived(final int streamId, final AtomicBoolean flag)
     {
-        return idleStrategy(timerNs);
+        // Polling threads find the message themselves.
+    }
+
+    @Override
+    public void flagFannedOut(final AtomicBoolean flag)
+    {
+        // Polling threads find the message themselves.
     }
 
     @Override

@@ -19,14 +19,25 @@ final class WakeGroup
         members = ArrayUtil.add(members, member);
     }
 
-    /** Wakes all sleeping members but one. @param ownOrNull the idle strategy of the calling thread. */
+    /** Wakes the other members that have work. @param ownOrNull the idle strategy of the calling thread. */
     void wakeOthers(final WakeableIdleStrategy ownOrNull)
+    {
+        wake(ownOrNull, false);
+    }
+
+    /** Wakes the other members even if they know of no work, because the calling thread waits for a reply. */
+    void wakeOthersForReply(final WakeableIdleStrategy ownOrNull)
+    {
+        wake(ownOrNull, true);
+    }
+
+    private void wake(final WakeableIdleStrategy ownOrNull, final boolean isForced)
     {
         // Otherwise the processor could read the members' state before the message is visible to them.
         VarHandle.fullFence();
         for (final WakeableIdleStrategy member : members)
         {
-            if (member != ownOrNull)
+            if (member != ownOrNull && (isForced || member.hasWork()))
             {
                 member.wake();
             }

@@ -8,8 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Lets a thread sleep until there is work for it. A busy thread does not sleep, and after work the first sleep may be
- * shorter than the following ones.
+ * Lets a thread sleep until there is work for it. A busy thread does not sleep.
  * <p>
  * Each sleep follows a duty cycle without work in which {@link #isWakeable} was already set. So a message that another
  * thread sends at that moment is not missed.
@@ -25,37 +24,23 @@ final class WakeableIdleStrategy implements IdleStrategy
     private final WakeGroup group;
     private final Pause pause;
     private final LongSupplier sleepMaxNs;
-    private final long firstSleepMaxNs;
     private final BooleanSupplier hasWork;
     /** The thread that resets it also ends the sleep. */
     private final AtomicBoolean isWakeable = new AtomicBoolean();
     private int workingCycles;
-    private long firstSleepLeftNs;
 
     /**
-     * @param group           is woken after work.
-     * @param sleepMaxNs      is queried before each sleep.
-     * @param firstSleepMaxNs limits the first sleep after work, for agents with short timers.
+     * @param group      is woken after work.
+     * @param sleepMaxNs is queried before each sleep.
+     * @param hasWork    is queried by other threads after their work. They end the sleep only if it is true.
      */
     WakeableIdleStrategy(
-        final WakeGroup group, final Pause pause, final LongSupplier sleepMaxNs, final long firstSleepMaxNs)
+        final WakeGroup group, final Pause pause, final LongSupplier sleepMaxNs, final BooleanSupplier hasWork)
     {
-        this(group, pause, sleepMaxNs, firstSleepMaxNs, () -> true);
-    }
-
-    /** @param hasWork is queried by other threads, which end the sleep only if it is true. */
-    WakeableIdleStrategy(
-        final WakeGroup group,
-        final Pause pause,
-        final LongSupplier sleepMaxNs,
-        final long firstSleepMaxNs,
-        final BooleanSupplier hasWork)
-    {
-        this.hasWork = hasWork;
         this.group = group;
         this.pause = pause;
         this.sleepMaxNs = sleepMaxNs;
-        this.firstSleepMaxNs = firstSleepMaxNs;
+        this.hasWork = hasWork;
     }
 
     /** Called after each duty cycle. */
@@ -70,7 +55,7 @@ final class WakeableIdleStrategy implements IdleStrategy
         }
         else if (isWakeable.get())
         {
-            sleep();
+            pause.await(sleepMaxNs.getAsLong());
             workingCycles = 0;
             setWakeable(true);
         }
@@ -80,21 +65,12 @@ final class WakeableIdleStrategy implements IdleStrategy
         }
     }
 
-    /** A first sleep that ends early is continued, since the timer for which it is short is not due yet. */
-    private void sleep()
-    {
-        firstSleepLeftNs = workingCycles > 0 ? firstSleepMaxNs : firstSleepLeftNs;
-        final long beganNs = System.nanoTime();
-        pause.await(Math.min(firstSleepLeftNs > 0 ? firstSleepLeftNs : Long.MAX_VALUE, sleepMaxNs.getAsLong()));
-        firstSleepLeftNs -= System.nanoTime() - beganNs;
-    }
-
     /** Called in a loop that waits for another thread. */
     @Override
     public void idle()
     {
         setWakeable(true);
-        group.wakeOthers(this);
+        group.wakeOthersForReply(this);
         pause.await(WAIT_NS);
     }
 
@@ -104,10 +80,16 @@ final class WakeableIdleStrategy implements IdleStrategy
         // Each sleep depends on the duty cycles before it.
     }
 
+    /** True if the thread must be woken. Any thread may call it. */
+    boolean hasWork()
+    {
+        return hasWork.getAsBoolean();
+    }
+
     /** Ends the sleep of the thread, or prevents the next one. Any thread may call it. */
     void wake()
     {
-        if (isWakeable.get() && hasWork.getAsBoolean() && isWakeable.compareAndSet(true, false))
+        if (isWakeable.get() && isWakeable.compareAndSet(true, false))
         {
             pause.end();
         }

@@ -2,13 +2,10 @@ package io.muster.node.thread;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two threads pass a number back and forth. A single missed message would stop them for an hour. */
 class WakeableIdleStrategyTest
@@ -21,7 +18,8 @@ class WakeableIdleStrategyTest
 
     private void passOn(final int parity, final Pause pause)
     {
-        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(group, pause, () -> HOUR_NS, HOUR_NS);
+        final WakeableIdleStrategy idleStrategy =
+            new WakeableIdleStrategy(group, pause, () -> HOUR_NS, () -> number.get() % 2 == parity);
         group.add(idleStrategy);
         while (number.get() < ROUNDS)
         {
@@ -33,7 +31,7 @@ class WakeableIdleStrategyTest
             }
             idleStrategy.idle(isMine ? 1 : 0);
         }
-        group.wakeOthers(null);
+        group.wakeOthersForReply(null);
     }
 
     private void runRounds(final Pause first, final Pause second) throws InterruptedException
@@ -61,30 +59,28 @@ class WakeableIdleStrategyTest
     }
 
     @Test
-    void shouldWakeForAShortTimerAfterAnEarlyWakeUp()
+    void shouldWakeAThreadWithoutWorkOnlyForAReply()
     {
-        final List<Long> sleepsNs = new ArrayList<>();
-        final Pause endsAtOnce = new Pause()
+        final Pause counted = new Pause()
         {
             @Override
             public void await(final long ns)
             {
-                sleepsNs.add(ns);
             }
 
             @Override
             public void end()
             {
+                number.incrementAndGet();
             }
         };
-        final WakeableIdleStrategy idleStrategy =
-            new WakeableIdleStrategy(group, endsAtOnce, () -> 24 * HOUR_NS, HOUR_NS);
-
-        idleStrategy.idle(1);
-        idleStrategy.idle(0);
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(group, counted, () -> HOUR_NS, () -> false);
+        group.add(idleStrategy);
         idleStrategy.idle(0);
 
-        assertEquals(HOUR_NS, sleepsNs.get(0));
-        assertTrue(sleepsNs.get(1) <= HOUR_NS, "the second sleep continues the first sleep");
+        group.wakeOthers(null);
+        assertEquals(0, number.get());
+        group.wakeOthersForReply(null);
+        assertEquals(1, number.get());
     }
 }
