@@ -4,7 +4,7 @@
  *   SeatInput ──> SeatTraffic ──> InputQueue ──tick──> Game
  *                    │                                  │ GameActions
  *                    └── Seat ── UnackedOutputs <───────┘
- *                                    └──> PlayPublisher ──> SeatOutput, SeatAttached, SeatRefused
+ *                                    └──> PlayPublisher ──> TickOutputs, SeatAttached, SeatRefused
  * </pre>
  * Reports changes of instances and seats to the master, by {@link io.muster.game.instance.MasterPublisher}. One worker
  * thread owns every object here. No class uses Aeron, time is a parameter, and packets and ticks cause no allocation.
