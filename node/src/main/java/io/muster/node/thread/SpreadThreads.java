@@ -51,7 +51,8 @@ final class SpreadThreads implements NodeThreads
     @Override
     public AutoCloseable run(final Agent agent)
     {
-        final AgentRunner runner = new AgentRunner(watch.watch(idleStrategy(NO_TIMER, ANY_WORK)), onFailure, null, agent);
+        final AgentRunner runner =
+            new AgentRunner(watch.watch(idleStrategy(NO_TIMER, ANY_WORK)), onFailure, null, agent);
         AgentRunner.startOnThread(runner);
         return runner;
     }
