@@ -9,7 +9,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.nio.AbstractNioChannel;
-import io.netty.handler.ssl.SslHandler;
 import org.agrona.DirectBuffer;
 
 import java.io.IOException;
@@ -68,9 +67,6 @@ final class Connection
     private int incompleteBytes;
     private long userId;
 
-    /** Null with TLS, and during the handshakes. */
-    private SocketChannel plainSocket;
-
     /** @param copy a buffer of the event loop for copies between buffers, as long as the longest message. */
     Connection(
         final long id,
@@ -101,8 +97,6 @@ final class Connection
     void open(final long nowNs)
     {
         isOpen = true;
-        plainSocket = channel.pipeline().get(SslHandler.class) == null ?
-            (SocketChannel)((AbstractNioChannel)channel).unsafe().ch() : null;
         receivedNs = nowNs;
         sentNs = nowNs;
         pingedNs = nowNs;
@@ -163,26 +157,28 @@ final class Connection
      */
     void flush()
     {
-        if (outgoing == null || !isDrained())
-        {
-            return;
-        }
-        if (plainSocket != null && writeDirectly())
-        {
-            discardOutgoing();
-        }
-        else
+        if (outgoing != null && isDrained())
         {
             channel.writeAndFlush(takeOutgoing(), channel.voidPromise());
         }
     }
 
-    /** Saves the way through the pipeline. Returns false if Netty must write the rest, or report an error. */
+    /** As {@link #flush}, but saves the way through the pipeline. Only for a connection without TLS. */
+    void flushPlain()
+    {
+        if (outgoing != null && isDrained() && writeDirectly())
+        {
+            discardOutgoing();
+        }
+        flush();
+    }
+
+    /** Returns false if Netty must write the rest, or report an error. */
     private boolean writeDirectly()
     {
         try
         {
-            outgoing.readBytes(plainSocket, outgoing.readableBytes());
+            outgoing.readBytes((SocketChannel)((AbstractNioChannel)channel).unsafe().ch(), outgoing.readableBytes());
             return !outgoing.isReadable();
         }
         catch (final IOException ex)

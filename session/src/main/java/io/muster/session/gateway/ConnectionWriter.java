@@ -11,6 +11,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
+import java.util.function.Consumer;
 
 /**
  * Writes messages to the connections of one event loop, and closes connections. The player receives the reason, and the
@@ -28,6 +29,7 @@ final class ConnectionWriter
 
     private final NanoClock clock;
     private final long lingerNs;
+    private final Consumer<Connection> flush;
     private final GatewayCounters counters;
     private final RefusalPublisher refusals;
     private final InboundRing inbound;
@@ -36,12 +38,14 @@ final class ConnectionWriter
     ConnectionWriter(
         final NanoClock clock,
         final long lingerNs,
+        final boolean hasTls,
         final GatewayCounters counters,
         final RefusalPublisher refusals,
         final InboundRing inbound)
     {
         this.clock = clock;
         this.lingerNs = lingerNs;
+        flush = hasTls ? Connection::flush : Connection::flushPlain;
         this.counters = counters;
         this.refusals = refusals;
         this.inbound = inbound;
@@ -95,7 +99,7 @@ final class ConnectionWriter
     {
         for (int i = 0; i < unflushed.size(); i++)
         {
-            unflushed.get(i).flush();
+            flush.accept(unflushed.get(i));
         }
         unflushed.clear();
     }

@@ -103,8 +103,8 @@ public final class Gateway implements AutoCloseable
             rings[index] = new OutboundRing(settings.outboundRingBytes);
             final FrameCapture frameCapture = new FrameCapture(capture.createRing());
             final BatchClock clock = new BatchClock(nanoClock, frameCapture);
-            final ConnectionWriter writer = new ConnectionWriter(
-                clock, settings.lingerNs, gatewayCounters, new RefusalPublisher(refusals), inbound);
+            final ConnectionWriter writer = new ConnectionWriter(clock, settings.lingerNs, certificate.isEnabled(),
+                gatewayCounters, new RefusalPublisher(refusals), inbound);
             final GatewayEventLoop loop = new GatewayEventLoop(
                 eventLoop,
                 clock,
