@@ -88,7 +88,8 @@ class SlowReaderTest
         final GatewayCounters gatewayCounters = new GatewayCounters(counters);
         final ConnectionLimits limits = new ConnectionLimits(
             new LimitSettings(Settings.of(null, Map.of()), 2), gatewayCounters.bufferedBytes);
-        final ConnectionWriter writer = new ConnectionWriter(() -> 0, 1, false, gatewayCounters,
+        final boolean hasTls = true; // An embedded channel has only its pipeline.
+        final ConnectionWriter writer = new ConnectionWriter(() -> 0, 1, hasTls, gatewayCounters,
             new RefusalPublisher(new RefusalCounters(counters)), new InboundRing(1 << 16));
         final ConnectionTable connections = new ConnectionTable(
             0, 2, limits, gatewayCounters, new FrameCapture(Capture.DISABLED.createRing()), writer);
