@@ -163,6 +163,12 @@ final class CompactThreads implements NodeThreads
     }
 
     @Override
+    public void deferReceiving(final int streamId, final LongSupplier deferNs)
+    {
+        execute(() -> sockets.deferReceiving(streamId, deferNs));
+    }
+
+    @Override
     public void wake()
     {
         threads.wakeOthers(null);

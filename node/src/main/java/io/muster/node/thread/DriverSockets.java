@@ -12,6 +12,7 @@ import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The sockets of the media driver, on which its thread sleeps until a datagram arrives. The driver itself reads the
@@ -25,12 +26,19 @@ final class DriverSockets implements Pause, AutoCloseable
     /** Duty cycles after a sleep that need no further look at the sockets: receive, handle, and find nothing. */
     private static final int CYCLES_PER_SLEEP = 4;
 
+    private static final long SLEEP_MIN_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     /** Of the thread that sleeps on these sockets. */
     final SleepLimit sleepLimit;
 
     private final Selector selector;
     private final Int2ObjectHashMap<AtomicBoolean> flagByStream = new Int2ObjectHashMap<>();
     private AtomicBoolean fannedOut = new AtomicBoolean();
+    private int deferredStreamId;
+    private LongSupplier deferNs = () -> 0;
+
+    /** The socket that has received the deferred stream, or null. */
+    private SocketReadiness deferred;
     private boolean hasMessage;
     private int cyclesLeft;
 
@@ -52,9 +60,7 @@ final class DriverSockets implements Pause, AutoCloseable
     {
         try
         {
-            final SocketReadiness readiness = new SocketReadiness();
-            channel.register(selector, SelectionKey.OP_READ, readiness);
-            return readiness;
+            return new SocketReadiness(channel.register(selector, SelectionKey.OP_READ));
         }
         catch (final ClosedChannelException ex)
         {
@@ -106,9 +112,19 @@ final class DriverSockets implements Pause, AutoCloseable
         fannedOut = flag;
     }
 
-    /** Records that the driver has stored a message, not only a heartbeat of Aeron. */
-    void onMessage(final int streamId)
+    void deferReceiving(final int streamId, final LongSupplier newDeferNs)
     {
+        deferredStreamId = streamId;
+        deferNs = newDeferNs;
+    }
+
+    /** Records that the driver has stored a message, not only a heartbeat of Aeron. */
+    void onMessage(final int streamId, final SocketReadiness socket)
+    {
+        if (streamId == deferredStreamId)
+        {
+            deferred = socket;
+        }
         hasMessage = true;
         sleepLimit.onMessage();
         final AtomicBoolean flag = flagByStream.get(streamId);
@@ -137,9 +153,24 @@ final class DriverSockets implements Pause, AutoCloseable
     @Override
     public void await(final long maxNs)
     {
+        final long deferredNs = deferred == null ? 0 : deferNs.getAsLong();
+        if (deferredNs < SLEEP_MIN_NS)
+        {
+            select(maxNs);
+        }
+        else
+        {
+            deferred.mute();
+            select(Math.min(maxNs, deferredNs));
+            deferred.unmute();
+        }
+    }
+
+    private void select(final long maxNs)
+    {
         try
         {
-            selector.select(LEAVE_TO_DRIVER, Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
+            selector.select(LEAVE_TO_DRIVER, TimeUnit.NANOSECONDS.toMillis(Math.max(SLEEP_MIN_NS, maxNs)));
             cyclesLeft = CYCLES_PER_SLEEP;
         }
         catch (final IOException ex)

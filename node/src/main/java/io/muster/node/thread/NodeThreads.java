@@ -80,6 +80,13 @@ public interface NodeThreads extends AutoCloseable
     /** Sets a flag for {@link #idleStrategy} whenever the driver has sent a message to several receivers. */
     void flagFannedOut(AtomicBoolean flag);
 
+    /**
+     * Lets the messages of a stream wait in their socket while the driver's thread sleeps, instead of waking it.
+     *
+     * @param deferNs the time for which they may wait from now on; queried by the driver's thread before each sleep.
+     */
+    void deferReceiving(int streamId, LongSupplier deferNs);
+
     /** Wakes sleeping threads. Called by threads without such an idle strategy, after they have written a message. */
     void wake();
 

@@ -2,6 +2,7 @@ package io.muster.node.thread;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 /** A socket of the media driver that receives messages, and ends the sleep of the driver's thread. */
 final class ReceivingEndpoint extends VerifyingReceiveEndpoint
 {
+    private final StatusMessages statusMessages = new StatusMessages();
     private final DriverSockets sockets;
     private SocketReadiness readiness;
 
@@ -66,8 +68,25 @@ final class ReceivingEndpoint extends VerifyingReceiveEndpoint
         final int stored = super.onDataPacket(header, buffer, length, source, transportIndex);
         if (length > DataHeaderFlyweight.HEADER_LENGTH)
         {
-            sockets.onMessage(header.streamId());
+            sockets.onMessage(header.streamId(), readiness);
         }
         return stored;
+    }
+
+    /** A status message with a flag asks for a stream or leaves it, and is always needed. */
+    @Override
+    public void sendStatusMessage(
+        final ImageConnection[] senders,
+        final int sessionId,
+        final int streamId,
+        final int termId,
+        final int termOffset,
+        final int windowBytes,
+        final short flags)
+    {
+        if (flags != 0 || statusMessages.isNeeded(sessionId, streamId, termId, termOffset, windowBytes))
+        {
+            super.sendStatusMessage(senders, sessionId, streamId, termId, termOffset, windowBytes, flags);
+        }
     }
 }

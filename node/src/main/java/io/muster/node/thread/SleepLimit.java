@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
  * The longest sleep of the media driver's thread, in nanoseconds. Timers are late by up to this time, so it depends on
  * the recent work of the process.
  * <p>
- * Elections and reconnects open and close streams, and wait for a dozen timers of Aeron in a row. A process without
- * messages has only its heartbeats to send.
+ * Elections and reconnects open and close streams, and wait for a dozen timers of Aeron in a row. A process that
+ * receives only single messages, such as the replies to its heartbeats, has only more heartbeats to send.
  */
 final class SleepLimit implements LongSupplier
 {
@@ -20,6 +20,9 @@ final class SleepLimit implements LongSupplier
     /** Longer than a follower waits for a silent leader by default. */
     private static final long MESSAGE_RECENT_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Longer than the default interval of a leader's heartbeats, and shorter than that of a node's. */
+    private static final long SERIES_GAP_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final NanoClock clock;
     private final long idleMaxNs;
 
@@ -27,6 +30,7 @@ final class SleepLimit implements LongSupplier
     private boolean hasMessage;
     private long commandNs;
     private long messageNs;
+    private long seriesNs;
 
     SleepLimit(final NanoClock clock, final long idleMaxNs)
     {
@@ -34,6 +38,7 @@ final class SleepLimit implements LongSupplier
         this.idleMaxNs = idleMaxNs;
         commandNs = clock.nanoTime();
         messageNs = commandNs;
+        seriesNs = commandNs;
     }
 
     /** Records that a client of the driver has opened or closed a stream. */
@@ -54,6 +59,7 @@ final class SleepLimit implements LongSupplier
     {
         final long nowNs = clock.nanoTime();
         commandNs = hasCommand ? nowNs : commandNs;
+        seriesNs = hasMessage && nowNs - messageNs < SERIES_GAP_NS ? nowNs : seriesNs;
         messageNs = hasMessage ? nowNs : messageNs;
         hasCommand = false;
         hasMessage = false;
@@ -61,6 +67,6 @@ final class SleepLimit implements LongSupplier
         {
             return Math.min(CONNECTING_NS, idleMaxNs);
         }
-        return nowNs - messageNs < MESSAGE_RECENT_NS ? Math.min(ACTIVE_NS, idleMaxNs) : idleMaxNs;
+        return nowNs - seriesNs < MESSAGE_RECENT_NS ? Math.min(ACTIVE_NS, idleMaxNs) : idleMaxNs;
     }
 }

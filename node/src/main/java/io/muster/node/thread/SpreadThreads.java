@@ -82,6 +82,12 @@ final class SpreadThreads implements NodeThreads
     }
 
     @Override
+    public void deferReceiving(final int streamId, final LongSupplier deferNs)
+    {
+        // Polling threads gain nothing by it.
+    }
+
+    @Override
     public void wake()
     {
         // Polling threads find the message themselves.

@@ -13,8 +13,8 @@ final class StreamHeartbeats
     /** Heartbeats that are sent after a message, and after a silence of the receiver. */
     private static final int REPEATS = 3;
 
-    /** A receiver sends a status message for every two heartbeats. */
-    private static final int UNANSWERED_MAX = 3;
+    /** A receiver sends a status message for every six heartbeats, or up to eight if its timer is late. */
+    private static final int UNANSWERED_MAX = 9;
 
     private static final int IDLE_RATIO = 10;
 

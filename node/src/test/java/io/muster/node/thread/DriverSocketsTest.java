@@ -69,6 +69,25 @@ class DriverSocketsTest
     }
 
     @Test
+    void shouldSleepThroughDatagramsOfADeferredStreamAndReadThemAfterwards() throws IOException
+    {
+        try (DatagramChannel receiver = opened(0); DatagramChannel sender = DatagramChannel.open())
+        {
+            final long deferNs = TimeUnit.MILLISECONDS.toNanos(30);
+            sockets.deferReceiving(7, () -> deferNs);
+            sockets.onMessage(7, readiness);
+            sender.send(ByteBuffer.allocate(8), receiver.getLocalAddress());
+            final long startNs = System.nanoTime();
+            sockets.await(HOUR_NS);
+            assertTrue(System.nanoTime() - startNs >= deferNs / 2);
+            assertTrue(readiness.isReady());
+
+            sockets.deferReceiving(7, () -> 0);
+            sockets.await(HOUR_NS);
+        }
+    }
+
+    @Test
     void shouldSleepUntilAnotherThreadEndsIt()
     {
         sockets.end();

@@ -20,9 +20,23 @@ class SleepLimitTest
         limit.onCommand();
         assertEquals(2, limitMsAfter(limit, 0));
         limit.onMessage();
-        assertEquals(2, limitMsAfter(limit, 200));
+        assertEquals(2, limitMsAfter(limit, 100));
+        limit.onMessage();
+        assertEquals(2, limitMsAfter(limit, 100));
         assertEquals(20, limitMsAfter(limit, 200));
         assertEquals(50, limitMsAfter(limit, 800));
+    }
+
+    @Test
+    void shouldStayLongWhileMessagesAreFarApart()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(50));
+        limitMsAfter(limit, 1_000);
+        for (int i = 0; i < 3; i++)
+        {
+            limit.onMessage();
+            assertEquals(50, limitMsAfter(limit, 500));
+        }
     }
 
     @Test

@@ -11,7 +11,7 @@ class StreamHeartbeatsTest
     @Test
     void shouldSendThreeHeartbeatsAfterEachMessageAndThenOneInTen()
     {
-        assertEquals("xxx......x.........x..", sent(22, 64, true));
+        assertEquals("xxx......x.........x....", sent(24, 64, true));
         assertEquals("xxx...", sent(6, 128, true));
     }
 
@@ -20,8 +20,8 @@ class StreamHeartbeatsTest
     {
         sent(10, 64, true);
 
-        assertEquals("...xxxxxxxxx", sent(12, 64, false));
-        assertEquals("xxxx..", sent(6, 64, true));
+        assertEquals(".....xxxxxxx", sent(12, 64, false));
+        assertEquals("xxxxxxxx..", sent(10, 64, true));
     }
 
     private String sent(final int count, final int termOffset, final boolean isAnswered)
@@ -30,7 +30,7 @@ class StreamHeartbeatsTest
         for (int i = 1; i <= count; i++)
         {
             sent.append(heartbeats.isNeeded(7, termOffset) ? 'x' : '.');
-            if (isAnswered && i % 2 == 0)
+            if (isAnswered && i % 6 == 0)
             {
                 heartbeats.onStatusMessage();
             }
