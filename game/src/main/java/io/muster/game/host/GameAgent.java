@@ -39,6 +39,7 @@ public final class GameAgent implements Agent
     private final WorkerWatchdog watchdog;
     private final AgentCommands commands;
     private final PacketRouter packets;
+    private final InputDeferral deferral;
     private final PlayPort players;
     private final MasterPort master;
     private final StoreChannel store;
@@ -67,6 +68,7 @@ public final class GameAgent implements Agent
         store = environment.store();
         events = environment.events();
         packets = new PacketRouter(workers, store, events, counters);
+        deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
         master = environment.linkOf().apply(new EventRouter(workers, watchdog, environment, commands, counters));
     }
@@ -90,6 +92,12 @@ public final class GameAgent implements Agent
     public void beginStop()
     {
         isStopping = true;
+    }
+
+    /** Returns the time for which packets may wait in their socket. Called by this agent's thread. */
+    long deferNs()
+    {
+        return deferral.deferNs(packets.packets(), clock.nanoTime());
     }
 
     /** Communicates with the master first, because its events decide which worker receives players' packets. */

@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
+import io.muster.codecs.StreamIds;
 import io.muster.game.GameType;
 import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
@@ -110,6 +111,7 @@ public final class GameNode implements Node
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
+        threads.deferReceiving(StreamIds.PLAY, host.agent()::deferNs);
         resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
         host.workers().forEach((worker) ->

@@ -48,6 +48,7 @@ final class PacketRouter implements FragmentHandler
     private final StoreChannel store;
     private final EventSender events;
     private final HostCounters counters;
+    private long packets;
 
     PacketRouter(
         final WorkerPool workers, final StoreChannel store, final EventSender events, final HostCounters counters)
@@ -61,6 +62,7 @@ final class PacketRouter implements FragmentHandler
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header stream)
     {
+        packets++;
         if (FRAMES.check(RECEIVED, buffer, offset, length) != RefusalCode.NONE)
         {
             onOtherPacket(buffer, offset, length);
@@ -90,6 +92,12 @@ final class PacketRouter implements FragmentHandler
         {
             channel.urgentPosition().setRelease(channel.fromPlayers().producerPosition());
         }
+    }
+
+    /** Returns the number of packets so far. */
+    long packets()
+    {
+        return packets;
     }
 
     private void onOtherPacket(final DirectBuffer buffer, final int offset, final int length)

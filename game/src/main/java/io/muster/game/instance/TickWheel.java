@@ -30,7 +30,7 @@ public final class TickWheel
     private static final int SLOT_ROOM = 8;
 
     /** Instances that share a slot while other slots are empty. */
-    private static final int GROUP_MAX = 4;
+    private static final int GROUP_MAX = 8;
 
     /** The time that the ticks of such a group may take together. */
     private static final long GROUP_NS_MAX = 1_000_000;
@@ -73,8 +73,10 @@ public final class TickWheel
         nameHead = GameTypes.head(name, 0);
         nameTail = GameTypes.tail(name, 0);
         slotsPerSecond = (long)type.ticksPerSecond() * SLOTS;
-        startNs = clock.nanoTime();
-        nextDueNs = dueNs(position);
+        // The workers of a node have the same phase, so that their ticks share the wake-ups of the game agent.
+        final long nowNs = clock.nanoTime();
+        startNs = nowNs - Math.floorMod(nowNs, SECOND_NS);
+        skipEmptySlots(nowNs);
     }
 
     public GameType type()

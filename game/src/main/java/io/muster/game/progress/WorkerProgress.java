@@ -10,6 +10,7 @@ public final class WorkerProgress
 {
     private final AtomicLong cycles = new AtomicLong();
     private final AtomicLong instanceId = new AtomicLong();
+    private final AtomicLong nextTickNs = new AtomicLong();
 
     /** Returns the number of duty cycles so far. */
     public long cycles()
@@ -21,6 +22,17 @@ public final class WorkerProgress
     public long instanceId()
     {
         return instanceId.get();
+    }
+
+    /** Returns the time before which the worker runs no tick, unless it gets a new instance. */
+    public long nextTickNs()
+    {
+        return nextTickNs.get();
+    }
+
+    public void planTick(final long dueNs)
+    {
+        nextTickNs.setRelease(dueNs);
     }
 
     public void startCycle()

@@ -97,12 +97,19 @@ public final class WorkerAgent implements Agent
         }
 
         final long nowNs = clock.nanoTime();
-        long sleepNs = Long.MAX_VALUE;
+        return Math.max(planTick(nowNs), tickedNs + POLL_NS - nowNs);
+    }
+
+    /** Publishes the time of the next tick, for which the game agent must have read the inputs. Returns the wait. */
+    private long planTick(final long nowNs)
+    {
+        long untilNs = Long.MAX_VALUE;
         for (final TickWheel wheel : wheels)
         {
-            sleepNs = Math.min(sleepNs, wheel.untilNextTickNs(nowNs));
+            untilNs = Math.min(untilNs, wheel.untilNextTickNs(nowNs));
         }
-        return Math.max(sleepNs, tickedNs + POLL_NS - nowNs);
+        progress.planTick(nowNs + Math.min(untilNs, WINDOW_NS));
+        return untilNs;
     }
 
     /** True if the worker must be woken. An input is no reason: it counts at the next tick. Any thread may call it. */
@@ -135,6 +142,10 @@ public final class WorkerAgent implements Agent
                 ticked += now;
                 tickedNs = nowNs;
             }
+        }
+        if (ticked > 0)
+        {
+            planTick(nowNs);
         }
         tickLateness.publish(nowNs);
         if (nowNs - windowEndNs >= 0)

@@ -163,8 +163,8 @@ class WorkerAgentTest
             perMs.add(many.counted.ticks.get() - before);
             before = many.counted.ticks.get();
         }
-        assertTrue(perMs.stream().allMatch((ticks) -> ticks <= 13), perMs.toString());
-        assertEquals(1_000, perMs.stream().mapToLong(Long::longValue).sum(), 4);
+        assertTrue(perMs.stream().allMatch((ticks) -> ticks <= 16), perMs.toString());
+        assertEquals(1_000, perMs.stream().mapToLong(Long::longValue).sum(), 8);
     }
 
     @Test

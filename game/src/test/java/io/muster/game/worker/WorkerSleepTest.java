@@ -15,7 +15,7 @@ class WorkerSleepTest
     void shouldWakeOnceForTheTicksOfAFewInstances()
     {
         assertEquals(Long.MAX_VALUE, fixture.worker.timerNs());
-        for (int id = 1; id <= 8; id++)
+        for (int id = 1; id <= 16; id++)
         {
             fixture.start(id, "parrot", 2);
         }
@@ -24,7 +24,7 @@ class WorkerSleepTest
         for (int wakeUps = 1; wakeUps <= 20; wakeUps++)
         {
             fixture.stall((int)TimeUnit.NANOSECONDS.toMillis(fixture.worker.timerNs()) + 1);
-            assertEquals(4 * wakeUps, fixture.counted.ticks.get());
+            assertEquals(8 * wakeUps, fixture.counted.ticks.get());
         }
         assertEquals(0, fixture.counted.ticksSkipped.get());
     }
