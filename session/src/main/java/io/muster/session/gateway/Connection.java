@@ -25,8 +25,6 @@ import java.nio.channels.SocketChannel;
  */
 final class Connection
 {
-    private static final int OUTGOING_BYTES = 1024;
-
     final long id;
     final Channel channel;
     /** The address of the player; null until the proxy in front of it has named it. */
@@ -57,7 +55,7 @@ final class Connection
     private final Framing framing;
     private final FrameCapture capture;
     private final MemoryBudget memory;
-    private final byte[] copy;
+    private final OutgoingBuffers buffers;
     /** Messages that the socket does not have yet. */
     private ByteBuf outgoing;
     private int outgoingBytes;
@@ -67,13 +65,13 @@ final class Connection
     private int incompleteBytes;
     private long userId;
 
-    /** @param copy a buffer of the event loop for copies between buffers, as long as the longest message. */
+    /** @param buffers of the event loop. */
     Connection(
         final long id,
         final Channel channel,
         final InetAddress address,
         final Framing framing,
-        final byte[] copy,
+        final OutgoingBuffers buffers,
         final FrameCapture capture,
         final MemoryBudget memory)
     {
@@ -81,7 +79,7 @@ final class Connection
         this.channel = channel;
         identify(address);
         this.framing = framing;
-        this.copy = copy;
+        this.buffers = buffers;
         this.capture = capture;
         this.memory = memory;
     }
@@ -130,12 +128,11 @@ final class Connection
     {
         if (outgoing == null)
         {
-            outgoing = channel.alloc().directBuffer(OUTGOING_BYTES);
+            outgoing = buffers.take(channel.alloc());
         }
         userId = capture.onSent(id, userId, buffer, offset, length);
         framing.putHeader(outgoing, length);
-        buffer.getBytes(offset, copy, 0, length);
-        outgoing.writeBytes(copy, 0, length);
+        buffers.append(outgoing, buffer, offset, length);
         memory.replace(outgoingBytes, outgoing.capacity());
         outgoingBytes = outgoing.capacity();
     }
@@ -220,7 +217,7 @@ final class Connection
     {
         if (outgoing != null)
         {
-            outgoing.release();
+            buffers.release(outgoing);
             outgoing = null;
             memory.replace(outgoingBytes, 0);
             outgoingBytes = 0;

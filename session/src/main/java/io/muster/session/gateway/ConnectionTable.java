@@ -18,12 +18,13 @@ final class ConnectionTable
     /** Connections that are compared to find the one to evict. */
     private static final int NEWCOMERS_COMPARED = 64;
 
+    final OutgoingBuffers buffers = new OutgoingBuffers();
+
     private final int loop;
     private final ConnectionLimits limits;
     private final GatewayCounters counters;
     private final FrameCapture capture;
     private final ConnectionWriter writer;
-    private final byte[] copy = new byte[Framing.MESSAGE_BYTES_MAX];
     private final Connection[] slots;
     private final BitSet live;
     private final SweepCursor cursor;
@@ -73,7 +74,7 @@ final class ConnectionTable
         counters.accepted.increment();
         counters.connections.increment();
         final Connection connection = new Connection(
-            ConnectionIds.of(++serial, loop, slot), channel, address, framing, copy, capture, limits.memory());
+            ConnectionIds.of(++serial, loop, slot), channel, address, framing, buffers, capture, limits.memory());
         connection.isCounted = isCounted;
         slots[slot] = connection;
         live.set(slot);

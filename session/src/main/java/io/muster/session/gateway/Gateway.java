@@ -18,7 +18,6 @@ import io.muster.session.ring.OutboundRing;
 import io.muster.session.ring.OutboundRings;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
@@ -48,13 +47,8 @@ public final class Gateway implements AutoCloseable
 {
     private static final int SWEEP_MS = 20;
     private static final int BACKLOG = 1024;
-    private static final int READ_BYTES_MIN = 64;
-    private static final int READ_BYTES = 2 * 1024;
-    private static final int READ_BYTES_MAX = 16 * 1024;
     /** The kernel's buffer for data that a player has not read. Without a limit it grows to megabytes for each. */
     private static final int SEND_BYTES = 128 * 1024;
-    /** Maximum number of reads from one connection before the event loop serves the others. */
-    private static final int READS_MAX = 4;
     private static final long CLOSE_MS = 2_000;
 
     private final GatewaySettings settings;
@@ -173,7 +167,10 @@ public final class Gateway implements AutoCloseable
         {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
-        eventLoops.shutdownGracefully(SWEEP_MS, CLOSE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2 * CLOSE_MS);
+        if (eventLoops.shutdownGracefully(SWEEP_MS, CLOSE_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2 * CLOSE_MS))
+        {
+            loops.forEach(GatewayEventLoop::freeBuffers);
+        }
     }
 
     private Channel bind(final Framing framing, final int port)
@@ -187,9 +184,6 @@ public final class Gateway implements AutoCloseable
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_SNDBUF, SEND_BYTES)
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-            .childOption(ChannelOption.RECVBUF_ALLOCATOR,
-                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES, READ_BYTES_MAX)
-                    .maxMessagesPerRead(READS_MAX))
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                 new WriteBufferWaterMark(1, 1)) // The pipeline is notified when the socket has accepted all data.
             .childHandler(new GatewayChannelInitializer(loops, settings, framing, certificate))

@@ -25,6 +25,7 @@ final class GatewayEventLoop implements OutboundListener
 
     private final Consumer<Connection> sweep = this::sweep;
 
+    private final ReadBuffer readBuffer = new ReadBuffer();
     private final EventExecutor eventLoop;
     private final BatchClock clock;
     private final ConnectionTable connections;
@@ -75,6 +76,7 @@ final class GatewayEventLoop implements OutboundListener
     Connection connected(final Channel channel, final InetAddress address, final Framing framing)
     {
         clock.update();
+        channel.config().setRecvByteBufAllocator(readBuffer);
         final Connection connection = connections.add(channel, address, framing);
         if (connection != null)
         {
@@ -139,6 +141,13 @@ final class GatewayEventLoop implements OutboundListener
     void onDrained(final Connection connection)
     {
         connection.onDrained();
+    }
+
+    /** Returns the buffers of this loop to Netty's pool, after its thread has ended. */
+    void freeBuffers()
+    {
+        readBuffer.free();
+        connections.buffers.free();
     }
 
     /** Sends Closing, and closes the connection. */

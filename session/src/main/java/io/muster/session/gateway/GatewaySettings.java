@@ -55,7 +55,7 @@ public final class GatewaySettings
         tcpPort = settings.count("session.tcpPort", 0, 0, 65_535, "TCP port for players; 0: any free one");
         webSocketPort = settings.count("session.webSocketPort", 0, 0, 65_535, "WebSocket port; 0: any free one");
         eventLoops = settings.count("session.eventLoops", 1, 1, ConnectionIds.LOOPS_MAX, "threads for connections");
-        gatherNs = settings.durationNs("session.gather", "2ms", "0ms", "20ms",
+        gatherNs = settings.durationNs("session.gather", "4ms", "0ms", "20ms",
             "a busy event loop reads its connections once in this time; 0ms: each at once");
         connectionsMax = settings.count(
             "session.connectionsMax", 10_000, 1, ConnectionIds.CONNECTIONS_MAX, "limit of connections");
