@@ -31,7 +31,7 @@ final class IdleBenchmark
 
     IdleReport run()
     {
-        progress.begin("starting three masters, two session nodes and two game nodes ...");
+        progress.begin("starting the nodes of `muster up` ...");
         try (LocalCluster cluster = new LocalCluster(plan(), true))
         {
             cluster.start();
@@ -57,7 +57,7 @@ final class IdleBenchmark
 
     private ClusterPlan plan()
     {
-        final ClusterPlan plan = ClusterPlan.temporary();
+        final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing();
         for (final String setting : settings)
         {
             final String[] parts = setting.split("=", 2);

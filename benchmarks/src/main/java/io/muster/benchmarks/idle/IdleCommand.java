@@ -15,7 +15,7 @@ import java.util.List;
     name = "idle",
     header = "Measure the processor time of a cluster without players.",
     description = {
-        "Starts three masters, two session nodes and two game nodes, and prints the processor time of each process" +
+        "Starts the nodes of `muster up` with capture, and prints the processor time of each process" +
             " and of its busiest threads. Then one player sends a query every 50 ms, which shows how fast the idle" +
             " cluster replies."
     },

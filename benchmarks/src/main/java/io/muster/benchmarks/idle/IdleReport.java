@@ -16,7 +16,7 @@ import java.util.Map;
  */
 record IdleReport(double seconds, Map<String, ProcessorTime> used, double p50Us)
 {
-    private static final double CORES_MAX = 0.2;
+    private static final double CORES_MAX = 0.15;
     private static final int THREADS_SHOWN = 5;
 
     private double cores(final long ticks)

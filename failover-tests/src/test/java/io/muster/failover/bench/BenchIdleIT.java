@@ -39,8 +39,8 @@ class BenchIdleIT
             assertTrue(json.path(key).asDouble() > 0, key + json.toPrettyString());
         }
         double cores = 0;
-        for (final String node :
-            List.of("master-0", "master-1", "master-2", "session-1", "session-2", "game-1", "game-2"))
+        for (final String node : List.of("master-0", "master-1", "master-2", "session-1", "session-2", "game-1",
+            "game-2", "match-1", "match-2", "world-1", "world-2"))
         {
             assertTrue(json.path("coresOfThread").has(node), node + json.toPrettyString());
             cores += json.path("coresOfProcess").path(node).asDouble(Double.NaN);
