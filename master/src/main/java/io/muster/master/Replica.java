@@ -16,6 +16,7 @@ import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.muster.master.disk.ArchiveThread;
 import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
 import io.muster.master.metrics.DiskSyncTimer;
@@ -91,6 +92,7 @@ public final class Replica implements AutoCloseable
     private final ErrorHandler onError;
     private final ErrorHandler onFailure;
     private final ElectionHooks elections = new ElectionHooks();
+    private final ArchiveThread archiveThread = new ArchiveThread();
     private final ReplicaWakeUps wakeUps = new ReplicaWakeUps();
     private final RepeatedErrors repeatedErrors = new RepeatedErrors(SystemNanoClock.INSTANCE);
     private final DurationHistogram diskSyncs =
@@ -257,11 +259,11 @@ public final class Replica implements AutoCloseable
         return elections;
     }
 
-    /** True if there is a leader, which this replica is or follows. Any thread may call this. */
+    /** True if this replica is or follows a leader, and does not stop. Any thread may call this. */
     public boolean isInService()
     {
         final ConsensusModule module = consensusModule;
-        return module != null && !module.context().electionStateCounter().isClosed() &&
+        return module != null && !isClosing && !module.context().electionStateCounter().isClosed() &&
             ElectionState.get(module.context().electionStateCounter()) == ElectionState.CLOSED;
     }
 
@@ -356,6 +358,7 @@ public final class Replica implements AutoCloseable
             .replicationChannel(anyPort())
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
+            .threadFactory(archiveThread)
             .idleStrategySupplier(() -> threads.watch().watch(new DiskSyncTimer(
                 threads.idleStrategy(NodeThreads.NO_TIMER, wakeUps::takeArchiveWork),
                 context::totalWriteTimeCounter, diskSyncs)))
@@ -377,7 +380,7 @@ public final class Replica implements AutoCloseable
             .controlRequestChannel(ARCHIVE_LOCAL_CHANNEL)
             .controlResponseChannel(ARCHIVE_LOCAL_CHANNEL)
             .controlRequestStreamId(ARCHIVE_CONTROL_STREAM)
-            .idleStrategy(threads.replyIdleStrategy())
+            .idleStrategy(archiveThread.whileAlive(threads.replyIdleStrategy()))
             .agentInvoker(threads.driverInvoker());
     }
 
