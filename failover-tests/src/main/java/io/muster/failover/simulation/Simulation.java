@@ -63,7 +63,14 @@ public final class Simulation
     /** Creates the simulation of a seed that also checks another invariant. */
     public static Simulation of(final long seed, final int steps, final Invariant invariant)
     {
-        final Simulation simulation = of(seed, steps);
+        return of(SimulationFocus.ALL, seed, steps, invariant);
+    }
+
+    /** Creates the simulation of a seed with a focus that also checks another invariant. */
+    public static Simulation of(
+        final SimulationFocus focus, final long seed, final int steps, final Invariant invariant)
+    {
+        final Simulation simulation = of(focus, seed, steps);
         simulation.world.checker().add(invariant);
 
         return simulation;

@@ -7,6 +7,7 @@ import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.codecs.RegisterNodeEncoder;
 import io.muster.codecs.UserEnterEncoder;
 import io.muster.failover.simulation.Simulation;
+import io.muster.failover.simulation.SimulationFocus;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
@@ -60,6 +61,19 @@ class NextReleaseIT
             }
             assertTrue(entries > 1_000 && snapshots > 3 && haveBothLed, entries + " entries, " + snapshots +
                 " snapshots, both have led: " + haveBothLed);
+        }
+    }
+
+    /** Few seeds without a focus have a store, and with it entries in the feed. */
+    @ParameterizedTest
+    @EnumSource(value = SimulationFocus.class, mode = EnumSource.Mode.EXCLUDE, names = "ALL")
+    void shouldHaveTheSameResultsWithEachFeature(final SimulationFocus focus) throws IOException
+    {
+        try (BuildLoader build = BuildLoader.of(NextRelease.classes().toString()))
+        {
+            final NextReleaseAgrees check = new NextReleaseAgrees(build);
+            Simulation.of(focus, 1, STEPS, check).run();
+            assertTrue(check.entries() > 100, check.entries() + " entries");
         }
     }
 

@@ -60,6 +60,7 @@ public final class Feed implements Feature
     private final OutboxWriter outboxes;
     private final RefusalCounts refusals;
     private final StoreDirectory store;
+    private final FeatureLevel level;
     private final LogClock clock;
 
     /** @param directories receives the tables of the feed. */
@@ -70,6 +71,7 @@ public final class Feed implements Feature
         nodes = directories.nodes();
         outboxes = events.outboxes();
         refusals = events.refusals();
+        level = directories.settings().level();
         this.store = store;
         this.clock = clock;
     }
@@ -99,14 +101,16 @@ public final class Feed implements Feature
     }
 
     /**
-     * Appends the message in the scratch buffer. This overwrites the scratch buffer of the outboxes.
+     * Appends the message in the scratch buffer, at the feature level. This overwrites the scratch buffer of the
+     * outboxes.
      *
      * @return false if the reserve is full too, which cannot happen after {@link #hasRoom}. The message is then dropped
      *     and counted as a refusal.
      */
     public boolean append(final int length)
     {
-        if (entries.records() + FeedEntries.recordsOf(length) > RECORDS_MAX)
+        final int stored = level.isOlder() ? level.convert(scratch, length, scratch) : length;
+        if (entries.records() + FeedEntries.recordsOf(stored) > RECORDS_MAX)
         {
             refusals.count(RefusalCode.FEED_FULL);
             return false;
@@ -114,7 +118,7 @@ public final class Feed implements Feature
 
         if (store.storeId() != 0)
         {
-            entries.add(store.nextFence(), clock.timestampMs(), scratch, length);
+            entries.add(store.nextFence(), clock.timestampMs(), scratch, stored);
             deliver();
         }
 
