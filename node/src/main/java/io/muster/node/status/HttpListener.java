@@ -182,6 +182,6 @@ final class HttpListener implements AutoCloseable
             throw CodedException.of(ex);
         }
         connections.forEach(HttpConnection::close);
-        threads.shutdownNow();
+        threads.shutdown(); // An interrupt would disturb a command that is closing its Aeron client.
     }
 }
