@@ -132,7 +132,11 @@ class TlsTest
             final long[] outputSeq = new long[1];
             fixture.await(() ->
             {
-                fixture.master.seatOutput(70, 500, ++outputSeq[0], "x".repeat(4_000));
+                // Without this limit the ring to a slow event loop would overflow.
+                if (outputSeq[0] < fixture.count("frames_sent_total") + 16)
+                {
+                    fixture.master.seatOutput(70, 500, ++outputSeq[0], "x".repeat(4_000));
+                }
                 fixture.step();
                 return fixture.count("buffered_bytes") > 1 << 20;
             });
