@@ -216,6 +216,8 @@
             <validValue name="SCORES_MAX" sinceVersion="5" description="master.scoresMax">17</validValue>
             <validValue name="BLOCKS_MAX" sinceVersion="5" description="master.blocksMax">18</validValue>
             <validValue name="MUTES_MAX" sinceVersion="5" description="master.mutesMax">19</validValue>
+            <validValue name="RECLAIM_MS" sinceVersion="5" description="master.reclaim, in milliseconds">20</validValue>
+            <validValue name="STANDBYS_MAX" sinceVersion="5" description="Instances that have a standby or a move">21</validValue>
         </enum>
         <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
             <validValue name="PROMOTE" description="A named master becomes the leader">1</validValue>
@@ -243,6 +245,7 @@
             <validValue name="CHANGE_LEADERBOARD" description="A leaderboard is defined or deleted, or its season is closed">23</validValue>
             <validValue name="MODERATE" description="A report is closed, a chat message is deleted, or all players are notified">24</validValue>
             <validValue name="CHANGE_GUILD" description="A guild is disbanded, loses a member or gets another leader">25</validValue>
+            <validValue name="MOVE" sinceVersion="5" description="An instance continues on another game node">26</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
@@ -802,6 +805,35 @@
             <validValue name="REPORTS_FULL" description="Too many reports wait for the moderators">354</validValue>
             <validValue name="REPORTS_TOO_MANY" description="The account has reported too many messages in this hour">355</validValue>
             <validValue name="REPORT_UNKNOWN" description="There is no such report">356</validValue>
+            <validValue name="INSTANCE_UNAVAILABLE" description="The game node of the instance does not answer, or has just been replaced; retry later">370</validValue>
+            <validValue name="NO_OTHER_NODE" description="No other game node has the game and room for the instance">371</validValue>
+            <validValue name="STANDBY_SILENT" description="The other game node does not answer, or does not keep up">372</validValue>
+            <validValue name="STANDBY_DIVERGED" description="The game gave another result on the other node, so it is not deterministic or its snapshot is incomplete">373</validValue>
+            <validValue name="SNAPSHOT_MISSING" description="The game has no snapshot, or its snapshot or restore threw">374</validValue>
+            <validValue name="SNAPSHOT_TOO_LARGE" description="The snapshot of the game has more than 4 MiB">375</validValue>
+            <validValue name="GAME_VERSION_MISSING" description="The other game node has another version of the game's jar, or has loaded other data">376</validValue>
+            <validValue name="ALREADY_THERE" description="The instance runs on that node already">377</validValue>
+            <validValue name="OUTCOME_LOST" description="The write was applied or refused once, but its result was lost when the instance changed its node">378</validValue>
+        </enum>
+        <enum name="StepKind" encodingType="uint8" description="A step of a primary that needs no message of its own">
+            <validValue name="TIME" description="The following steps happened at the time id, in nanoseconds of the primary's clock">1</validValue>
+            <validValue name="SEED" description="A seed begins. id is the checksum of the game's jar, or 0. A GameState follows, and then the players">2</validValue>
+            <validValue name="RESTORE" description="The game is restored. Seats, payloads, holdings and queued outcomes follow">3</validValue>
+            <validValue name="TICK" description="The tick id is due. number is 1 if the game skips it because the spool is full">4</validValue>
+            <validValue name="CHECK" description="id is the hash of all outputs and seats. number is the hash of the snapshot, or 0">5</validValue>
+            <validValue name="EFFECTS" description="The actions of the game were applied">6</validValue>
+            <validValue name="VACATE" description="The master has removed the user id, with the SeatReason number">7</validValue>
+            <validValue name="END" description="The master has ended the game, with the SeatReason number and the text">8</validValue>
+            <validValue name="NODE_GONE" description="The session node id is down">9</validValue>
+            <validValue name="NODE_STOPPING" description="The game was told that its node shall stop">10</validValue>
+            <validValue name="HOLD" description="The primary holds its outputs from here on, and the master counts its commands">11</validValue>
+            <validValue name="LOAD" description="The primary loads the account id with the fence number. A takeover before the join releases its documents">12</validValue>
+        </enum>
+        <enum name="PayloadKind" encodingType="uint8" description="The buffer of an instance in which a payload is kept">
+            <validValue name="OUTPUT" description="An unacknowledged output of a place">1</validValue>
+            <validValue name="STATE" description="An unacknowledged state of a place">2</validValue>
+            <validValue name="CURRENT" description="The newest state of a key that only this place was sent">3</validValue>
+            <validValue name="BROADCAST" description="The newest broadcast of a key">4</validValue>
         </enum>
     </types>
 
@@ -1051,6 +1083,8 @@
         <field name="allowsJoins" id="14" type="BooleanType" description="DRAIN of a game node: TRUE if running instances accept more players"/>
         <field name="isKept" id="15" type="BooleanType" description="DRAIN: TRUE if the node takes nobody after a restart either"/>
         <field name="isForced" id="16" type="BooleanType" description="DRAIN: TRUE to drain the last node of its kind"/>
+        <field name="movesInstances" id="17" type="BooleanType" sinceVersion="5" description="DRAIN of a game node: TRUE if its instances move to other nodes"/>
+        <field name="toNodeId" id="18" type="int32" sinceVersion="5" description="MOVE: the game node on which the instance shall continue; 0 for any"/>
         <data name="requestedBy" id="5" type="operatorString" description="Name of the operator"/>
         <data name="reason" id="6" type="reasonString" description="The operator's reason, or empty"/>
         <data name="parameters" id="10" type="parametersString" description="What else the executor needs to know, in its own format"/>
@@ -1108,6 +1142,7 @@
     </sbe:message>
     <sbe:message name="InstanceStarted" id="60" semanticType="game>master" description="The instance is running">
         <field name="instanceId" id="1" type="int64"/>
+        <field name="wantsStandby" id="2" type="BooleanType" sinceVersion="5" description="TRUE if the game asks for a standby"/>
     </sbe:message>
     <sbe:message name="InstanceNotStarted" id="61" semanticType="game>master" description="The instance could not be started">
         <field name="instanceId" id="1" type="int64"/>
@@ -1205,6 +1240,7 @@
         <field name="nodeId" id="1" type="int32"/>
         <field name="spreadMs" id="2" type="int32" description="The time over which a session node moves its players"/>
         <field name="isDraining" id="3" type="BooleanType"/>
+        <field name="movesInstances" id="7" type="BooleanType" sinceVersion="5" description="TRUE if the instances of a game node move. Their games are then not told of the drain"/>
         <group name="targets" id="4" dimensionType="groupSizeEncoding" description="For a draining session node: up to 64 other ones">
             <field name="nodeId" id="5" type="int32"/>
             <field name="room" id="6" type="int32" description="The number of players that it can take"/>
@@ -1563,7 +1599,11 @@
         <field name="drainLeft" id="19" type="int32" sinceVersion="4" description="The last ReportDrain of the node, plus 1; 0 if there is none yet"/>
         <field name="hasStore" id="20" type="uint8" sinceVersion="5" description="1 while a world node is up and its OfferStore is accepted"/>
         <field name="hasSlots" id="21" type="uint8" sinceVersion="5" description="1 if the node is in the slot table"/>
+        <field name="isSuspended" id="23" type="uint8" sinceVersion="5" description="1 while a game node keeps its instances although it is silent"/>
+        <field name="movesInstances" id="24" type="uint8" sinceVersion="5" description="1 if the drain of the node moves its instances"/>
         <field name="locationId" id="22" type="int64" offset="112" sinceVersion="5" description="From OfferStore"/>
+        <field name="zone" id="25" type="Keyword" sinceVersion="5" description="From LocateNode"/>
+        <field name="suspectedMs" id="26" type="int64" sinceVersion="5" description="The time of the last takeover from the node after a PrimarySilent"/>
     </sbe:message>
     <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A starting or running instance, and its taken seats">
         <field name="instanceId" id="1" type="int64"/>
@@ -2777,7 +2817,7 @@
         <field name="owner" id="2" type="int64"/>
         <field name="writer" id="3" type="int64"/>
         <field name="number" id="4" type="int64"/>
-        <field name="version" id="5" type="int64" description="Of every document that the write has stored"/>
+        <field name="version" id="5" type="int64" description="Of every document that the write has stored. -1 for a DUPLICATE whose result a later write of the writer has replaced"/>
         <field name="code" id="6" type="RefusalCode"/>
         <field name="result" id="7" type="WriteResult"/>
         <group name="balances" id="8" dimensionType="shortGroup" description="The present amounts of the assets that the write names">
@@ -3850,6 +3890,191 @@
             <field name="accountId" id="3" type="int64"/>
             <field name="createdMs" id="4" type="int64" description="Epoch time"/>
             <data name="name" id="5" type="nameString"/>
+        </group>
+    </sbe:message>
+    <!-- Outages that players are told of -->
+    <sbe:message name="NodeSuspended" id="750" semanticType="master>session" sinceVersion="5" description="A game node is silent and keeps its instances, or that node is back. NodeGone follows if it stays away">
+        <field name="nodeId" id="1" type="int32"/>
+        <field name="isSuspended" id="2" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="SeatWaitsForStore" id="751" semanticType="game>session" sinceVersion="5" description="Writes of games wait for the store. Repeated twice a second for as long as that is so">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="isPaused" id="3" type="BooleanType" description="TRUE if the instance does not tick, since no more writes fit into the spool"/>
+    </sbe:message>
+    <sbe:message name="Outages" id="752" semanticType="session>player" sinceVersion="5" description="The outages that concern the player have changed. A new connection begins without any">
+        <field name="isGameNodeSilent" id="1" type="BooleanType" description="The instance of the seat is suspended. The player keeps the seat, and the game may still answer"/>
+        <field name="isGamePaused" id="2" type="BooleanType" description="The instance does not tick until the store has taken its writes"/>
+        <field name="isStoreAway" id="3" type="BooleanType" description="The writes of the game wait for the store. None is lost"/>
+        <field name="isWorldAway" id="4" type="BooleanType" description="No world node serves accounts, documents, friends and chat"/>
+    </sbe:message>
+    <!-- Standby instances and moves: the messages of the master -->
+    <sbe:message name="LocateNode" id="755" semanticType="game>master" sinceVersion="5" description="Names the zone of a game node, after its registration">
+        <field name="zone" id="1" type="Keyword" description="Nodes in one zone may fail together"/>
+    </sbe:message>
+    <sbe:message name="AssignStandby" id="756" semanticType="master>game" sinceVersion="5" description="Replaces the standby of an instance. The earlier standby will never take over, so the primary releases what it holds">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64" description="Of the pair. It rises with each assignment in the cluster"/>
+        <field name="nodeId" id="3" type="int32" description="The node of the new standby, or 0 for none"/>
+        <data name="playEndpoint" id="4" type="varString" description="Of that node"/>
+    </sbe:message>
+    <sbe:message name="StartStandby" id="757" semanticType="master>game" sinceVersion="5" description="The node follows an instance of another node. Its seed comes as StandbySteps">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64"/>
+        <field name="nodeId" id="3" type="int32" description="The node of the primary"/>
+        <data name="playEndpoint" id="4" type="varString" description="Of that node"/>
+    </sbe:message>
+    <sbe:message name="StandbyReady" id="758" semanticType="game>master" sinceVersion="5" description="The standby has all steps whose results have left the primary, and the primary keeps it so. Only now may the standby take over">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="StandbyFailed" id="759" semanticType="game>master" sinceVersion="5" description="The primary or the standby gives up their pair">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64"/>
+        <field name="code" id="3" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="PrimarySilent" id="760" semanticType="game>master" sinceVersion="5" description="The standby receives nothing from its primary, and asks to take over">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="CommandsCounted" id="761" semanticType="master>game" sinceVersion="5" description="Tells a standby how many commands of its primary were applied since StandbyReady, so that it need not keep them">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="count" id="2" type="int64" description="Counts SeatReleased, InstanceOver, InstanceEnded, ReportResult and ReportScore"/>
+    </sbe:message>
+    <sbe:message name="KeepSeats" id="762" semanticType="master>game" sinceVersion="5" description="Some users that have a seat or an offer. These messages precede TakeOver, which vacates all other seats">
+        <field name="instanceId" id="1" type="int64"/>
+        <group name="users" id="2" dimensionType="groupSizeEncoding">
+            <field name="userId" id="3" type="int64"/>
+            <field name="isAttached" id="4" type="BooleanType" description="FALSE if the user has no connection"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="TakeOver" id="763" semanticType="master>game" sinceVersion="5" description="The standby is the primary from now on">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="commandCount" id="2" type="int64" description="As in CommandsCounted. The new primary sends the later commands again"/>
+    </sbe:message>
+    <sbe:message name="DropInstance" id="764" semanticType="master>game" sinceVersion="5" description="The node forgets a standby, or a primary whose standby has taken over. The game is not terminated">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="isPrimary" id="2" type="BooleanType" description="If TRUE, the reply is InstanceEnded. The master ignores all commands about the instance until then"/>
+    </sbe:message>
+    <sbe:message name="AnnounceStop" id="765" semanticType="master>game" sinceVersion="5" description="An instance cannot move, so its game is told of the drain of its node">
+        <field name="instanceId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="SeatsMoved" id="766" semanticType="master>session" sinceVersion="5" description="The instance of some users runs on another game node. Their seats are attached there">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="gameNodeId" id="2" type="int32"/>
+        <group name="users" id="3" dimensionType="groupSizeEncoding">
+            <field name="userId" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="StandbyRecord" id="767" semanticType="master>master" sinceVersion="5" description="An instance that asks for a standby or is being moved, or whose former primary has yet to drop it">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64" description="As in AssignStandby"/>
+        <field name="commandCount" id="3" type="int64" description="As in CommandsCounted"/>
+        <field name="dueMs" id="4" type="int64" description="The time of the next attempt to pair or to switch, or 0"/>
+        <field name="moveId" id="5" type="int64" description="The operation that moves the instance, or 0"/>
+        <field name="standbyNodeId" id="6" type="int32" description="0 while the instance runs alone"/>
+        <field name="formerNodeId" id="7" type="int32" description="The node that was sent DropInstance as a primary and has not replied, or 0"/>
+        <field name="toNodeId" id="8" type="int32" description="The target of the move; 0 for any node, -1 if a drain has given up"/>
+        <field name="code" id="9" type="RefusalCode" description="The reason for which the last attempt has failed"/>
+        <field name="phase" id="10" type="uint8" description="1 alone, 2 seeding, 3 ready, 4 after the end of the instance"/>
+        <field name="isWanted" id="11" type="uint8" description="1 if the game asks for a standby"/>
+        <field name="attempts" id="12" type="uint8" description="Failures in a row, or ticks of the log for which a switch has waited"/>
+    </sbe:message>
+
+    <!-- The stream of steps from a primary to its standby -->
+    <sbe:message name="StandbySteps" id="770" semanticType="game>game" sinceVersion="5" description="A part of the stream of steps, or without bytes a heartbeat. The stream consists of messages, each after its length as an int32: the following ones, GameState, and the packets of session nodes">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64"/>
+        <field name="position" id="3" type="int64" description="Of the first byte in the stream"/>
+        <data name="bytes" id="4" type="varBytes"/>
+    </sbe:message>
+    <sbe:message name="StandbyAck" id="771" semanticType="game>game" sinceVersion="5" description="The reply to each StandbySteps">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="epoch" id="2" type="int64"/>
+        <field name="receivedPosition" id="3" type="int64" description="The primary sends the later bytes again"/>
+        <field name="appliedPosition" id="4" type="int64" description="The standby has applied the steps up to here"/>
+        <field name="isComplete" id="5" type="BooleanType" description="TRUE if the standby is seeded, and knows all writes that have no outcome yet"/>
+        <field name="isDiverged" id="6" type="BooleanType" description="TRUE after a CHECK with another hash. The primary then sends its GameState"/>
+    </sbe:message>
+    <sbe:message name="InstanceStep" id="772" semanticType="game>game" sinceVersion="5" description="A step of the primary">
+        <field name="id" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+        <field name="kind" id="3" type="StepKind"/>
+        <data name="text" id="4" type="causeString"/>
+    </sbe:message>
+    <sbe:message name="StandbyPlayer" id="773" semanticType="game>game" sinceVersion="5" description="A player in a seed, or the offer of a seat that the game decides on">
+        <field name="userId" id="1" type="int64"/>
+        <field name="partyId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="guildId" id="4" type="int64"/>
+        <field name="eventSeq" id="5" type="int64" description="As in OfferSeat"/>
+        <field name="fence" id="6" type="int64" description="As in OfferSeat if the account was loaded, else 0"/>
+        <field name="place" id="7" type="uint16" description="In a seed: the seat, or the place of a spectator after the seats. Otherwise the seat of OfferSeat"/>
+        <field name="team" id="8" type="uint8"/>
+        <field name="guildRank" id="9" type="uint8"/>
+        <group name="balances" id="10" dimensionType="groupSizeEncoding">
+            <field name="amount" id="11" type="int64"/>
+            <data name="asset" id="12" type="keyString"/>
+        </group>
+        <group name="documents" id="13" dimensionType="groupSizeEncoding">
+            <field name="collection" id="14" type="Keyword"/>
+            <field name="version" id="15" type="int64"/>
+            <data name="name" id="16" type="keyString"/>
+            <data name="contents" id="17" type="documentBytes"/>
+        </group>
+        <data name="name" id="18" type="varString"/>
+        <data name="joinData" id="19" type="joinBytes"/>
+        <data name="ticket" id="20" type="varMessage" description="A whole GameTicket, or empty"/>
+    </sbe:message>
+    <sbe:message name="StandbySeat" id="774" semanticType="game>game" sinceVersion="5" description="A place in a seed, with the numbers of its traffic and the progress of its end">
+        <field name="userId" id="1" type="int64" description="0 if the place is free"/>
+        <field name="lastUserId" id="2" type="int64"/>
+        <field name="offeredEventSeq" id="3" type="int64"/>
+        <field name="attachedEventSeq" id="4" type="int64"/>
+        <field name="inputSeq" id="5" type="int64" description="The last input that the game has had"/>
+        <field name="ackedOutputSeq" id="6" type="int64"/>
+        <field name="ackedStateSeq" id="7" type="int64"/>
+        <field name="lastStateSeq" id="8" type="int64"/>
+        <field name="broadcastKeys" id="9" type="uint64" description="A bit for each key whose newest state was a broadcast"/>
+        <field name="lastInputSeq" id="10" type="int64" description="From FlushSeat"/>
+        <field name="flushEventSeq" id="11" type="int64"/>
+        <field name="endSinceNs" id="12" type="int64"/>
+        <field name="endWaitNs" id="13" type="int64"/>
+        <field name="flushNodeId" id="14" type="int32"/>
+        <field name="nodeId" id="15" type="int32"/>
+        <field name="attachment" id="16" type="int32"/>
+        <field name="place" id="17" type="uint16"/>
+        <field name="supportsStates" id="18" type="BooleanType"/>
+        <field name="supportsTickOutputs" id="19" type="BooleanType"/>
+        <field name="leaveReason" id="20" type="SeatReason" description="Set only while the player waits to leave"/>
+        <field name="endReason" id="21" type="SeatReason" description="Set only after the game has lost the player"/>
+        <data name="endText" id="22" type="causeString"/>
+    </sbe:message>
+    <sbe:message name="StandbyPayload" id="775" semanticType="game>game" sinceVersion="5" description="An output or a state in a seed. Those of a place follow its StandbySeat">
+        <field name="seq" id="1" type="int64"/>
+        <field name="tick" id="2" type="int64"/>
+        <field name="place" id="3" type="uint16"/>
+        <field name="key" id="4" type="uint8"/>
+        <field name="kind" id="5" type="PayloadKind"/>
+        <data name="payload" id="6" type="varBytes"/>
+    </sbe:message>
+    <sbe:message name="StandbyHolding" id="776" semanticType="game>game" sinceVersion="5" description="The hold of a present or an earlier seat on the documents of an account, in a seed">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="fence" id="2" type="int64"/>
+        <field name="writeCount" id="3" type="int64" description="The writes and releases so far"/>
+        <field name="outcomeCount" id="4" type="int64" description="Those that have an outcome"/>
+        <field name="seat" id="5" type="int16" description="-1 if the game may still write to the account, -2 if the hold only waits for outcomes"/>
+    </sbe:message>
+    <sbe:message name="StandbyOutcome" id="777" semanticType="game>game" sinceVersion="5" description="The outcome of a write or a release">
+        <field name="fence" id="1" type="int64" description="Of the holding; 0 for an outcome in a seed that waits for the next tick"/>
+        <field name="userId" id="2" type="int64" description="In a seed, for the outcome of a visitor"/>
+        <field name="number" id="3" type="int64" description="As in GameWrote; 0 for a release"/>
+        <field name="accountId" id="4" type="int64"/>
+        <field name="version" id="5" type="int64"/>
+        <field name="code" id="6" type="RefusalCode"/>
+        <group name="balances" id="7" dimensionType="shortGroup">
+            <field name="amount" id="8" type="int64"/>
+            <data name="asset" id="9" type="keyString"/>
         </group>
     </sbe:message>
 </sbe:messageSchema>

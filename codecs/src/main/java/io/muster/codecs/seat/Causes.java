@@ -30,6 +30,7 @@ public final class Causes
         return switch (code)
         {
             case GAME_FAILED, INSTANCE_CLOSED -> RefusalCode.INSTANCE_ENDED;
+            case INSTANCE_UNAVAILABLE -> RefusalCode.GAME_NODES_FULL;
             case KICKED -> RefusalCode.LOGGED_OUT;
             case INSTANCE_LOCKED, ACCOUNT_REQUIRED -> RefusalCode.SEAT_DECLINED;
             default -> code;

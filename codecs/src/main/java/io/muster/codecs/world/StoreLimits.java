@@ -30,6 +30,9 @@ public final class StoreLimits
     /** The collection with the friends and blocks of an account. Only world nodes read and write it. */
     public static final long FRIENDS = Keyword.of(".friends");
 
+    /** The version in the result of a repeated write whose first result a later write has replaced. */
+    public static final long VERSION_FORGOTTEN = -1;
+
     private StoreLimits()
     {
     }

@@ -17,12 +17,14 @@ import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
+import io.muster.codecs.LocateNodeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.MuteAccountDecoder;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.OverruleGuildDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
+import io.muster.codecs.PrimarySilentDecoder;
 import io.muster.codecs.PutQueueDecoder;
 import io.muster.codecs.ReadQueueDecoder;
 import io.muster.codecs.ReadResultsDecoder;
@@ -40,6 +42,8 @@ import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.StandbyFailedDecoder;
+import io.muster.codecs.StandbyReadyDecoder;
 import io.muster.codecs.StoreTicketDecoder;
 import io.muster.codecs.UnmuteAccountDecoder;
 import io.muster.codecs.UserAckDecoder;
@@ -48,6 +52,7 @@ import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.seat.CountedCommands;
 import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.NodeCommands;
@@ -60,6 +65,7 @@ import io.muster.master.engine.guild.Guilds;
 import io.muster.master.engine.leaderboard.Leaderboards;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
+import io.muster.master.engine.standby.Standbys;
 import io.muster.master.engine.stream.StreamEvents;
 import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
@@ -112,6 +118,10 @@ final class CommandDispatcher
     private final ReportTraceLineDecoder reportTraceLine = new ReportTraceLineDecoder();
     private final MirrorBlocksDecoder mirrorBlocks = new MirrorBlocksDecoder();
     private final ReportFriendChangeDecoder reportFriendChange = new ReportFriendChangeDecoder();
+    private final LocateNodeDecoder locateNode = new LocateNodeDecoder();
+    private final StandbyReadyDecoder standbyReady = new StandbyReadyDecoder();
+    private final StandbyFailedDecoder standbyFailed = new StandbyFailedDecoder();
+    private final PrimarySilentDecoder primarySilent = new PrimarySilentDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
     private final RequestDispatcher requests;
@@ -126,6 +136,7 @@ final class CommandDispatcher
     private final Feed feed;
     private final StreamEvents stream;
     private final Guilds guilds;
+    private final Standbys standbys;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -141,8 +152,10 @@ final class CommandDispatcher
         final Feed feed,
         final StreamEvents stream,
         final World world,
-        final Guilds guilds)
+        final Guilds guilds,
+        final Standbys standbys)
     {
+        this.standbys = standbys;
         this.guilds = guilds;
         this.nodes = nodes;
         this.users = users;
@@ -162,6 +175,19 @@ final class CommandDispatcher
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
     void apply(final Node from, final DirectBuffer buffer, final int offset)
     {
+        final long countedId = CountedCommands.instanceIdOf(buffer, offset);
+        if (countedId == 0 || standbys.admit(from, countedId))
+        {
+            dispatch(from, buffer, offset);
+        }
+        else if (FrameSchema.templateId(buffer, offset) == InstanceEndedDecoder.TEMPLATE_ID)
+        {
+            standbys.onDropped(from, countedId);
+        }
+    }
+
+    private void dispatch(final Node from, final DirectBuffer buffer, final int offset)
+    {
         switch (FrameSchema.templateId(buffer, offset))
         {
             case UserEnterDecoder.TEMPLATE_ID -> on(from, userEnter.wrapAndApplyHeader(buffer, offset, header));
@@ -172,7 +198,7 @@ final class CommandDispatcher
                 requests.on(from, userRequest.wrapAndApplyHeader(buffer, offset, header));
             case UserAckDecoder.TEMPLATE_ID -> users.on(from, userAck.wrapAndApplyHeader(buffer, offset, header));
             case InstanceStartedDecoder.TEMPLATE_ID ->
-                games.on(from, instanceStarted.wrapAndApplyHeader(buffer, offset, header));
+                on(from, instanceStarted.wrapAndApplyHeader(buffer, offset, header));
             case InstanceNotStartedDecoder.TEMPLATE_ID ->
                 games.on(from, instanceNotStarted.wrapAndApplyHeader(buffer, offset, header));
             case SeatAcceptedDecoder.TEMPLATE_ID ->
@@ -248,11 +274,25 @@ final class CommandDispatcher
                 crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
             case ReportTraceLineDecoder.TEMPLATE_ID ->
                 crashes.on(reportTraceLine.wrapAndApplyHeader(buffer, offset, header));
+            case LocateNodeDecoder.TEMPLATE_ID ->
+                standbys.on(from, locateNode.wrapAndApplyHeader(buffer, offset, header));
+            case StandbyReadyDecoder.TEMPLATE_ID ->
+                standbys.on(from, standbyReady.wrapAndApplyHeader(buffer, offset, header));
+            case StandbyFailedDecoder.TEMPLATE_ID ->
+                standbys.on(from, standbyFailed.wrapAndApplyHeader(buffer, offset, header));
+            case PrimarySilentDecoder.TEMPLATE_ID ->
+                standbys.on(from, primarySilent.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // The schema may have commands that this build does not apply. An exception would crash every replica.
             }
         }
+    }
+
+    private void on(final Node from, final InstanceStartedDecoder command)
+    {
+        games.on(from, command);
+        standbys.on(from, command);
     }
 
     private void on(final Node from, final OfferStoreDecoder offer)

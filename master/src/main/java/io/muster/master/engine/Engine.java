@@ -5,7 +5,6 @@ import io.muster.codecs.CancelOperationDecoder;
 import io.muster.codecs.ChangeSettingsDecoder;
 import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.OperationKind;
 import io.muster.codecs.ProbeDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RefusalCode;
@@ -60,8 +59,10 @@ import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.master.engine.snapshot.SnapshotReader;
 import io.muster.master.engine.snapshot.SnapshotSink;
 import io.muster.master.engine.snapshot.SnapshotWriter;
+import io.muster.master.engine.standby.Standbys;
 import io.muster.master.engine.stream.ResultEvents;
 import io.muster.master.engine.stream.StreamEvents;
+import io.muster.master.engine.suspension.Suspensions;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 import io.muster.master.engine.world.StoreDirectory;
@@ -138,19 +139,26 @@ public final class Engine
         final StreamEvents stream = new StreamEvents(directories, events.outboxes(), feed);
         final Mutes mutes = new Mutes(directories, events, feed, clock);
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
+        final Suspensions suspensions = new Suspensions(directories, events.outboxes(), seats, clock);
+        final Standbys standbys = new Standbys(directories, operations, events, seats, suspensions, clock);
         final RoomCodes codes = new RoomCodes(directories, clock);
         final Kicks kicks = new Kicks(directories, operations, events, clock);
         final UserCommands users = new UserCommands(directories, events, seats, kicks, features, clock);
         final GameCommands games = new GameCommands(directories, seats);
         final NodeRoles roles = new NodeRoles(
             new SessionRole(directories.users(), users::detach),
-            new GameRole(directories.instances(), seats::closeLost),
+            new GameRole(directories.instances(), standbys::onPrimaryLost),
             new MatchRole());
         final NodeDrains drains = new NodeDrains(
             directories, operations, events.nodes(), clock, features, seats::endDrained);
         nodeCommands = new NodeCommands(directories, roles, events, drains, features, clock);
         operationCommands = new OperationCommands(operations, drains, clock, directories.settings().level(),
-            (kind, target, id) -> kind == OperationKind.KICK ? users.kick(target, id) : games.close(target, id));
+            (request, id) -> switch (request.kind())
+            {
+                case KICK -> users.kick(request.target(), id);
+                case MOVE -> standbys.moves().begin(id, request.target(), Math.max(0, request.toNodeId()));
+                default -> games.close(request.target(), id);
+            });
 
         final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, blocks, clock,
             store::nextFence, new ResultEvents(directories, stream, feed));
@@ -165,7 +173,7 @@ public final class Engine
             directories, events, parties, friends, seatRequests, guilds);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
-            new Crashes(directories, clock), friends, feed, stream, world, guilds);
+            new Crashes(directories, clock), friends, feed, stream, world, guilds, standbys);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -182,7 +190,7 @@ public final class Engine
         // This order is the order of events, so it is part of the digest. Append a new feature, and never reorder.
         features.set(
             events.mailboxes(),
-            new Deadlines(directories, nodeCommands, users, seats, events.games(), clock),
+            new Deadlines(directories, nodeCommands, suspensions, users, seats, events.games(), clock),
             new MovedUsers(directories, operations, clock),
             matchmaking,
             operationCommands,
@@ -198,7 +206,9 @@ public final class Engine
             guilds,
             presenceChanges,
             feed,
-            stream);
+            stream,
+            suspensions,
+            standbys);
     }
 
     /**

@@ -67,7 +67,9 @@ public final class OperationRequests
                 .atDeadline(parameters.word("atDeadline", DeadlineAction.class, DeadlineAction.KEEP))
                 .allowsJoins(parameters.word("allowsJoins", BooleanType.class, BooleanType.FALSE))
                 .isKept(parameters.word("isKept", BooleanType.class, BooleanType.FALSE))
-                .isForced(parameters.word("isForced", BooleanType.class, BooleanType.FALSE));
+                .isForced(parameters.word("isForced", BooleanType.class, BooleanType.FALSE))
+                .movesInstances(parameters.word("movesInstances", BooleanType.class, BooleanType.FALSE))
+                .toNodeId(parameters.integer("toNodeId", 0));
             final byte[] by = parameters.text("by", BY_BYTES_MAX);
             final byte[] reason = parameters.text("reason", REASON_BYTES_MAX);
             final byte[] further = parameters.text("parameters", PARAMETERS_BYTES_MAX);

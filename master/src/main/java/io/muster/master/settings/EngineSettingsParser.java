@@ -57,11 +57,15 @@ public final class EngineSettingsParser
             "master.blocksMax", base.blocksMax(), 1, 1 << 26, "blocks of the accounts that are online");
         values[ClusterSetting.MUTES_MAX.value()] = settings.count(
             "master.mutesMax", base.mutesMax(), 1, 1 << 22, "mutes of all accounts");
+        values[ClusterSetting.STANDBYS_MAX.value()] = settings.count(
+            "master.standbysMax", base.standbysMax(), 1, 1 << 26, "instances that have a standby or a move");
         return EngineSettings.of(values)
             .with(ClusterSetting.USERS_MAX, usersMax)
             .with(ClusterSetting.INSTANCES_MAX, instancesMax)
             .with(ClusterSetting.LEASE_MS, ms(settings.durationNs(
                 "master.lease", text(base.leaseMs()), "1s", "600s", "silence after which a node is declared down")))
+            .with(ClusterSetting.RECLAIM_MS, ms(settings.durationNs("master.reclaim", text(base.reclaimMs()),
+                "0s", "1h", "how long after its lease a silent game node keeps its instances")))
             .with(ClusterSetting.GRACE_MS, ms(settings.durationNs(
                 "master.grace", text(base.graceMs()), "1s", "24h", "how long a disconnected user keeps its seat")))
             .with(ClusterSetting.START_TIMEOUT_MS, ms(settings.durationNs(

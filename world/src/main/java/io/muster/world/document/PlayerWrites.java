@@ -94,7 +94,8 @@ public final class PlayerWrites
             if (outcome.isApplied())
             {
                 outbox.reply(caller, (buffer, header) -> new DocumentWrittenEncoder()
-                    .wrapAndApplyHeader(buffer, 0, header).callId(caller.callId()).version(outcome.version()).limit());
+                    .wrapAndApplyHeader(buffer, 0, header).callId(caller.callId())
+                    .version(Math.max(0, outcome.version())).limit());
             }
             else if (outcome.result() != WriteResult.UNKNOWN)
             {

@@ -91,7 +91,7 @@ public record GuildCalls(Store store, Outbox outbox, PlayerReads reads)
         {
             if (outcome.isApplied())
             {
-                audit(caller, write, outcome.version());
+                audit(caller, write, Math.max(0, outcome.version()));
             }
             else if (outcome.result() != WriteResult.UNKNOWN)
             {

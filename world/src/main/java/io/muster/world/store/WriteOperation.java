@@ -3,6 +3,7 @@ package io.muster.world.store;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.StoreLimits;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,7 @@ final class WriteOperation extends Operation<WriteOutcome>
         }
         final RefusalCode code = isLast ? last.code() : RefusalCode.NONE;
         result = new WriteOutcome(code == RefusalCode.NONE ? WriteResult.DUPLICATE : resultOf(code), code,
-            isLast ? last.version() : 0, balancesOf(rows, Map.of()));
+            isLast ? last.version() : StoreLimits.VERSION_FORGOTTEN, balancesOf(rows, Map.of()));
         return write.isRelease() ? OwnerChanges.of(rows.head.with(holderAfter(rows.head.holder())), null) : null;
     }
 

@@ -12,6 +12,7 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.suspension.Suspensions;
 
 import java.util.function.IntConsumer;
 
@@ -20,6 +21,7 @@ public final class Deadlines implements Feature
 {
     private final Directories directories;
     private final NodeCommands nodeCommands;
+    private final Suspensions suspensions;
     private final LogClock clock;
     private final ClusterSettings settings;
     private final IntConsumer removeUser;
@@ -28,6 +30,7 @@ public final class Deadlines implements Feature
     public Deadlines(
         final Directories directories,
         final NodeCommands nodeCommands,
+        final Suspensions suspensions,
         final UserCommands userCommands,
         final SeatAssigner seats,
         final GameEvents gameEvents,
@@ -35,6 +38,7 @@ public final class Deadlines implements Feature
     {
         this.directories = directories;
         this.nodeCommands = nodeCommands;
+        this.suspensions = suspensions;
         this.clock = clock;
         settings = directories.settings();
         removeUser = userCommands::remove;
@@ -70,22 +74,23 @@ public final class Deadlines implements Feature
             settings.inForce().startTimeoutMs() : offer.startTimeoutMs();
     }
 
-    /** Declares silent nodes down. After another lease, the events of a node that is down are discarded. */
+    /** Suspends silent nodes, or declares them down. After another lease, a node that is down loses its events. */
     private void expireLeases(final long contactMs)
     {
         final NodeDirectory nodes = directories.nodes();
         for (Node node = nodes.first(); node != null; node = nodes.next(node))
         {
-            if (node.lastContactMs() <= contactMs)
+            if (node.lastContactMs() > contactMs)
             {
-                if (node.isUp())
-                {
-                    nodeCommands.declareDown(node, RefusalCode.LEASE_EXPIRED);
-                }
-                else
-                {
-                    node.acknowledge(node.eventSeq());
-                }
+                suspensions.resume(node);
+            }
+            else if (!node.isUp())
+            {
+                node.acknowledge(node.eventSeq());
+            }
+            else if (!suspensions.keep(node))
+            {
+                nodeCommands.declareDown(node, RefusalCode.LEASE_EXPIRED);
             }
         }
     }

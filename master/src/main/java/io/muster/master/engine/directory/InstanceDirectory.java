@@ -117,16 +117,27 @@ public final class InstanceDirectory
         updateOpenType(instance);
     }
 
+    /** Gives a running instance to another node. */
+    public void move(final int instance, final Node gameNode)
+    {
+        check(isRunning(instance), "instance is starting");
+        nodes.byId(nodeId(instance)).addLoad(-1);
+        gameNode.addLoad(1);
+        table.put(instance, InstanceFields.NODE, gameNode.nodeId());
+        updateOpenType(instance);
+    }
+
     private void updateOpenType(final int instance)
     {
-        final boolean mayJoin = !isFull(instance) && nodes.byId(nodeId(instance)).isOpen() && matchId(instance) == 0 &&
-            rooms.takesPlayers(instance) && !rooms.isUnlisted(instance);
+        final Node gameNode = nodes.byId(nodeId(instance));
+        final boolean mayJoin = !isFull(instance) && gameNode.isOpen() && !gameNode.isSuspended() &&
+            matchId(instance) == 0 && rooms.takesPlayers(instance) && !rooms.isUnlisted(instance);
         final boolean isOpen = mayJoin && isRunning(instance);
         rooms.setOpen(instance, mayJoin);
         table.put(instance, InstanceFields.OPEN_TYPE, isOpen ? type(instance) : 0);
     }
 
-    /** Updates the instances that players find, after {@link Node#isOpen} has changed. */
+    /** Updates the instances that players find, after the drain or the suspension of a node has changed. */
     public void updateOpen(final Node gameNode)
     {
         visitOnNode(gameNode, this::updateOpenType);

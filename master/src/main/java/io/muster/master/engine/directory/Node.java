@@ -43,6 +43,7 @@ public final class Node
         put(NodeFields.INCARNATION, incarnation);
         table.put(slot, NodeFields.KIND, newRegistration.role().kind().value());
         put(NodeFields.UP, 1);
+        put(NodeFields.ZONE, 0);
         put(NodeFields.LAST_CONTACT_MS, nowMs);
         put(NodeFields.COMMAND_SEQ, 0);
     }
@@ -127,8 +128,21 @@ public final class Node
     void goDown()
     {
         put(NodeFields.UP, 0);
+        put(NodeFields.SUSPENDED, 0);
         put(NodeFields.HAS_STORE, 0);
         put(NodeFields.LOCATION, 0);
+    }
+
+    /** Marks a game node that keeps its instances although it is silent, or that is back. */
+    public void setSuspended(final boolean isSuspended)
+    {
+        put(NodeFields.SUSPENDED, isSuspended ? 1 : 0);
+    }
+
+    /** True while a game node is up but silent. It gets no new instances and players. */
+    public boolean isSuspended()
+    {
+        return get(NodeFields.SUSPENDED) != 0;
     }
 
     /** Notes that a world node has the databases of the cluster, until it goes down. */
@@ -166,6 +180,18 @@ public final class Node
     public void setLastContact(final long nowMs)
     {
         put(NodeFields.LAST_CONTACT_MS, nowMs);
+    }
+
+    /** Marks a game node that another game node has found silent. */
+    public void suspect(final long nowMs)
+    {
+        put(NodeFields.SUSPECTED_MS, nowMs);
+    }
+
+    /** True if the node has sent no batch after {@link #suspect}. */
+    public boolean isSuspected()
+    {
+        return get(NodeFields.SUSPECTED_MS) >= lastContactMs();
     }
 
     /** Sets the last applied command. */
@@ -294,6 +320,30 @@ public final class Node
         put(NodeFields.DRAIN_LEFT, 0);
     }
 
+    /** Sets if the drain of a game node moves its instances, instead of waiting for their end. */
+    public void setMovesInstances(final boolean movesInstances)
+    {
+        put(NodeFields.MOVES_INSTANCES, movesInstances ? 1 : 0);
+    }
+
+    /** True while a drain moves the instances of the node. */
+    public boolean movesInstances()
+    {
+        return get(NodeFields.MOVES_INSTANCES) != 0;
+    }
+
+    /** Sets the zone of a game node as a keyword, or 0. */
+    public void setZone(final long zone)
+    {
+        put(NodeFields.ZONE, zone);
+    }
+
+    /** Returns the zone as a keyword, or 0. */
+    public long zone()
+    {
+        return get(NodeFields.ZONE);
+    }
+
     /** True if the process of this node has started since an epoch time, by its own clock. Always true for 0. */
     public boolean hasStartedSince(final long epochMs)
     {
@@ -305,6 +355,7 @@ public final class Node
     {
         beginDrain(0, false, false);
         put(NodeFields.DRAINING, 0);
+        put(NodeFields.MOVES_INSTANCES, 0);
     }
 
     /** Sets the number of connections or instances that a draining node has reported. */

@@ -66,6 +66,12 @@ public final class NodeFields
         NODES.internal("gap-reported", NodeRecordDecoder.wantedToldEncodingOffset(), Byte.BYTES);
     static final Field HAS_STORE = NODES.internal("has-store", NodeRecordDecoder.hasStoreEncodingOffset(), Byte.BYTES);
     static final Field HAS_SLOTS = NODES.internal("has-slots", NodeRecordDecoder.hasSlotsEncodingOffset(), Byte.BYTES);
+    static final Field SUSPENDED = NODES.flag("suspended", NodeRecordDecoder.isSuspendedEncodingOffset());
+    static final Field SUSPECTED_MS =
+        NODES.internal("suspected-ms", NodeRecordDecoder.suspectedMsEncodingOffset(), Long.BYTES);
+    static final Field MOVES_INSTANCES =
+        NODES.internal("moves-instances", NodeRecordDecoder.movesInstancesEncodingOffset(), Byte.BYTES);
+    static final Field ZONE = NODES.internal("zone", NodeRecordDecoder.zoneEncodingOffset(), Long.BYTES);
     static final Field LOCATION = NODES.internal("location", NodeRecordDecoder.locationIdEncodingOffset(), Long.BYTES);
 
     private NodeFields()

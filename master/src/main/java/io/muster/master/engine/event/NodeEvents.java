@@ -87,6 +87,7 @@ public final class NodeEvents
                 .nodeId(node.nodeId())
                 .spreadMs(spreadMs)
                 .isDraining(node.isDraining() ? BooleanType.TRUE : BooleanType.FALSE)
+                .movesInstances(node.movesInstances() ? BooleanType.TRUE : BooleanType.FALSE)
                 .targetsCount(targets.count());
         for (int i = 0; i < targets.count(); i++)
         {

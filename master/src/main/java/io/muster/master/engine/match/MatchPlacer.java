@@ -152,7 +152,7 @@ final class MatchPlacer
         final int type = directories.gameTypes().numberOf(GameTypes.head(command.buffer(), typeIndex),
             GameTypes.tail(command.buffer(), typeIndex));
         // A new version of the queue may have another game.
-        return type != instances.type(instance) || !gameNode.isOpen() ||
+        return type != instances.type(instance) || !gameNode.isOpen() || gameNode.isSuspended() ||
             instances.seatsTakenCount(instance) + players > instances.seatsMax(instance) ?
             RefusalCode.BACKFILL_STALE :
             gameNode.isResponsive() ? refusalOfBlocks(command.instanceId()) : RefusalCode.GAME_NODES_FULL;

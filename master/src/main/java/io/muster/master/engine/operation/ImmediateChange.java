@@ -1,18 +1,17 @@
 package io.muster.master.engine.operation;
 
-import io.muster.codecs.OperationKind;
+import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.RefusalCode;
 
-/** Carries out an operation in the log entry that requests it. */
+/** Carries out an operation that ends in the log entry that begins it, or begins a move, which ends later. */
 @FunctionalInterface
 public interface ImmediateChange
 {
     /**
-     * Checks the target, then changes the state.
+     * Makes the change.
      *
-     * @param kind        KICK or CLOSE_INSTANCE.
-     * @param operationId of the operation, whose reason is the text for players.
-     * @return NONE, or the reason for which nothing was changed.
+     * @param request a KICK of a user, or a CLOSE_INSTANCE or a MOVE of an instance.
+     * @return the reason for which nothing was changed, or NONE.
      */
-    RefusalCode apply(OperationKind kind, long target, long operationId);
+    RefusalCode apply(BeginOperationDecoder request, long operationId);
 }

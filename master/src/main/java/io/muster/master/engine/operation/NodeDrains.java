@@ -3,6 +3,7 @@ package io.muster.master.engine.operation;
 import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DeadlineAction;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.OperationState;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.Directories;
@@ -77,9 +78,10 @@ public final class NodeDrains
     }
 
     /** Begins a drain that was not refused. */
-    void begin(final int operation)
+    void begin(final int operation, final boolean movesInstances)
     {
         final Node node = nodeOf(operation);
+        node.setMovesInstances(movesInstances && node.kind() == NodeKind.GAME);
         slab.put(operation, OperationDirectory.TOTAL, node.load());
         node.beginDrain(slab.get(operation, OperationDirectory.ID),
             slab.get(operation, OperationDirectory.ALLOWS_JOINS) == 1,

@@ -73,7 +73,7 @@ final class OperationBeginning
         }
         else if (begin.kind() == OperationKind.DRAIN)
         {
-            drains.begin(operation);
+            drains.begin(operation, begin.movesInstances() == BooleanType.TRUE);
         }
         return operation;
     }

@@ -42,7 +42,7 @@ public final class OperationCommands implements Feature
     /**
      * @param drains    carries out the drains of nodes.
      * @param clock     of the log, which begins each entry before a method here is called.
-     * @param immediate carries out the operations that end at once.
+     * @param immediate carries out the operations that end at once, and begins moves.
      */
     public OperationCommands(
         final OperationDirectory operations,
@@ -95,7 +95,7 @@ public final class OperationCommands implements Feature
 
     private static boolean isImmediate(final OperationKind kind)
     {
-        return kind == OperationKind.KICK || kind == OperationKind.CLOSE_INSTANCE;
+        return kind == OperationKind.KICK || kind == OperationKind.CLOSE_INSTANCE || kind == OperationKind.MOVE;
     }
 
     private boolean isValid(final UpdateOperationDecoder report)
@@ -141,10 +141,12 @@ public final class OperationCommands implements Feature
 
     private RefusalCode carryOut(final int operation)
     {
-        final RefusalCode code =
-            immediate.apply(begin.kind(), begin.target(), operations.slab().get(operation, OperationDirectory.ID));
-        operations.end(operation, code == RefusalCode.NONE ? OperationState.DONE : OperationState.REFUSED, code,
-            clock.timestampMs());
+        final RefusalCode code = immediate.apply(begin, operations.slab().get(operation, OperationDirectory.ID));
+        if (code != RefusalCode.NONE || begin.kind() != OperationKind.MOVE)
+        {
+            operations.end(operation, code == RefusalCode.NONE ? OperationState.DONE : OperationState.REFUSED, code,
+                clock.timestampMs());
+        }
         return code;
     }
 

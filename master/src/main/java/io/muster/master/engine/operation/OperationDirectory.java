@@ -10,6 +10,7 @@ import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
+import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -44,7 +45,7 @@ public final class OperationDirectory
     static final Field KIND = OPERATIONS.words("kind", OperationRecordDecoder.kindEncodingOffset(), List.of(
         "", "promote", "demote", "drain", "replace", "start", "stop", "restart", "roll", "snapshot", "backup", "kick",
         "close", "setting", "finalize", "token", "restore", "drill", "add-shard", "account", "export", "spool",
-        "queue", "leaderboard", "moderate", "guild"));
+        "queue", "leaderboard", "moderate", "guild", "move"));
     static final Field TARGET =
         OPERATIONS.number("target", OperationRecordDecoder.targetEncodingOffset(), Long.BYTES);
     static final Field STATE = OPERATIONS.words("state", OperationRecordDecoder.stateEncodingOffset(),
@@ -288,6 +289,23 @@ public final class OperationDirectory
         slab.put(operation, UPDATED_MS, timestampMs);
         slab.put(operation, CODE, code.value());
         table.put(operation, STATE, state.value());
+    }
+
+    /** True if the operation with an id is running. */
+    public boolean isRunning(final long operationId)
+    {
+        final int operation = find(operationId);
+        return operation != Slab.NONE && isActive(operation);
+    }
+
+    /** Ends an operation if it is a running MOVE. @param code NONE if the instance has moved. */
+    public void endMove(final long operationId, final RefusalCode code, final LogClock clock)
+    {
+        if (isRunning(operationId) && kindOf(find(operationId)) == OperationKind.MOVE)
+        {
+            end(find(operationId), code == RefusalCode.NONE ? OperationState.DONE : OperationState.FAILED, code,
+                clock.timestampMs());
+        }
     }
 
     /** Returns the records. */

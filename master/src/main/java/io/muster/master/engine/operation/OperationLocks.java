@@ -64,7 +64,8 @@ final class OperationLocks
                 targetKind == TargetKind.MASTER ? -1 : targetKind == TargetKind.NODE ? target : 0;
             case ADD_SHARD -> -2;
             case SNAPSHOT, BACKUP, KICK, CLOSE_INSTANCE, CHANGE_SETTING, CHANGE_TOKEN, CHANGE_ACCOUNT, EXPORT_ACCOUNT,
-                CHANGE_SPOOL, CHANGE_QUEUE, CHANGE_LEADERBOARD, CHANGE_GUILD, MODERATE, SBE_UNKNOWN, NULL_VAL -> 0;
+                CHANGE_SPOOL, CHANGE_QUEUE, CHANGE_LEADERBOARD, CHANGE_GUILD, MODERATE, MOVE, SBE_UNKNOWN,
+                NULL_VAL -> 0;
         };
     }
 }

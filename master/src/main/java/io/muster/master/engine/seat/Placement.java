@@ -93,7 +93,7 @@ public final class Placement
             return RefusalCode.SEATS_OUT_OF_RANGE;
         }
         if (candidate.load() >= candidate.registration().capacity() ||
-            !candidate.isResponsive() || !candidate.mayStartMore())
+            candidate.isSuspended() || !candidate.isResponsive() || !candidate.mayStartMore())
         {
             return RefusalCode.GAME_NODES_FULL;
         }

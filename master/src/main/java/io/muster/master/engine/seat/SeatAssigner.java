@@ -216,6 +216,33 @@ public final class SeatAssigner implements Feature
         free(user, instance);
     }
 
+    /** Withdraws the offers whose reply may never come. That closes an instance without other users. */
+    public void withdrawOffers(final int instance)
+    {
+        final long instanceId = instances.id(instance);
+        for (int user = firstPendingIn(instanceId); user != UserDirectory.NONE; user = firstPendingIn(instanceId))
+        {
+            gameEvents.vacateSeat(user, instance, SeatReason.LEFT);
+            revoke(user, instance, SeatReason.GAME_NODE_LOST, RefusalCode.INSTANCE_UNAVAILABLE, CauseText.NONE);
+        }
+    }
+
+    /** True if a user waits for a seat in an instance. */
+    public boolean hasOffers(final int instance)
+    {
+        return firstPendingIn(instances.id(instance)) != UserDirectory.NONE;
+    }
+
+    private int firstPendingIn(final long instanceId)
+    {
+        int user = users.firstIn(instanceId);
+        while (user != UserDirectory.NONE && !users.isPending(user))
+        {
+            user = users.nextIn(user);
+        }
+        return user;
+    }
+
     /** Withdraws the offers of the other users of a user's group, if there is one. */
     private void refuseCompanions(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)

@@ -334,6 +334,7 @@ public final class SeatRequests
     {
         final Node gameNode = nodes.byId(instances.nodeId(instance));
         return !gameNode.isOpen() ? RefusalCode.NODE_DRAINING :
+            gameNode.isSuspended() ? RefusalCode.INSTANCE_UNAVAILABLE :
             gameNode.isResponsive() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
     }
 

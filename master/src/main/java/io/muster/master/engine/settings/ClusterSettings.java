@@ -152,7 +152,7 @@ public final class ClusterSettings
     /** Returns the number after that of the last {@link ClusterSetting} that exists at a feature level. */
     public static int endAt(final long featureLevel)
     {
-        return (featureLevel < 5 ? ClusterSetting.FEATURE_LEVEL : ClusterSetting.MUTES_MAX).value() + 1;
+        return (featureLevel < 5 ? ClusterSetting.FEATURE_LEVEL : ClusterSetting.STANDBYS_MAX).value() + 1;
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. */

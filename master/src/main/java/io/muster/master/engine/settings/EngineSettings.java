@@ -26,6 +26,8 @@ import io.muster.codecs.ClusterSetting;
  * @param scoresMax      entries of all leaderboards.
  * @param blocksMax      blocks of the accounts that are online.
  * @param mutesMax       mutes of all accounts.
+ * @param reclaimMs      time after its lease for which a silent game node keeps its instances.
+ * @param standbysMax    instances that have a standby or a move. Further instances run alone.
  */
 public record EngineSettings(
     int nodesMax,
@@ -44,7 +46,9 @@ public record EngineSettings(
     int guildSizeMax,
     int scoresMax,
     int blocksMax,
-    int mutesMax)
+    int mutesMax,
+    long reclaimMs,
+    int standbysMax)
 {
     /** Highest valid nodesMax. */
     public static final int NODES_MAX = 4_096;
@@ -55,13 +59,16 @@ public record EngineSettings(
     /** Highest valid createIntervalMs. */
     public static final long CREATE_INTERVAL_MS_MAX = 3_600_000;
 
+    /** Highest valid reclaimMs. */
+    public static final long RECLAIM_MS_MAX = 3_600_000;
+
     /** Upper bound of the size of a NodeUp event. A new node receives one for every other node at once. */
     public static final int NODE_UP_BYTES_MAX = 600;
 
     /** The default values. */
     public static final EngineSettings DEFAULT = new EngineSettings(
         256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
-        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000);
+        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000, 60_000, 5_000);
 
     /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
@@ -84,6 +91,8 @@ public record EngineSettings(
         check(scoresMax >= 1 && scoresMax <= 1 << 26, "scoresMax is from 1 to 2^26");
         check(blocksMax >= 1 && blocksMax <= 1 << 26, "blocksMax is from 1 to 2^26");
         check(mutesMax >= 1 && mutesMax <= 1 << 22, "mutesMax is from 1 to 2^22");
+        check(reclaimMs >= 0 && reclaimMs <= RECLAIM_MS_MAX, "reclaimMs is 0 to an hour");
+        check(standbysMax >= 1 && standbysMax <= 1 << 26, "standbysMax is from 1 to 2^26");
     }
 
     /**
@@ -111,7 +120,9 @@ public record EngineSettings(
             Math.toIntExact(values[ClusterSetting.GUILD_SIZE_MAX.value()]),
             Math.toIntExact(values[ClusterSetting.SCORES_MAX.value()]),
             Math.toIntExact(values[ClusterSetting.BLOCKS_MAX.value()]),
-            Math.toIntExact(values[ClusterSetting.MUTES_MAX.value()]));
+            Math.toIntExact(values[ClusterSetting.MUTES_MAX.value()]),
+            values[ClusterSetting.RECLAIM_MS.value()],
+            Math.toIntExact(values[ClusterSetting.STANDBYS_MAX.value()]));
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. The cluster id and the feature level are 0. */
@@ -136,9 +147,7 @@ public record EngineSettings(
             guildMembersMax,
             guildSizeMax,
             scoresMax,
-            blocksMax,
-            mutesMax
-        };
+            blocksMax, mutesMax, reclaimMs, standbysMax };
     }
 
     /**

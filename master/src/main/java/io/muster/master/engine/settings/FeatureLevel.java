@@ -29,6 +29,9 @@ public final class FeatureLevel
     public static final int WORLD = 5;
     /** The first level with the options of rooms, spectators, and a code for each cause of a closed seat. */
     public static final int ROOMS = 5;
+    /** The first level at which instances survive the silence or the loss of their node. */
+    public static final int SURVIVAL = 5;
+
     /** The highest level that this build supports. */
     public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
 

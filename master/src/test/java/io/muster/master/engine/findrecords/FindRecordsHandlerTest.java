@@ -79,10 +79,10 @@ class FindRecordsHandlerTest
     void shouldFindNodes()
     {
         final String level = "level=" + FeatureLevel.NEWEST;
-        final String first = "1 kind=session up=1 load=3 " + level + " build=test draining=0 capacity=1000 " +
-            "tcp-port=40001 web-socket-port=0 event-endpoint=localhost:20001 play-endpoint=localhost:30001 " +
-            "player-host=localhost web-socket-url=";
-        final String second = "2 kind=game up=1 load=2 " + level + " build=test draining=0 capacity=5 " +
+        final String first = "1 kind=session up=1 load=3 " + level + " build=test draining=0 suspended=0 " +
+            "capacity=1000 tcp-port=40001 web-socket-port=0 event-endpoint=localhost:20001 " +
+            "play-endpoint=localhost:30001 player-host=localhost web-socket-url=";
+        final String second = "2 kind=game up=1 load=2 " + level + " build=test draining=0 suspended=0 capacity=5 " +
             "tcp-port=0 web-socket-port=0 event-endpoint=localhost:20002 play-endpoint=localhost:30002 " +
             "player-host= web-socket-url=";
 
@@ -149,7 +149,7 @@ class FindRecordsHandlerTest
 
         final QueryResult noField = QueryResult.of(log.engine(), nodes().equal("colour", 1), 1);
         assertEquals(RefusalCode.FIELD_UNKNOWN, noField.code);
-        assertEquals("id kind up load level build draining", noField.known);
+        assertEquals("id kind up load level build draining suspended", noField.known);
         assertEquals("", QueryResult.of(log.engine(), nodes().limit(0), 1).known);
     }
 

@@ -1,0 +1,96 @@
+package io.muster.master.engine.standby;
+
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameOffer;
+import io.muster.master.engine.directory.GameTypeDirectory;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.log.LogClock;
+
+/** Selects the node of a standby: another zone than that of the primary comes first, then the lowest load. */
+final class StandbyPlacement
+{
+    private final Directories directories;
+    private final InstanceDirectory instances;
+    private final StandbyDirectory standbys;
+    private final LogClock clock;
+
+    StandbyPlacement(final Directories directories, final StandbyDirectory standbys, final LogClock clock)
+    {
+        this.directories = directories;
+        instances = directories.instances();
+        this.standbys = standbys;
+        this.clock = clock;
+    }
+
+    /** Returns the best node for the standby of an instance, or null. @param toNodeId the only choice, or 0. */
+    Node find(final int instance, final long toNodeId)
+    {
+        final NodeDirectory nodes = directories.nodes();
+        final long zone = nodes.byId(instances.nodeId(instance)).zone();
+        Node best = null;
+        long bestCost = Long.MAX_VALUE;
+        for (Node node = nodes.first(); node != null; node = nodes.next(node))
+        {
+            final long cost = loadOf(node) + (zone != 0 && node.zone() == zone ? Integer.MAX_VALUE : 0L);
+            if (cost < bestCost && (toNodeId == 0 || toNodeId == node.nodeId()) &&
+                refusalOf(instance, node) == RefusalCode.NONE && isAnswering(node))
+            {
+                best = node;
+                bestCost = cost;
+            }
+        }
+        return best;
+    }
+
+    /** True if a node can take an instance, now or when it answers and has room. @param toNodeId as above. */
+    boolean hasCandidate(final int instance, final long toNodeId)
+    {
+        for (Node node = directories.nodes().first(); node != null; node = directories.nodes().next(node))
+        {
+            final RefusalCode code = refusalOf(instance, node);
+            if ((toNodeId == 0 || toNodeId == node.nodeId()) &&
+                (code == RefusalCode.NONE || code == RefusalCode.GAME_NODES_FULL))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the reason for which a node, which may be null, cannot take an instance; or NONE. */
+    RefusalCode refusalOf(final int instance, final Node node)
+    {
+        if (node == null || !node.isUp() || node.kind() != NodeKind.GAME || node.isSuspended())
+        {
+            return RefusalCode.NODE_UNKNOWN;
+        }
+        if (node.nodeId() == instances.nodeId(instance) || node.isDraining())
+        {
+            return node.nodeId() == instances.nodeId(instance) ? RefusalCode.ALREADY_THERE : RefusalCode.NODE_DRAINING;
+        }
+        final GameTypeDirectory types = directories.gameTypes();
+        final int type = instances.type(instance);
+        final GameOffer offer = node.registration().offerOf(types.head(type), types.tail(type));
+        if (offer == null || offer.seatsFor(instances.seatsMax(instance)) == 0)
+        {
+            return offer == null ? RefusalCode.GAME_TYPE_UNKNOWN : RefusalCode.SEATS_OUT_OF_RANGE;
+        }
+        return loadOf(node) < node.registration().capacity() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
+    }
+
+    /** False for a node that has probably failed, although its lease has not expired yet. */
+    private boolean isAnswering(final Node node)
+    {
+        return node.isResponsive() && standbys.byFormer.count(node.nodeId()) == 0 &&
+            clock.nowMs() - node.lastContactMs() < directories.settings().inForce().leaseMs() / 2;
+    }
+
+    private int loadOf(final Node node)
+    {
+        return node.load() + standbys.byNode.count(node.nodeId());
+    }
+}

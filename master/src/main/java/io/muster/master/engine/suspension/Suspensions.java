@@ -1,0 +1,112 @@
+package io.muster.master.engine.suspension;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.NodeSuspendedEncoder;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.seat.SeatAssigner;
+import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
+
+import java.util.function.IntConsumer;
+
+/**
+ * Keeps the instances of a silent game node for the reclaim time.
+ * <p>
+ * A suspended node stays up, with its incarnation and its link. What changes meanwhile waits as events in its outbox,
+ * and as commands in the node. So the ordinary exchange of both reconciles seats and instances when the node is back.
+ */
+public final class Suspensions implements Feature
+{
+    private final NodeSuspendedEncoder nodeSuspended = new NodeSuspendedEncoder();
+    private final NodeDirectory nodes;
+    private final InstanceDirectory instances;
+    private final ClusterSettings settings;
+    private final OutboxWriter outboxes;
+    private final LogClock clock;
+    private final IntConsumer withdrawOffers;
+
+    public Suspensions(
+        final Directories directories, final OutboxWriter outboxes, final SeatAssigner seats, final LogClock clock)
+    {
+        nodes = directories.nodes();
+        instances = directories.instances();
+        settings = directories.settings();
+        this.outboxes = outboxes;
+        this.clock = clock;
+        withdrawOffers = seats::withdrawOffers;
+    }
+
+    /** Handles a node that is up and whose lease has expired. Returns false if the node must be declared down. */
+    public boolean keep(final Node node)
+    {
+        final EngineSettings times = settings.inForce();
+        final boolean isKept = node.kind() == NodeKind.GAME && node.load() > 0 &&
+            settings.level().inForce() >= FeatureLevel.SURVIVAL &&
+            clock.nowMs() - node.lastContactMs() < times.leaseMs() + times.reclaimMs();
+        if (isKept)
+        {
+            suspend(node);
+        }
+        return isKept;
+    }
+
+    /** Suspends a node before its lease expires, since a standby has taken over from it. */
+    public void suspect(final Node node)
+    {
+        node.suspect(clock.nowMs());
+        suspend(node);
+    }
+
+    private void suspend(final Node node)
+    {
+        if (!node.isSuspended())
+        {
+            publish(node, true);
+            instances.visitOnNode(node, withdrawOffers);
+        }
+    }
+
+    /** Handles a node whose lease is valid. */
+    public void resume(final Node node)
+    {
+        if (node.isSuspended() && !node.isSuspected())
+        {
+            publish(node, false);
+        }
+    }
+
+    @Override
+    public void onNodeRegistered(final Node registered)
+    {
+        for (Node node = nodes.first(); node != null; node = nodes.next(node))
+        {
+            if (node.isSuspended() && registered.kind() == NodeKind.SESSION)
+            {
+                outboxes.send(registered, encode(node));
+            }
+        }
+    }
+
+    private void publish(final Node node, final boolean isSuspended)
+    {
+        node.setSuspended(isSuspended);
+        instances.updateOpen(node);
+        outboxes.sendToAll(nodes, NodeKind.SESSION, encode(node));
+    }
+
+    private int encode(final Node node)
+    {
+        return nodeSuspended.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
+            .nodeId(node.nodeId())
+            .isSuspended(node.isSuspended() ? BooleanType.TRUE : BooleanType.FALSE)
+            .limit();
+    }
+}
