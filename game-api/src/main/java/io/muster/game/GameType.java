@@ -118,6 +118,16 @@ public interface GameType
         return !collections().isEmpty();
     }
 
+    /**
+     * True if each instance shall have a standby on another node, which takes over when the instance's node fails. The
+     * game must be deterministic, and must implement {@link Game#snapshot} and {@link Game#restore}. It then runs on
+     * two nodes, and its outputs wait for a round trip between them.
+     */
+    default boolean wantsStandby()
+    {
+        return false;
+    }
+
     /** True if only players with an account may join. A visitor is refused with ACCOUNT_REQUIRED. */
     default boolean requiresAccount()
     {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The final result of a {@link Stage#write write}. Immutable. Unless the write {@link #isStored}, nothing has changed.
+ * The final result of a {@link Stage#write write}. Immutable. A write that is refused has changed nothing.
  *
  * @param number    the number that the write returned.
  * @param accountId the account of the write; 0 for a visitor.
@@ -25,7 +25,10 @@ public record WriteOutcome(long number, long accountId, Cause cause, long versio
         /** The player has left, and its documents belong to a later seat. */
         FENCED,
         /** The write was refused for another {@link Cause}. */
-        REFUSED
+        REFUSED,
+
+        /** The write was stored or refused, but the host does not know which: see {@link Cause#OUTCOME_LOST}. */
+        UNKNOWN
     }
 
     /** The reason for which a write was not stored. Later versions may add values. */
@@ -56,7 +59,13 @@ public record WriteOutcome(long number, long accountId, Cause cause, long versio
         /** The account was deleted. */
         OWNER_DELETED,
         /** The database has rejected the write, and an operator has skipped it. */
-        STORE_REJECTED
+        STORE_REJECTED,
+
+        /**
+         * The instance has changed its node while this write and a later one of the same account were on their way.
+         * The write was stored or refused once, and must not be repeated. The balances are the present ones.
+         */
+        OUTCOME_LOST
     }
 
     /** Copies and sorts the balances. */
@@ -84,6 +93,7 @@ public record WriteOutcome(long number, long accountId, Cause cause, long versio
             case NONE -> Result.STORED;
             case VERSION_CONFLICT -> Result.CONFLICT;
             case SEAT_FENCED -> Result.FENCED;
+            case OUTCOME_LOST -> Result.UNKNOWN;
             default -> Result.REFUSED;
         };
     }

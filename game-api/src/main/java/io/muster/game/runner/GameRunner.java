@@ -8,6 +8,8 @@ import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import java.util.function.ObjLongConsumer;
+
 /**
  * Calls the methods of one game in the correct order.
  * <pre>
@@ -151,6 +153,21 @@ public final class GameRunner
         {
             stage.writes.outcomes.add(new GameWrites.QueuedOutcome(outcome, 0));
         }
+    }
+
+    /** Passes each queued outcome to a visitor, with the user if that is a visitor's outcome: to copy a state. */
+    public void visitOutcomes(final ObjLongConsumer<WriteOutcome> visitor)
+    {
+        if (stage.writes != null)
+        {
+            stage.writes.outcomes.forEach((queued) -> visitor.accept(queued.outcome(), queued.userId()));
+        }
+    }
+
+    /** Queues an outcome that {@link #visitOutcomes} of another game has passed. */
+    public void restoreOutcome(final WriteOutcome outcome, final long userId)
+    {
+        stage.writes.outcomes.add(new GameWrites.QueuedOutcome(outcome, userId));
     }
 
     /** Passes the queued outcomes to the game. Those that are queued meanwhile wait for the next tick. */

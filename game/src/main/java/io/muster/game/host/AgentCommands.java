@@ -2,6 +2,8 @@ package io.muster.game.host;
 
 import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LocateNodeEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SeatReason;
@@ -17,6 +19,8 @@ import java.util.List;
  */
 final class AgentCommands
 {
+    private static final int ZONES_LEVEL = 5;
+
     final CrashSender crashes;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -30,6 +34,9 @@ final class AgentCommands
     private final CollectionDeclarations collections;
     private final LeaderboardDeclarations leaderboards;
     private final int registeredCapacity;
+    private final long zone;
+    private boolean isZoneSent;
+    private int level;
     private int capacity;
     private int sentCapacity;
     private boolean isLinkUp;
@@ -37,8 +44,10 @@ final class AgentCommands
     private int reportedLeft;
 
     /** @param registeredCapacity maximum number of instances in the node's registration. */
-    AgentCommands(final List<GameType> types, final int registeredCapacity, final CrashSender crashes)
+    AgentCommands(
+        final List<GameType> types, final int registeredCapacity, final String zone, final CrashSender crashes)
     {
+        this.zone = zone.isEmpty() ? Keyword.NONE : Keyword.of(zone);
         this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
         collections = new CollectionDeclarations(types);
@@ -53,7 +62,16 @@ final class AgentCommands
     {
         declarations.markUnsent();
         sentCapacity = registeredCapacity;
+        isZoneSent = zone == Keyword.NONE;
+        level = 0;
         isLinkUp = true;
+    }
+
+    /** The master converts each event to its feature level, so the version of an event is that level. */
+    void onEvent(final int version)
+    {
+        level = version;
+        crashes.onEvent(version);
     }
 
     /** Discards all commands: the master has removed this node and its instances. */
@@ -111,8 +129,19 @@ final class AgentCommands
     boolean send(final MasterPort master)
     {
         return declarations.sendPending(master) && collections.sendPending(master) &&
-            leaderboards.sendPending(master) && sendCapacity(master) &&
+            leaderboards.sendPending(master) && sendZone(master) && sendCapacity(master) &&
             (!isLinkUp || crashes.send(master)) && sendAbandoned(master);
+    }
+
+    private boolean sendZone(final MasterPort master)
+    {
+        if (isLinkUp && !isZoneSent && level >= ZONES_LEVEL)
+        {
+            isZoneSent = master.send(
+                buffer, 0, new LocateNodeEncoder().wrapAndApplyHeader(buffer, 0, header).zone(zone).limit());
+            return isZoneSent;
+        }
+        return true;
     }
 
     private boolean sendCapacity(final MasterPort master)

@@ -1,7 +1,12 @@
 package io.muster.game.host;
 
+import io.muster.codecs.AnnounceStopDecoder;
+import io.muster.codecs.AssignStandbyDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.CommandsCountedDecoder;
+import io.muster.codecs.DropInstanceDecoder;
 import io.muster.codecs.EndInstanceDecoder;
+import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
@@ -11,8 +16,10 @@ import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
+import io.muster.codecs.StartStandbyDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.StreamSwitchedDecoder;
+import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.VacateSeatDecoder;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
@@ -20,6 +27,8 @@ import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
+
+import java.nio.ByteOrder;
 
 /** Forwards each event of the master to the worker that it concerns. */
 final class EventRouter implements LinkListener
@@ -79,7 +88,7 @@ final class EventRouter implements LinkListener
     @Override
     public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        commands.crashes.onEvent(header.wrap(buffer, offset).version());
+        commands.onEvent(header.wrap(buffer, offset).version());
         switch (templateId)
         {
             case StartInstanceDecoder.TEMPLATE_ID ->
@@ -97,6 +106,20 @@ final class EventRouter implements LinkListener
             case VacateSeatDecoder.TEMPLATE_ID ->
                 send(workers.workerOf(vacateSeat.wrapAndApplyHeader(buffer, offset, header).instanceId()),
                     buffer, offset, length);
+            case StartStandbyDecoder.TEMPLATE_ID ->
+            {
+                final StartStandbyDecoder event = new StartStandbyDecoder().wrapAndApplyHeader(buffer, offset, header);
+                players.onNodeUp(event.nodeId(), event.playEndpoint());
+                send(workers.assign(event.instanceId()), buffer, offset, length);
+            }
+            case AssignStandbyDecoder.TEMPLATE_ID ->
+            {
+                on(new AssignStandbyDecoder().wrapAndApplyHeader(buffer, offset, header));
+                sendToInstance(buffer, offset, length);
+            }
+            case CommandsCountedDecoder.TEMPLATE_ID, KeepSeatsDecoder.TEMPLATE_ID, TakeOverDecoder.TEMPLATE_ID,
+                DropInstanceDecoder.TEMPLATE_ID, AnnounceStopDecoder.TEMPLATE_ID ->
+                sendToInstance(buffer, offset, length);
             case NodeUpDecoder.TEMPLATE_ID -> on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
             case NodeDrainingDecoder.TEMPLATE_ID -> onDraining(buffer, offset, length);
             case NodeGoneDecoder.TEMPLATE_ID -> on(nodeGone.wrapAndApplyHeader(buffer, offset, header));
@@ -134,6 +157,21 @@ final class EventRouter implements LinkListener
         {
             players.onNodeUp(event.nodeId(), event.playEndpoint());
         }
+    }
+
+    private void on(final AssignStandbyDecoder event)
+    {
+        if (event.nodeId() != 0)
+        {
+            players.onNodeUp(event.nodeId(), event.playEndpoint());
+        }
+    }
+
+    /** Forwards an event whose first field is the id of an instance. */
+    private void sendToInstance(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long instanceId = buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        send(workers.workerOf(instanceId), buffer, offset, length);
     }
 
     /** From now on packets to the node are dropped; the workers retain unacknowledged outputs. */

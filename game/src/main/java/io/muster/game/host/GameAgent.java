@@ -63,7 +63,8 @@ public final class GameAgent implements Agent
         this.clock = clock;
         this.counters = counters;
         workers = new WorkerPool(channels);
-        commands = new AgentCommands(types, settings.instancesMax, new CrashSender(environment.reports()::nextCrash));
+        commands = new AgentCommands(
+            types, settings.instancesMax, settings.zone, new CrashSender(environment.reports()::nextCrash));
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         store = environment.store();
         events = environment.events();

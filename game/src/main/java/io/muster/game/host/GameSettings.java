@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.game.AttributeSchema;
 import io.muster.game.instance.InstanceLimits;
 import io.muster.game.output.OutputLimits;
 import io.muster.node.settings.Settings;
@@ -16,6 +17,7 @@ public final class GameSettings
 
     public final String types;
     public final String jars;
+    public final String zone;
     public final int workers;
     public final int instancesMax;
     public final int controlRingBytes;
@@ -52,6 +54,13 @@ public final class GameSettings
             "game.resend", "1s", "50ms", "60s", "unacknowledged outputs are sent again after this time");
         final long lingerNs = settings.durationNs(
             "game.linger", "20s", "0ms", "600s", "time that an ended game waits for its last acknowledgements");
+        final boolean hasStandbys = settings.flag(
+            "game.standbys", true, "instances get a standby on another node if their game asks for it");
+        final long standbyTimeoutNs = settings.durationNs("game.standbyTimeout", "600ms", "300ms", "60s",
+            "silence after which a standby takes over; a primary gives up its standby after two thirds of it");
+        zone = settings.text("game.zone", "",
+            "name of the nodes that may fail together; a standby is placed in another zone if possible");
+        settings.require(zone.isEmpty() || AttributeSchema.isWord(zone), "game.zone has 1 to 12 of a-z 0-9 - _ .");
         controlRingBytes = (int)settings.bytes("game.controlRing", "1m", "64k", "64m",
             "each worker's ring buffers to and from the master; a power of two");
         packetRingBytes = (int)settings.bytes("game.packetRing", "4m", "64k", "256m",
@@ -74,7 +83,8 @@ public final class GameSettings
         settings.require(Integer.bitCount(eventRingBytes) == 1, "game.eventRing is a power of two");
         final OutputLimits outputs = new OutputLimits(outputBytesMax, Math.min(outputBytesMax, detachedOutputBytesMax),
             bufferBytesMax == 0 ? Runtime.getRuntime().maxMemory() / 4 : bufferBytesMax);
-        limits = new InstanceLimits(instancesMax, inputsMax, outputs, resendNs, lingerNs, REPLY_INTERVAL_NS);
+        limits = new InstanceLimits(instancesMax, inputsMax, outputs, resendNs, lingerNs, REPLY_INTERVAL_NS,
+            hasStandbys, standbyTimeoutNs);
     }
 
     /** Returns the directory of the spool. The default is not a temporary one, since it must survive a reboot. */

@@ -1,6 +1,6 @@
 package io.muster.game.host;
 
-import io.muster.game.worker.LoadTask;
+import io.muster.game.instance.LoadTask;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -12,6 +12,7 @@ import io.muster.codecs.SeatInputDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerChannel;
@@ -36,6 +37,7 @@ final class PacketRouter implements FragmentHandler
 
     private static final Flow RECEIVED = Flow.of("session>game");
     private static final Flow FROM_WORLD = Flow.of("world>game");
+    private static final Flow FROM_GAME = Flow.of("game>game");
     private static final int NODE_UNKNOWN = 0;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -63,7 +65,7 @@ final class PacketRouter implements FragmentHandler
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header stream)
     {
         packets++;
-        if (FRAMES.check(RECEIVED, buffer, offset, length) != RefusalCode.NONE)
+        if (FRAMES.check(RECEIVED, buffer, offset, length) != RefusalCode.NONE && !isOfPair(buffer, offset, length))
         {
             onOtherPacket(buffer, offset, length);
             return;
@@ -98,6 +100,12 @@ final class PacketRouter implements FragmentHandler
     long packets()
     {
         return packets;
+    }
+
+    private static boolean isOfPair(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return FRAMES.check(FROM_GAME, buffer, offset, length) == RefusalCode.NONE &&
+            Standbys.isPacket(FrameSchema.templateId(buffer, offset));
     }
 
     private void onOtherPacket(final DirectBuffer buffer, final int offset, final int length)

@@ -28,6 +28,9 @@ final class GameActions implements GameListener
     private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
     private long nowNs;
 
+    /** Null unless another node runs the same game. */
+    OutputHash hash;
+
     GameActions(
         final long id,
         final GameSetup setup,
@@ -86,6 +89,10 @@ final class GameActions implements GameListener
             }
         }
         game.recordEvent(seat, payload, offset, length);
+        if (hash != null)
+        {
+            hash.add(seat).add(payload, offset, length);
+        }
     }
 
     @Override
@@ -107,12 +114,20 @@ final class GameActions implements GameListener
             }
         }
         game.recordState(seat, key, payload, offset, length);
+        if (hash != null)
+        {
+            hash.add(seat).add(key).add(payload, offset, length);
+        }
     }
 
     @Override
     public void onWrite(final GameWrite write)
     {
         game.recordWrite(write, WriteOutcome.Cause.NONE);
+        if (hash != null)
+        {
+            hash.add(write);
+        }
         if (accounts == null || !accounts.write(write))
         {
             runner.queueOutcome(
@@ -131,6 +146,10 @@ final class GameActions implements GameListener
     {
         final long keyword = Keyword.of(board);
         game.recordScore(keyword, accountId, value, subValue);
+        if (hash != null)
+        {
+            hash.add(keyword).add(accountId).add(value).add(subValue);
+        }
         host.master().reportScore(id, runner.stage().tick(), keyword, accountId, value, subValue);
     }
 

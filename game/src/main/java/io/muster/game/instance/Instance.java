@@ -3,6 +3,7 @@ package io.muster.game.instance;
 import io.muster.codecs.CrashKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.StepKind;
 import io.muster.codecs.seat.Causes;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
@@ -37,26 +38,33 @@ public final class Instance implements InstanceAccounts.JoinListener
     long wheelRound;
     final TickHistogram tickTimes = new TickHistogram();
 
+    /** Receives the steps for a standby. */
+    InstanceSteps steps = InstanceSteps.NONE;
+
     private final long id;
     private final GameType type;
-    private final InstanceHost host;
-    private final PreparedGame prepared;
-    private final JournaledGame game;
+    final InstanceHost host;
+    final PreparedGame prepared;
+    final JournaledGame game;
     final GameRunner runner;
-    private final Seats seats;
+    final Seats seats;
     private final PlayerInputs inputs;
     /** Null if the game does not use the store. */
-    private final InstanceAccounts accounts;
+    final InstanceAccounts accounts;
     private final SeatClosing closing;
-    private final GameActions actions;
+    final GameActions actions;
     private final SeatTraffic traffic;
-    private final RoomReports reports;
+    final RoomReports reports;
     private State state = State.RUNNING;
     private SeatReason endReason = SeatReason.INSTANCE_ENDED;
     private String endText = "";
     private boolean isOverReported;
 
-    /** Creates an instance of a game, which must have loaded if it needs to. Continue with {@link #start}. */
+    /**
+     * Creates an instance of a game, which must have loaded if it needs to. Continue with {@link #start}.
+     *
+     * @param host a copy for this instance alone.
+     */
     public Instance(final long id, final PreparedGame prepared, final InstanceHost host)
     {
         this.id = id;
@@ -112,10 +120,22 @@ public final class Instance implements InstanceAccounts.JoinListener
         return Causes.codeOf(runner.failure() == null ? endReason : SeatReason.GAME_FAILED);
     }
 
-    /** True if the instance has ended completely and can be removed. */
+    /** True if the instance has ended completely and can be removed: none of its outputs waits for a standby. */
     public boolean isClosed()
     {
+        return isGone() && steps == InstanceSteps.NONE;
+    }
+
+    /** True if the instance has ended and has freed all seats. */
+    public boolean isGone()
+    {
         return state == State.GONE;
+    }
+
+    /** True until the game is over. */
+    public boolean isRunning()
+    {
+        return state == State.RUNNING;
     }
 
     /**
@@ -124,6 +144,7 @@ public final class Instance implements InstanceAccounts.JoinListener
      */
     public void offerSeat(final SeatOffer offer, final long nowNs)
     {
+        steps.onTime(nowNs);
         final long userId = offer.player().userId();
         final Seat taken = seats.of(userId);
         if (taken != null && (taken.isSpectator ? offer.isSpectator() : taken.number == offer.seat()))
@@ -137,28 +158,54 @@ public final class Instance implements InstanceAccounts.JoinListener
         else if (accounts == null || !offer.player().hasAccount() || offer.isSpectator() ||
             placeFor(offer) == Seats.NO_PLACE || runner.room().isLocked())
         {
-            join(offer, nowNs);
+            joinAsOffered(offer, nowNs);
         }
         else if (!accounts.isLoading(offer))
         {
+            steps.onStep(StepKind.LOAD, offer.player().accountId(), offer.fence(), "");
             accounts.load(offer, nowNs);
         }
+        steps.onStep(StepKind.EFFECTS, 0, 0, "");
         applyEffects(nowNs);
     }
 
     /** Handles a loaded account, or queues the outcome of a write for the next tick. */
     public void on(final StoreReply reply, final long nowNs)
     {
+        steps.onTime(nowNs);
         final WriteOutcome outcome = accounts == null ? null : accounts.on(reply, nowNs);
         if (outcome != null)
         {
-            runner.queueOutcome(outcome);
+            onOutcome(reply.fence(), outcome);
         }
+        steps.onStep(StepKind.EFFECTS, 0, 0, "");
         applyEffects(nowNs);
     }
 
+    void onOutcome(final long fence, final WriteOutcome outcome)
+    {
+        steps.onOutcome(fence, outcome);
+        accounts.onOutcome(outcome.accountId(), fence);
+        if (outcome.number() != 0)
+        {
+            runner.queueOutcome(outcome);
+        }
+    }
+
     @Override
-    public boolean join(final SeatOffer offer, final long nowNs)
+    public boolean joinLoaded(final SeatOffer offer, final long nowNs)
+    {
+        steps.onJoin(offer, true);
+        return join(offer, nowNs);
+    }
+
+    void joinAsOffered(final SeatOffer offer, final long nowNs)
+    {
+        steps.onJoin(offer, false);
+        join(offer, nowNs);
+    }
+
+    private boolean join(final SeatOffer offer, final long nowNs)
     {
         final int place = placeFor(offer);
         if (place == Seats.NO_PLACE)
@@ -205,6 +252,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Removes a player, on behalf of the master. The game gets the queued inputs first, the player the outputs. */
     public void vacate(final long userId, final LeaveReason reason, final long nowNs)
     {
+        step(StepKind.VACATE, userId, MessageConverter.reason(reason).value(), "", nowNs);
         final Seat queued = seats.of(userId);
         if (queued != null && queued.isPlaying() && queued.inputsQueued() > 0)
         {
@@ -233,6 +281,7 @@ public final class Instance implements InstanceAccounts.JoinListener
      */
     public void end(final SeatReason reason, final String text, final long nowNs)
     {
+        step(StepKind.END, 0, reason.value(), text, nowNs);
         if (state == State.RUNNING)
         {
             applyQueuedInputs(nowNs);
@@ -244,6 +293,27 @@ public final class Instance implements InstanceAccounts.JoinListener
             }
             applyEffects(nowNs);
         }
+    }
+
+    /** Marks the players of a lost session node as disconnected, until their next packet arrives. */
+    void onNodeGone(final int nodeId, final long nowNs)
+    {
+        step(StepKind.NODE_GONE, nodeId, 0, "", nowNs);
+        traffic.onNodeGone(nodeId);
+        applyEffects(nowNs);
+    }
+
+    /** Notifies the game that this node shall stop. Its actions take effect at the next tick. */
+    void nodeStopping(final long nowNs)
+    {
+        step(StepKind.NODE_STOPPING, 0, 0, "", nowNs);
+        runner.nodeStopping();
+    }
+
+    private void step(final StepKind kind, final long stepId, final long number, final String text, final long nowNs)
+    {
+        steps.onTime(nowNs);
+        steps.onStep(kind, stepId, number, text);
     }
 
     /** Terminates the game of an instance that the master has removed, after its queued inputs. */
@@ -284,11 +354,24 @@ public final class Instance implements InstanceAccounts.JoinListener
      */
     public void tick(final long newTick, final long nowNs)
     {
+        if (!steps.isStalled())
+        {
+            tick(newTick, accounts != null && accounts.isPaused(), nowNs);
+        }
+    }
+
+    void tick(final long newTick, final boolean isPaused, final long nowNs)
+    {
+        step(StepKind.TICK, newTick, isPaused ? 1 : 0, "", nowNs);
         if (accounts != null)
         {
             accounts.expire(nowNs);
+            if (accounts.isStoreBehind() && newTick % Math.max(1, type.ticksPerSecond() / 2) == 0)
+            {
+                seats.reportStoreOutage(id, isPaused);
+            }
         }
-        if (state == State.RUNNING && (accounts == null || !accounts.isPaused()))
+        if (state == State.RUNNING && !isPaused)
         {
             runner.advance(newTick);
             game.advance(newTick);
@@ -303,6 +386,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             recordSnapshot();
         }
         seats.flush(id, nowNs);
+        steps.onTicked();
     }
 
     /** Applies the actions of the game, and advances the seats that end. To be called when no method of it runs. */
@@ -398,7 +482,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
     }
 
-    private void close(final long nowNs)
+    void close(final long nowNs)
     {
         state = State.GONE;
         if (accounts != null)

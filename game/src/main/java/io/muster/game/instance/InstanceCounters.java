@@ -10,6 +10,11 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class InstanceCounters
 {
     public final AtomicCounter instances;
+    public final AtomicCounter instancesAlone;
+    public final AtomicCounter standbys;
+    public final AtomicCounter standbysFailed;
+    public final AtomicCounter standbysDiverged;
+    public final AtomicCounter takeovers;
     public final AtomicCounter instancesStarted;
     public final AtomicCounter instancesNotStarted;
     public final AtomicCounter gamesFailed;
@@ -40,6 +45,11 @@ public final class InstanceCounters
         this.counters = counters;
         tickDurations = counters.histogram("muster_game_tick_seconds", "duration of the ticks of instances");
         instances = counters.counter("instances", "instances that run or wait for last acknowledgements");
+        instancesAlone = counters.counter("instances_alone", "instances that ask for a standby, and have none ready");
+        standbys = counters.counter("standbys", "standbys of instances of other nodes");
+        standbysFailed = counters.counter("standbys_failed_total", "pairs of instances that this node has given up");
+        standbysDiverged = counters.counter("standbys_diverged_total", "standbys that differed from their primary");
+        takeovers = counters.counter("takeovers_total", "standbys that became primaries, by a failure or a move");
         instancesStarted = counters.counter("instances_started_total", "instances started");
         instancesNotStarted = counters.counter("instances_not_started_total", "instances that failed to start");
         gamesFailed = counters.counter("games_failed_total", "instances that ended because their game threw");

@@ -10,21 +10,31 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * The shared context of all instances of one worker: limits, buffers, connections and counters.
- *
- * @param failures receives each {@link GameFailure}. It must not throw.
+ * The context of the instances of one worker: limits, buffers, connections and counters. Each instance has its own
+ * {@link #copy}, whose connections change when the instance gets a standby, or stops being one.
  */
-public record InstanceHost(
-    InstanceLimits limits,
-    BufferPool pool,
-    MasterPublisher master,
-    PlayPublisher players,
-    Journal journal,
-    StoreClient store,
-    EventRecorder events,
-    InstanceCounters counters,
-    ErrorHandler failures)
+public final class InstanceHost
 {
+    private final InstanceLimits limits;
+    private final BufferPool pool;
+    private final StoreClient store;
+    private Ports ports;
+
+    /**
+     * The receivers of all that an instance emits, except its writes.
+     *
+     * @param failures receives each {@link GameFailure}. It must not throw.
+     */
+    public record Ports(
+        MasterPublisher master,
+        PlayPublisher players,
+        Journal journal,
+        EventRecorder events,
+        InstanceCounters counters,
+        ErrorHandler failures)
+    {
+    }
+
     /**
      * @param commands  ring for commands to the master.
      * @param toPlayers ring for packets to players.
@@ -39,9 +49,9 @@ public record InstanceHost(
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
-        this(limits, new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())),
-            new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, store, events, counters,
-            failures);
+        this(limits, new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())), store,
+            new Ports(new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, events, counters,
+            failures));
     }
 
     /** Creates the context of a worker without a store and without an event stream. */
@@ -55,5 +65,74 @@ public record InstanceHost(
     {
         this(limits, commands, toPlayers, journal, new StoreClient(new StoreChannel(), 0), EventRecorder.OFF, counters,
             failures);
+    }
+
+    private InstanceHost(final InstanceLimits limits, final BufferPool pool, final StoreClient store, final Ports ports)
+    {
+        this.limits = limits;
+        this.pool = pool;
+        this.store = store;
+        this.ports = ports;
+    }
+
+    /** Returns a context for one instance. */
+    public InstanceHost copy(final Ports newPorts)
+    {
+        return new InstanceHost(limits, pool, store, newPorts);
+    }
+
+    void connect(final Ports newPorts)
+    {
+        ports = newPorts;
+    }
+
+    public Ports ports()
+    {
+        return ports;
+    }
+
+    public InstanceLimits limits()
+    {
+        return limits;
+    }
+
+    public BufferPool pool()
+    {
+        return pool;
+    }
+
+    public StoreClient store()
+    {
+        return store;
+    }
+
+    public MasterPublisher master()
+    {
+        return ports.master;
+    }
+
+    public PlayPublisher players()
+    {
+        return ports.players;
+    }
+
+    public Journal journal()
+    {
+        return ports.journal;
+    }
+
+    public EventRecorder events()
+    {
+        return ports.events;
+    }
+
+    public InstanceCounters counters()
+    {
+        return ports.counters;
+    }
+
+    public ErrorHandler failures()
+    {
+        return ports.failures;
     }
 }

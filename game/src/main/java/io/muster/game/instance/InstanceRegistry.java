@@ -5,6 +5,7 @@ import io.muster.game.progress.WorkerProgress;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All instances of one worker by id, with the wheels that schedule their ticks. It remembers the last ids that have
@@ -17,6 +18,7 @@ public final class InstanceRegistry
 
     private final TickWheel[] wheels;
     private final int instancesMax;
+    private final boolean hasStandbys;
     private final InstanceCounters counters;
     private final WorkerProgress progress;
     private final MasterPublisher master;
@@ -33,6 +35,7 @@ public final class InstanceRegistry
     {
         this.wheels = wheels;
         instancesMax = host.limits().instancesMax();
+        hasStandbys = host.limits().hasStandbys();
         counters = host.counters();
         master = host.master();
         this.progress = progress;
@@ -50,6 +53,18 @@ public final class InstanceRegistry
             }
         }
         return null;
+    }
+
+    /** Returns the wheel of a game type, or null if this node does not run it. */
+    public TickWheel wheelOf(final String gameType)
+    {
+        return Stream.of(wheels).filter((wheel) -> wheel.type().name().equals(gameType)).findFirst().orElse(null);
+    }
+
+    /** True if the game of an instance asks for a standby, and this node allows it. */
+    public boolean wantsStandby(final Instance instance)
+    {
+        return hasStandbys && instance.runner.setup().type().wantsStandby();
     }
 
     public boolean isEmpty()
@@ -76,7 +91,7 @@ public final class InstanceRegistry
         return byId.get(instanceId);
     }
 
-    /** Returns the code that refuses a packet for an instance that does not exist here. */
+    /** Returns the code that refuses a packet for an instance that does not exist here; NONE if it has moved. */
     public RefusalCode refusalFor(final long instanceId)
     {
         final RefusalCode code = ended.get(instanceId);
@@ -89,15 +104,23 @@ public final class InstanceRegistry
         byId.put(instance.id(), instance);
         wheel.add(instance);
         counters.instances.increment();
+        counters.instancesAlone.getAndAdd(wantsStandby(instance) ? 1 : 0);
     }
 
     /** Removes an instance that has ended. */
     public void remove(final Instance instance)
     {
+        remove(instance, instance.endCode());
+    }
+
+    /** @param code refuses later packets; NONE for an instance that continues on another node. */
+    public void remove(final Instance instance, final RefusalCode code)
+    {
+        counters.instancesAlone.getAndAdd(wantsStandby(instance) ? -1 : 0);
         byId.remove(instance.id());
         instance.wheel.remove(instance);
         counters.instances.getAndAdd(-1);
-        rememberEnded(instance.id(), instance.endCode());
+        rememberEnded(instance.id(), code);
         master.instanceRemoved(instance.id());
     }
 
@@ -107,8 +130,7 @@ public final class InstanceRegistry
         for (final Instance instance : List.copyOf(byId.values()))
         {
             progress.startCall(instance.id());
-            instance.traffic().onNodeGone(nodeId);
-            instance.applyEffects(nowNs);
+            instance.onNodeGone(nodeId, nowNs);
             if (instance.isClosed())
             {
                 remove(instance);
@@ -117,15 +139,19 @@ public final class InstanceRegistry
     }
 
     /** Notifies all games that this node shall stop. Their actions take effect at the next tick. */
-    public void nodeStopping()
+    public void nodeStopping(final long nowNs)
     {
-        byId.forEachLong((id, instance) -> nodeStopping(id));
+        byId.forEachLong((id, instance) -> nodeStopping(id, nowNs));
     }
 
     /** Notifies the game of one instance that this node shall stop. */
-    public void nodeStopping(final long instanceId)
+    public void nodeStopping(final long instanceId, final long nowNs)
     {
-        byId(instanceId).runner.nodeStopping();
+        final Instance instance = byId(instanceId);
+        if (instance != null)
+        {
+            instance.nodeStopping(nowNs);
+        }
     }
 
     /** Stops and removes all instances. */

@@ -21,6 +21,7 @@ import io.muster.game.InstanceDescription;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRoom;
 import io.muster.game.runner.GameRunner;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -85,6 +86,12 @@ public final class MasterPublisher
         level = newLevel;
     }
 
+    /** True if the master replies to an instance that asks for a standby. */
+    public boolean knowsStandbys()
+    {
+        return level >= InstanceStartedEncoder.wantsStandbySinceVersion();
+    }
+
     /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */
     boolean knowsRooms()
     {
@@ -126,9 +133,17 @@ public final class MasterPublisher
         send(INSTANCE_REMOVED, Long.BYTES);
     }
 
-    public void instanceStarted(final long instanceId)
+    /** Sends a command that another class has encoded, header first. */
+    public void forward(final DirectBuffer command, final int offset, final int length)
     {
-        instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId);
+        message.putBytes(MESSAGE_OFFSET, command, offset, length);
+        send(incarnation, length);
+    }
+
+    public void instanceStarted(final long instanceId, final boolean wantsStandby)
+    {
+        instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE);
         send(instanceStarted.encodedLength());
     }
 

@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedEncoder;
@@ -7,6 +8,7 @@ import io.muster.codecs.SeatFlushedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatRefusedEncoder;
 import io.muster.codecs.SeatStateEncoder;
+import io.muster.codecs.SeatWaitsForStoreEncoder;
 import io.muster.codecs.TickOutputsEncoder.DeliveriesEncoder;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
@@ -25,6 +27,7 @@ public final class PlayPublisher
     private final SeatStateEncoder seatState = new SeatStateEncoder();
     private final SeatRefusedEncoder seatRefused = new SeatRefusedEncoder();
     private final SeatFlushedEncoder seatFlushed = new SeatFlushedEncoder();
+    private final SeatWaitsForStoreEncoder seatWaitsForStore = new SeatWaitsForStoreEncoder();
     private final RingBuffer ring;
     private final InstanceCounters counters;
     private final TickPackets tickPackets;
@@ -35,6 +38,21 @@ public final class PlayPublisher
         this.ring = ring;
         this.counters = counters;
         tickPackets = new TickPackets(ring);
+    }
+
+    /** Returns the publisher of standbys, which sends nothing. Outputs and states count as sent. */
+    public static PlayPublisher muted(final InstanceCounters counters)
+    {
+        return new PlayPublisher(null, counters);
+    }
+
+    /** Sends a packet that was held, or drops it if there is no room. */
+    public void forward(final int nodeId, final DirectBuffer packet, final int offset, final int length)
+    {
+        if (!ring.write(nodeId, packet, offset, length))
+        {
+            counters.outputsBackPressured.increment();
+        }
     }
 
     /** Collects the outputs and states of one instance until {@link #endTick}. */
@@ -70,6 +88,10 @@ public final class PlayPublisher
     /** Sends the seat's next unsent output. Returns false if there is no room. */
     boolean seatOutput(final long instanceId, final Seat seat)
     {
+        if (ring == null)
+        {
+            return true;
+        }
         final UnackedOutputs outputs = seat.outputs;
         final int length = outputs.unsentLength();
         final DeliveriesEncoder delivery =
@@ -105,6 +127,10 @@ public final class PlayPublisher
     /** Sends the seat's next unsent state. Returns false if there is no room. */
     boolean seatState(final long instanceId, final Seat seat)
     {
+        if (ring == null)
+        {
+            return true;
+        }
         final UnackedStates states = seat.states;
         final int length = states.unsentLength();
         final DeliveriesEncoder delivery =
@@ -170,6 +196,19 @@ public final class PlayPublisher
         }
     }
 
+    void seatWaitsForStore(final long instanceId, final Seat seat, final boolean isPaused)
+    {
+        final int index = claim(seat.nodeId, SeatWaitsForStoreEncoder.BLOCK_LENGTH);
+        if (index >= 0)
+        {
+            seatWaitsForStore.wrapAndApplyHeader(ring.buffer(), index, header)
+                .instanceId(instanceId)
+                .userId(seat.userId)
+                .isPaused(isPaused ? BooleanType.TRUE : BooleanType.FALSE);
+            ring.commit(index);
+        }
+    }
+
     /** Adds a payload to the packet of this tick. Returns null if the payload needs a packet of its own. */
     private DeliveriesEncoder collect(
         final long instanceId, final Seat seat, final DirectBuffer payload, final int offset, final int length)
@@ -182,6 +221,10 @@ public final class PlayPublisher
 
     private int claim(final int nodeId, final int bytes)
     {
+        if (ring == null)
+        {
+            return -1;
+        }
         tickPackets.flush();
         final int index = ring.tryClaim(nodeId, MessageHeaderEncoder.ENCODED_LENGTH + bytes);
         if (index < 0)

@@ -23,6 +23,12 @@ final class RoomReports
         isSpectatorsMaxUnsent = runner.placesMax() > runner.setup().seatsMax();
     }
 
+    /** Sends the description at the next call, whatever the master has been sent. */
+    void markUnsent()
+    {
+        isSpectatorsMaxUnsent = true;
+    }
+
     /** Sends the description if the master needs it to admit or refuse users. */
     void sendAccess()
     {

@@ -55,12 +55,13 @@ final class Seat
     /** False for a session node with an earlier schema version, which needs a packet for each output. */
     boolean supportsTickOutputs;
 
+    /** False for a player with an earlier schema version, which receives states as outputs. */
+    boolean supportsStates;
+
     private final OutputLimits limits;
     private final BufferBudget memory;
     private final ResendTimer outputsTimer = new ResendTimer();
     private final ResendTimer statesTimer = new ResendTimer();
-    /** False for a player with an earlier schema version, which receives states as outputs. */
-    private boolean supportsStates;
 
     Seat(
         final int number,
@@ -118,6 +119,12 @@ final class Seat
         attachedEventSeq = Math.max(attachedEventSeq, packet.eventSeq());
         supportsStates = packet.playerVersion() >= STATES_SINCE_VERSION;
         supportsTickOutputs = packet.actingVersion() >= TICK_OUTPUTS_SINCE_VERSION;
+        rewind(nowNs);
+    }
+
+    /** Schedules all unacknowledged outputs and states to be sent again. */
+    void rewind(final long nowNs)
+    {
         outputs.rewind();
         outputsTimer.restart(nowNs);
         states.rewind();

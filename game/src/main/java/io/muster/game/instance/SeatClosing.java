@@ -30,8 +30,8 @@ final class SeatClosing
     private final Seats seats;
     private final PlayerInputs inputs;
     private final InstanceHost host;
-    /** False if no seat is leaving or closed, as for most packets. */
-    private boolean mayHaveWork;
+    /** False if no seat is leaving or closed, as for most packets. A seed may bring such seats. */
+    private boolean mayHaveWork = true;
 
     SeatClosing(final long instanceId, final Seats seats, final PlayerInputs inputs, final InstanceHost host)
     {

@@ -28,7 +28,7 @@ final class Seats
     /** Null if the game takes no spectators. */
     private final Long2ObjectHashMap<Seat> spectators;
     /** The newest broadcast of each state key. */
-    private final UnackedStates broadcasts;
+    final UnackedStates broadcasts;
     private final InstanceHost host;
     private int places;
     private boolean mayHaveUnacked;
@@ -117,6 +117,37 @@ final class Seats
         counterOf(seat).increment();
     }
 
+    /** Returns an empty place for a copied seat, which is taken if it has a user. */
+    Seat restore(final int place, final long userId, final long nowNs)
+    {
+        while (places <= place)
+        {
+            addPlace();
+        }
+        final Seat seat = seats[place];
+        seat.vacate();
+        seat.take(userId, 0, nowNs);
+        if (seat.isTaken())
+        {
+            counterOf(seat).increment();
+        }
+        if (seat.isTaken() && seat.isSpectator)
+        {
+            spectators.put(userId, seat);
+        }
+        mayHaveUnacked = true;
+        return seat;
+    }
+
+    /** Adds the users to the counters of the host, or with -1 subtracts them. */
+    void count(final int sign)
+    {
+        for (int i = 0; i < places; i++)
+        {
+            counterOf(seats[i]).getAndAdd(seats[i].isTaken() ? sign : 0);
+        }
+    }
+
     void vacate(final Seat seat)
     {
         if (seat.isSpectator)
@@ -193,6 +224,18 @@ final class Seats
                 mayHaveUnacked |= !seat.isFullyAcked();
             }
             host.players().endTick();
+        }
+    }
+
+    /** Tells the session node of each player that the writes of the game wait. */
+    void reportStoreOutage(final long instanceId, final boolean isPaused)
+    {
+        for (int i = 0; i < places; i++)
+        {
+            if (seats[i].isAttached() && seats[i].supportsTickOutputs)
+            {
+                host.players().seatWaitsForStore(instanceId, seats[i], isPaused);
+            }
         }
     }
 

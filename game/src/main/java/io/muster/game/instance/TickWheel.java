@@ -96,7 +96,7 @@ public final class TickWheel
         return nameHead == head && nameTail == tail;
     }
 
-    /** Adds an instance. Its first tick has number 1 and is due within one interval. */
+    /** Adds an instance. Its next tick is due within one interval. */
     public void add(final Instance instance)
     {
         skipEmptySlots(clock.nanoTime());
@@ -109,7 +109,7 @@ public final class TickWheel
         instance.wheel = this;
         instance.wheelSlot = slot;
         instance.wheelIndex = counts[slot];
-        instance.wheelRound = roundOf(position) + (slot >= slotOf(position) ? 0 : 1);
+        instance.wheelRound = roundOf(position) + (slot >= slotOf(position) ? 0 : 1) - instance.runner.stage().tick();
         slots[slot][counts[slot]++] = instance;
         count++;
         instancesOfType.incrementAndGet();

@@ -9,8 +9,6 @@ import io.muster.node.error.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -69,7 +67,7 @@ final class GameJarLoader
     private static List<GameType> typesIn(final Path jar, final File copy) throws IOException
     {
         final ClassLoader loader =
-            new URLClassLoader(new URL[]{copy.toURI().toURL()}, GameType.class.getClassLoader());
+            new JarVersion(copy);
         LinkCheck.check(jar, copy, loader);
         return ContextLoaders.call(loader, () -> typesOf(loader));
     }

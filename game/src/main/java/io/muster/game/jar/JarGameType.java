@@ -46,7 +46,8 @@ final class JarGameType implements GameType
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
             "collections " + type.collections(), "usesStore " + type.usesStore(),
             "leaderboards " + type.leaderboards(),
-            "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax());
+            "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax(),
+            "wantsStandby " + type.wantsStandby());
     }
 
     /** Sets the version for new instances; running ones keep theirs. */
@@ -132,6 +133,12 @@ final class JarGameType implements GameType
     public boolean usesStore()
     {
         return declared.usesStore();
+    }
+
+    @Override
+    public boolean wantsStandby()
+    {
+        return declared.wantsStandby();
     }
 
     @Override

@@ -131,10 +131,16 @@ final class CapturedState
             return null;
         }
         final GameRunner runner = new GameRunner(setup, prepared.game(), listener);
+        return restore(runner, bytes) ? runner : null;
+    }
+
+    /** Starts a new game from this state. Returns false if the game throws. */
+    boolean restore(final GameRunner runner, final DirectBuffer bytes)
+    {
         runner.init();
         restoreHostsPart(runner);
         runner.restore(bytes, 0, bytes.capacity());
-        return runner.failure() == null ? runner : null;
+        return runner.failure() == null;
     }
 
     private void restoreHostsPart(final GameRunner runner)

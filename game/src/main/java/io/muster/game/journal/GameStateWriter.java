@@ -10,6 +10,7 @@ import io.muster.game.runner.Timers;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes GameState: the snapshot of a game, and the state that the host keeps for the game. */
 final class GameStateWriter
@@ -32,6 +33,7 @@ final class GameStateWriter
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final GameStateEncoder message = new GameStateEncoder();
     private final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
+    private final UnsafeBuffer taken = new UnsafeBuffer(0, 0);
 
     /** Takes a snapshot of a game into a buffer here. Returns its length, or a negative number if there is none. */
     int takeSnapshot(final GameRunner runner)
@@ -66,6 +68,18 @@ final class GameStateWriter
         final GameRunner runner,
         final int snapshotBytes)
     {
+        taken.wrap(snapshot, 0, snapshotBytes);
+        write(buffer, index, cursor, runner, taken);
+    }
+
+    /** Writes the message with a snapshot, which is a whole buffer. Returns the index after the message. */
+    int write(
+        final MutableDirectBuffer buffer,
+        final int index,
+        final JournalCursor cursor,
+        final GameRunner runner,
+        final DirectBuffer state)
+    {
         final Stage stage = runner.stage();
         message.wrapAndApplyHeader(buffer, index, header)
             .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
@@ -84,8 +98,8 @@ final class GameStateWriter
         writeTimers(runner.timers());
         writePlayers(cursor, runner);
         final DirectBuffer parameters = stage.parameters().bytes();
-        message.putState(snapshot, 0, snapshotBytes).putParameters(parameters, 0, parameters.capacity())
-            .putLabel(runner.room().label(), 0, runner.room().label().capacity());
+        return message.putState(state, 0, state.capacity()).putParameters(parameters, 0, parameters.capacity())
+            .putLabel(runner.room().label(), 0, runner.room().label().capacity()).limit();
     }
 
     private void writeAttributes(final InstanceDescription description)

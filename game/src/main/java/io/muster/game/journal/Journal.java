@@ -1,11 +1,15 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.CaptureWay;
+import io.muster.codecs.GameStateEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.PreparedGame;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureRing;
+import org.agrona.DirectBuffer;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,6 +45,24 @@ public final class Journal
     public JournaledGame of(final long instanceId, final PreparedGame prepared)
     {
         return new JournaledGame(this, new JournalCursor(instanceId, prepared.setup(), prepared.checksum()), prepared);
+    }
+
+    /** Records two states of one tick as steps 1 and 2. A replay starts from the first, and compares the second. */
+    public void recordDifference(final long instanceId, final CopiedState standby, final CopiedState primary)
+    {
+        int step = 0;
+        for (final DirectBuffer state : List.of(standby.message(), primary.message()))
+        {
+            capture.beginBatch();
+            final int index = state.capacity() > capture.messageBytesMax() ?
+                0 : capture.claim(CaptureWay.JOURNAL, instanceId, 0, state.capacity());
+            if (index > 0)
+            {
+                capture.buffer().putBytes(index, state, 0, state.capacity());
+                new GameStateEncoder().wrap(capture.buffer(), index + MessageHeaderEncoder.ENCODED_LENGTH).step(++step);
+                capture.commit();
+            }
+        }
     }
 
     boolean isOn()

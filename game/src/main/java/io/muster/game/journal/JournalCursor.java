@@ -8,6 +8,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.Origin;
 import io.muster.game.Player;
+import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.node.capture.CaptureRing;
 
@@ -83,6 +84,19 @@ public final class JournalCursor
     {
         names[place] = player.name().getBytes(StandardCharsets.UTF_8);
         tickets[place] = TicketConverter.toJournal(player.ticket());
+    }
+
+    /** Takes the tick and the users of a game whose earlier steps this cursor has not followed. */
+    void continueWith(final GameRunner runner)
+    {
+        tick = runner.stage().tick();
+        for (int place = 0; place < names.length; place++)
+        {
+            if (runner.occupant(place) != null)
+            {
+                occupy(place, runner.occupant(place));
+            }
+        }
     }
 
     /** Returns the seat that messages have for a place. */

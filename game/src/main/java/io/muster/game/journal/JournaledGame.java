@@ -19,10 +19,10 @@ import org.agrona.MutableDirectBuffer;
  */
 public final class JournaledGame implements WrappingGame
 {
-    private final Journal journal;
     private final JournalCursor cursor;
     private final Game game;
-    private final int ticksPerState;
+    private Journal journal;
+    private int ticksPerState;
     private Stage stage;
     private long stateTick;
     private boolean hasStates = true;
@@ -33,6 +33,22 @@ public final class JournaledGame implements WrappingGame
         this.cursor = cursor;
         game = prepared.game();
         ticksPerState = journal.ticksPerState(prepared.setup().type().ticksPerSecond());
+    }
+
+    /** Records from now on a game that has run as a standby. Its journal begins with its accounts and its state. */
+    public void takeOver(final Journal newJournal, final GameRunner runner)
+    {
+        journal = newJournal;
+        ticksPerState = journal.ticksPerState(runner.setup().type().ticksPerSecond());
+        cursor.continueWith(runner);
+        for (int seat = 0; seat < cursor.seatsMax; seat++)
+        {
+            if (stage.player(seat) != null)
+            {
+                journal.accounts.load(cursorFor(seat), seat, stage.player(seat).account());
+            }
+        }
+        recordSnapshot(runner);
     }
 
     /** Starts a tick. The following calls belong to it, inputs first. */

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Converts between ticket attributes and messages. The journal has its own message for them: a text that was not valid
  * UTF-8 grows when it is encoded again, and might exceed the limit of a ticket.
  */
-final class TicketConverter
+public final class TicketConverter
 {
     private static final byte[] NO_BYTES = {};
 
@@ -43,7 +43,7 @@ final class TicketConverter
     }
 
     /** Reads a GameTicket, which may be empty. */
-    static TicketAttributes fromJournal(final DirectBuffer message)
+    public static TicketAttributes fromJournal(final DirectBuffer message)
     {
         TicketAttributes ticket = TicketAttributes.NONE;
         if (message.capacity() > 0)
@@ -76,7 +76,7 @@ final class TicketConverter
     }
 
     /** Returns a GameTicket, or no bytes if there are no attributes. */
-    static byte[] toJournal(final TicketAttributes ticket)
+    public static byte[] toJournal(final TicketAttributes ticket)
     {
         if (ticket.values().isEmpty())
         {

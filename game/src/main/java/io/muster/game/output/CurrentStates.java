@@ -56,6 +56,25 @@ public final class CurrentStates
         broadcasts.copyTo(unacked, broadcastKeys);
     }
 
+    /** Passes the values that only this player was sent to a visitor. */
+    public void visitOwn(final PayloadVisitor visitor)
+    {
+        own.visit(visitor);
+    }
+
+    /** Returns one bit for each key whose newest value was broadcast. */
+    public long broadcastKeys()
+    {
+        return broadcastKeys;
+    }
+
+    /** Removes the player's own values, and sets the keys of broadcasts to those of a copied seat. */
+    public void restore(final long newBroadcastKeys)
+    {
+        own.reset();
+        broadcastKeys = newBroadcastKeys;
+    }
+
     /** Removes all values, for another player. */
     public void reset()
     {

@@ -83,6 +83,26 @@ public final class UnackedOutputs
         return true;
     }
 
+    /** Passes all outputs to a visitor. */
+    public void visit(final PayloadVisitor visitor)
+    {
+        long seq = headSeq;
+        for (int record = head; record < tail; record += recordBytes(buffer.getInt(record)))
+        {
+            visitor.onPayload(seq++, 0, buffer.getLong(record + TICK_OFFSET),
+                new UnsafeBuffer(buffer, record + HEADER_BYTES, buffer.getInt(record)));
+        }
+    }
+
+    /** Removes all outputs, and continues the numbers of another buffer after its last acknowledged output. */
+    public void restore(final long ackedSeq)
+    {
+        reset();
+        headSeq += ackedSeq;
+        unsentSeq = headSeq;
+        nextSeq = headSeq;
+    }
+
     /** Schedules all outputs to be sent again. */
     public void rewind()
     {

@@ -96,6 +96,37 @@ public final class UnackedStates
         }
     }
 
+    /** Passes all values to a visitor. */
+    public void visit(final PayloadVisitor visitor)
+    {
+        for (int record = head; record < tail; record = next(record))
+        {
+            if (buffer.getInt(record + KEY_OFFSET) != REPLACED)
+            {
+                visitor.onPayload(buffer.getLong(record + SEQ_OFFSET), buffer.getInt(record + KEY_OFFSET),
+                    buffer.getLong(record + TICK_OFFSET),
+                    new UnsafeBuffer(buffer, record + HEADER_BYTES, buffer.getInt(record)));
+            }
+        }
+    }
+
+    /** Removes all values, and continues the numbers of another buffer. Its values follow. */
+    public void restore(final long newAckedSeq, final long newLastSeq)
+    {
+        reset();
+        ackedSeq = newAckedSeq;
+        lastSeq = newLastSeq;
+    }
+
+    /** Adds a value that {@link #visit} of another buffer has passed. */
+    public void restore(final long seq, final int key, final long tick, final DirectBuffer payload)
+    {
+        final long highestSeq = Math.max(lastSeq, seq);
+        lastSeq = seq - 1;
+        set(key, tick, payload, 0, payload.capacity());
+        lastSeq = highestSeq;
+    }
+
     /** Schedules all values to be sent again. */
     public void rewind()
     {

@@ -5,6 +5,7 @@ import io.muster.game.crash.Crash;
 import io.muster.game.crash.CrashCommands;
 import io.muster.game.crash.CrashQueue;
 import io.muster.game.instance.GameFailure;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.PrintStream;
@@ -53,6 +54,11 @@ public final class HostLog implements HostListener
     @Override
     public void onError(final Throwable failure)
     {
+        if (failure instanceof CodedException)
+        {
+            out.println("muster: " + failure.getMessage());
+            return;
+        }
         failures.onError(failure);
         if (failure instanceof GameFailure ofGame)
         {

@@ -100,6 +100,12 @@ public final class Arena implements Game
         }
 
         @Override
+        public boolean wantsStandby()
+        {
+            return true;
+        }
+
+        @Override
         public Game newGame()
         {
             return new Arena();

@@ -77,6 +77,12 @@ public final class ConnectFour implements Game
         }
 
         @Override
+        public boolean wantsStandby()
+        {
+            return true;
+        }
+
+        @Override
         public Game newGame()
         {
             return new ConnectFour();

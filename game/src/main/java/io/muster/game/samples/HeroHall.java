@@ -73,6 +73,12 @@ public final class HeroHall implements Game
         }
 
         @Override
+        public boolean wantsStandby()
+        {
+            return true;
+        }
+
+        @Override
         public Game newGame()
         {
             return new HeroHall();

@@ -65,6 +65,12 @@ public final class Lobby implements LoadingGame
         }
 
         @Override
+        public boolean wantsStandby()
+        {
+            return true;
+        }
+
+        @Override
         public Game newGame()
         {
             return new Lobby();

@@ -33,6 +33,8 @@ final class AccountLoad
     /** The world node whose reply is awaited, or NO_NODE. */
     int nodeId = SlotTable.NO_NODE;
     int attempts;
+    /** True once the seat is among those that the node must release. */
+    boolean isHeld;
     int refusals;
 
     private final long[] collections;

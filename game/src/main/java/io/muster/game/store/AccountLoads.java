@@ -105,22 +105,23 @@ final class AccountLoads
         {
             return false;
         }
-        if (load.holding.deferredRelease == null)
+        if (!load.isHeld)
         {
+            load.isHeld = true;
             load.waitingFor = RefusalCode.STORE_BEHIND;
             hold.accept(load.holding);
             return true;
         }
-        // The request makes the seat the holder, so its release must already survive a kill.
-        final boolean isHeld = spool.isWritten(load.holding.deferredRelease);
-        if (isHeld)
+        // The request makes the seat the holder, so its release must survive a kill: here, or in a standby.
+        final boolean isSafe = load.holding.isShared || spool.isWritten(load.holding.deferredRelease);
+        if (isSafe)
         {
             load.waitingFor = load.pauseNs == 0 ? RefusalCode.STORE_AWAY : RefusalCode.SAVE_PENDING;
             load.requestId = routes.nextRequestId();
             byRequest.put(load.requestId, load);
             send(load, nowNs);
         }
-        return isHeld;
+        return isSafe;
     }
 
     private RefusalCode failureOf(final AccountLoad load, final long nowNs)

@@ -1,6 +1,9 @@
 package io.muster.game.store;
 
+import io.muster.game.runner.GameWrite;
 import io.muster.game.spool.SpoolEntry;
+
+import java.util.Queue;
 
 /** The hold of one seat on the documents of an account, and the writer of that seat's writes. */
 final class Holding
@@ -8,24 +11,30 @@ final class Holding
     /** The worker that receives the replies. */
     final StoreClient client;
     final long instanceId;
-    /** Tells instances with the same id apart, which a new cluster of masters may give. */
-    final long instanceSerial;
     final long owner;
     final long fence;
+
+    /** The writes and releases so far, and those that have an outcome. Both belong to the worker's thread. */
+    long writeCount;
+    long outcomeCount;
+
+    /** In a standby, the latest writes and releases without an outcome. */
+    Queue<GameWrite> kept;
 
     /** This field and the following ones belong to the spool's thread. */
     long lastNumber;
     /** The store from which the account was loaded. */
     long storeId;
+    /** True if a standby would continue to write for the seat, so that the end of the process must not release it. */
+    boolean isShared;
+
     /** Releases the documents if the process ends before the seat does; null before the load and after the release. */
     SpoolEntry deferredRelease;
 
-    Holding(
-        final StoreClient client, final long instanceId, final long instanceSerial, final long owner, final long fence)
+    Holding(final StoreClient client, final long instanceId, final long owner, final long fence)
     {
         this.client = client;
         this.instanceId = instanceId;
-        this.instanceSerial = instanceSerial;
         this.owner = owner;
         this.fence = fence;
     }

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The accounts of one instance whose game uses the store: those that are loading, those that have a seat, and those
@@ -28,26 +30,30 @@ public final class InstanceAccounts
     /** The spool's thread ends a load earlier, unless its disk hangs. */
     static final long LOAD_MAX_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** More than the bytes of a write or a change beside its contents. */
-    private static final int OVERHEAD_BYTES = 128;
+    final StoreClient client;
+    final SeatWrites writes;
+    final Holding[] bySeat;
+    final Map<Long, Holding> departed = new LinkedHashMap<>();
+
+    /** True while a standby may continue the seats. */
+    boolean isShared;
+    boolean hasHoldings;
+    /** Delays a load until a standby knows of it. */
+    Executor loadGate = Runnable::run;
 
     private final long instanceId;
-    private final long serial;
-    private final StoreClient client;
     private final StoreChannel channel;
     private final JoinListener listener;
     private final long[] collections;
     private final List<LoadingOffer> loading = new ArrayList<>();
-    private final Holding[] bySeat;
     /** The seats that have ended, and whose release follows the game's last write. */
     private final List<Holding> ending = new ArrayList<>();
-    private final Map<Long, Holding> departed = new LinkedHashMap<>();
 
     /** The instance, which decides about the offers. */
     public interface JoinListener
     {
         /** Asks the game, and seats the player if it agrees. @return false if the player was declined. */
-        boolean join(SeatOffer offer, long nowNs);
+        boolean joinLoaded(SeatOffer offer, long nowNs);
 
         void decline(SeatOffer offer, RefusalCode code);
     }
@@ -63,7 +69,7 @@ public final class InstanceAccounts
         this.client = client;
         this.listener = listener;
         channel = client.channel;
-        serial = client.nextInstanceSerial();
+        writes = new SeatWrites(client);
         bySeat = new Holding[setup.seatsMax()];
         collections = LongStream.concat(LongStream.of(StoreLimits.RATINGS),
             setup.type().collections().stream().mapToLong((it) -> Keyword.of(it.name()))).toArray();
@@ -83,10 +89,32 @@ public final class InstanceAccounts
         }
         else
         {
-            final Holding holding = new Holding(client, instanceId, serial, offer.player().accountId(), offer.fence());
-            loading.add(new LoadingOffer(offer, holding, nowNs + LOAD_MAX_NS));
-            channel.submit((agent) -> agent.load(holding, collections));
+            final Holding holding = newHolding(offer.player().accountId(), offer.fence());
+            final LoadingOffer next = new LoadingOffer(offer, holding, nowNs + LOAD_MAX_NS);
+            loading.add(next);
+            loadGate.execute(() -> submitUnlessCancelled(next));
         }
+    }
+
+    private void submitUnlessCancelled(final LoadingOffer offer)
+    {
+        if (loading.contains(offer))
+        {
+            channel.submit((agent) -> agent.load(offer.holding, collections));
+        }
+    }
+
+    Holding newHolding(final long accountId, final long fence)
+    {
+        final Holding holding = new Holding(client, instanceId, accountId, fence);
+        holding.isShared = isShared;
+        hasHoldings = true;
+        return holding;
+    }
+
+    Stream<Holding> loadingHoldings()
+    {
+        return loading.stream().map(LoadingOffer::holding);
     }
 
     /** True if the account of this very offer is loading, so that the offer is a repetition. */
@@ -103,17 +131,17 @@ public final class InstanceAccounts
         {
             if (loading.get(i).offer.player().userId() == userId)
             {
-                release(loading.remove(i).holding);
+                cancel(loading.remove(i));
             }
         }
     }
 
-    /** Handles the end of a load. @return the outcome of a write of this instance, or null. */
+    /** Handles the end of a load. @return the outcome of a write or a release of a seat here, or null. */
     public WriteOutcome on(final StoreReply reply, final long nowNs)
     {
         if (reply.outcome != null)
         {
-            return reply.holding.instanceSerial == serial ? reply.outcome : null;
+            return writes.unresolved.contains(reply.holding) ? reply.outcome : null;
         }
         for (int i = 0; i < loading.size(); i++)
         {
@@ -134,15 +162,34 @@ public final class InstanceAccounts
             decline(loaded, reply.code);
             return;
         }
-        // The game may write in joinAttempt. If it declines, it has not taken the loaded documents over, so its later
-        // writes keep the fence of the account's earlier seat.
-        bySeat[offer.seat()] = loaded.holding;
         final Player player = offer.player().withAccount(reply.account);
-        if (!listener.join(new SeatOffer(offer.seat(), player, offer.eventSeq(), offer.fence()), nowNs))
+        join(new SeatOffer(offer.seat(), player, offer.eventSeq(), offer.fence()), loaded.holding, nowNs);
+    }
+
+    /** Offers a player whose account the primary of this standby has loaded. */
+    void joinLoaded(final SeatOffer offer, final long nowNs)
+    {
+        join(offer, newHolding(offer.player().accountId(), offer.fence()), nowNs);
+    }
+
+    /**
+     * The game may write in joinAttempt. If it declines, it has not taken the loaded documents over, so its later
+     * writes keep the fence of the account's earlier seat.
+     */
+    private void join(final SeatOffer offer, final Holding holding, final long nowNs)
+    {
+        bySeat[offer.seat()] = holding;
+        if (!listener.joinLoaded(offer, nowNs))
         {
             bySeat[offer.seat()] = null;
-            release(loaded.holding);
+            writes.release(holding);
         }
+    }
+
+    /** Counts the outcome of the oldest write or release of a seat. */
+    public void onOutcome(final long accountId, final long fence)
+    {
+        writes.onOutcome(accountId, fence);
     }
 
     /** Hands a write to the spool. @return false if the account has had no seat here. */
@@ -151,9 +198,7 @@ public final class InstanceAccounts
         final Holding holding = holdingOf(write.accountId());
         if (holding != null)
         {
-            final int bytes =
-                write.changes().stream().mapToInt((it) -> OVERHEAD_BYTES + it.contents().capacity()).sum();
-            channel.submitWrite(bytes, (agent) -> agent.write(holding, write));
+            writes.write(holding, write);
         }
         return holding != null;
     }
@@ -192,7 +237,7 @@ public final class InstanceAccounts
     {
         while (!ending.isEmpty())
         {
-            release(ending.remove(ending.size() - 1));
+            writes.release(ending.remove(ending.size() - 1));
         }
     }
 
@@ -210,7 +255,7 @@ public final class InstanceAccounts
         releaseEnded();
         for (final LoadingOffer offer : loading)
         {
-            release(offer.holding);
+            cancel(offer);
             if (isDeclining)
             {
                 listener.decline(offer.offer, RefusalCode.NONE);
@@ -226,6 +271,12 @@ public final class InstanceAccounts
         {
             decline(loading.remove(0), RefusalCode.STORE_BEHIND);
         }
+    }
+
+    /** True if a write of this node has waited for more than a second. */
+    public boolean isStoreBehind()
+    {
+        return channel.hasReached(SpoolLevel.DEGRADED);
     }
 
     /** True if the instance must not tick, because it could add to a full spool. Visitors alone cannot. */
@@ -247,12 +298,13 @@ public final class InstanceAccounts
 
     private void decline(final LoadingOffer offer, final RefusalCode code)
     {
-        release(offer.holding);
+        cancel(offer);
         listener.decline(offer.offer, code);
     }
 
-    private void release(final Holding holding)
+    /** The game has not seen the account, so its release waits for no standby. */
+    private void cancel(final LoadingOffer offer)
     {
-        channel.submitWrite(OVERHEAD_BYTES, (agent) -> agent.release(holding));
+        channel.submitWrite(SeatWrites.OVERHEAD_BYTES, (agent) -> agent.release(offer.holding));
     }
 }

@@ -5,6 +5,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.SlotTable;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.spool.Spool;
@@ -157,7 +158,8 @@ final class OwnerWrites
             balances.put(balance.asset(), balance.amount());
         }
         counters.count(reply.result());
-        finish(lane, reply.code(), reply.version(), balances);
+        finish(lane, reply.version() == StoreLimits.VERSION_FORGOTTEN ? RefusalCode.OUTCOME_LOST : reply.code(),
+            Math.max(0, reply.version()), balances);
     }
 
     private void repeat(final OwnerLane lane, final long nowNs)

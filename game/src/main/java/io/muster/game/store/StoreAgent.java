@@ -41,6 +41,7 @@ public final class StoreAgent implements Agent
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WriteMessages messages = new WriteMessages();
     private final Set<Holding> held = new LinkedHashSet<>();
+    private final List<Runnable> afterSync = new ArrayList<>();
     private final StoreChannel channel;
     private final StoreEnvironment environment;
     private final StoreCounters counters;
@@ -93,6 +94,7 @@ public final class StoreAgent implements Agent
         spool = new Spool(environment.disk(), environment.segmentBytes(), recovered);
         writes = new OwnerWrites(spool, routes, counters, environment);
         loads = new AccountLoads(spool, routes, counters, this::hold);
+        channel.hasSpool = true;
         recovered.sort(Comparator.comparing(SpoolEntry::isDeferred));
         recovered.forEach((entry) -> writes.add(entry, null, 0));
         if (!recovered.isEmpty())
@@ -175,6 +177,8 @@ public final class StoreAgent implements Agent
         publish();
         channel.unsyncedBytes.addAndGet(-appendedBytes);
         appendedBytes = 0;
+        afterSync.forEach(Runnable::run);
+        afterSync.clear();
     }
 
     private void onDiskFailure(final Exception failure)
@@ -271,8 +275,65 @@ public final class StoreAgent implements Agent
     private void hold(final Holding holding)
     {
         holding.storeId = routes.storeId;
-        holding.deferredRelease = append(holding, WriteMessages.LAST_NUMBER, List.of());
         held.add(holding);
+        share(holding, holding.isShared);
+    }
+
+    /**
+     * Removes the deferred release of a seat that has a standby, or adds it. That release has the highest number, so
+     * the store would take all writes of the standby for repetitions.
+     */
+    void share(final Holding holding, final boolean isShared)
+    {
+        holding.isShared = isShared;
+        if (isShared)
+        {
+            removeDeferredRelease(holding);
+        }
+        else if (holding.deferredRelease == null && held.contains(holding))
+        {
+            holding.deferredRelease = append(holding, WriteMessages.LAST_NUMBER, List.of());
+        }
+    }
+
+    private void removeDeferredRelease(final Holding holding)
+    {
+        if (holding.deferredRelease != null)
+        {
+            spool.remove(holding.deferredRelease);
+            holding.deferredRelease = null;
+        }
+    }
+
+    /** Runs a task when the spool's present contents are on the disk. */
+    void afterSync(final Runnable task)
+    {
+        if (spool == null)
+        {
+            task.run();
+        }
+        else
+        {
+            afterSync.add(task);
+            isSyncDue = true;
+        }
+    }
+
+    /** Continues a seat of another node after its last write with an outcome. The later writes follow. */
+    void adopt(final Holding holding, final long lastNumber, final boolean isHeld)
+    {
+        holding.lastNumber = lastNumber;
+        holding.storeId = routes.storeId;
+        if (isHeld)
+        {
+            hold(holding);
+        }
+    }
+
+    /** Forgets a seat that another node continues. */
+    void forget(final Holding holding)
+    {
+        held.remove(holding);
     }
 
     void write(final Holding holding, final GameWrite write)
@@ -292,9 +353,8 @@ public final class StoreAgent implements Agent
         }
         if (held.remove(holding))
         {
-            writes.add(append(holding, ++holding.lastNumber, List.of()), null, 0);
-            spool.remove(holding.deferredRelease);
-            holding.deferredRelease = null;
+            writes.add(append(holding, ++holding.lastNumber, List.of()), holding, 0);
+            removeDeferredRelease(holding);
         }
     }
 
@@ -302,6 +362,7 @@ public final class StoreAgent implements Agent
     {
         if (spool != null)
         {
+            held.removeIf((holding) -> holding.client.worker == worker && holding.isShared);
             Stream.concat(held.stream(), loads.holdings().stream()).filter((it) -> it.client.worker == worker).toList()
                 .forEach(this::release);
         }

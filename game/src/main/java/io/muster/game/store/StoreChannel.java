@@ -29,6 +29,7 @@ public final class StoreChannel
 
     /** False on a node that has neither a game that uses the store nor a spool, and so no {@link StoreAgent}. */
     volatile boolean isServed;
+    volatile boolean hasSpool;
     volatile boolean hasWorldNodes;
     volatile SpoolLevel level = SpoolLevel.NORMAL;
     /** True while the spool has writes of owners that are not parked. */

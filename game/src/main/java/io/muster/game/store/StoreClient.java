@@ -13,7 +13,8 @@ public final class StoreClient
     /** The spool's thread adds the replies. */
     final Queue<StoreReply> replies = new ConcurrentLinkedQueue<>();
 
-    private long instanceSerial;
+    /** The size of the writes that the standbys of this worker keep. */
+    long keptBytes;
 
     public StoreClient(final StoreChannel channel, final int worker)
     {
@@ -37,10 +38,5 @@ public final class StoreClient
     public boolean hasRoomFor(final GameType type)
     {
         return !channel.hasReached(SpoolLevel.NO_INSTANCES) || !type.usesStore();
-    }
-
-    long nextInstanceSerial()
-    {
-        return ++instanceSerial;
     }
 }

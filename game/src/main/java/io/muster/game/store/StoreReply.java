@@ -22,6 +22,12 @@ public final class StoreReply
         this.outcome = outcome;
     }
 
+    /** Returns the fence of the seat. */
+    public long fence()
+    {
+        return holding.fence;
+    }
+
     public long instanceId()
     {
         return holding.instanceId;

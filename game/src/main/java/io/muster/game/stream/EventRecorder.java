@@ -3,7 +3,9 @@ package io.muster.game.stream;
 import io.muster.codecs.EventRecordedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.game.GameEvent;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 import java.util.function.Supplier;
 
@@ -22,11 +24,39 @@ public final class EventRecorder
     private final Supplier<EventRing> rings;
     private final EpochClock clock;
 
+    /** The ring of a recorder whose events wait for a standby, or null. */
+    private final RingBuffer held;
+    private final int typeId;
+
     /** @param rings returns the ring, or null while the stream is off. */
     EventRecorder(final Supplier<EventRing> rings, final EpochClock clock)
     {
+        this(rings, clock, null, TYPE_ID);
+    }
+
+    private EventRecorder(
+        final Supplier<EventRing> rings, final EpochClock clock, final RingBuffer held, final int typeId)
+    {
+        this.held = held;
+        this.typeId = typeId;
         this.rings = rings;
         this.clock = clock;
+    }
+
+    /** Returns a recorder that writes to another ring. Its reader passes each message to {@link #forward}. */
+    public EventRecorder holdingIn(final RingBuffer ring, final int heldTypeId)
+    {
+        return new EventRecorder(rings, clock, ring, heldTypeId);
+    }
+
+    /** Copies an event that was held for the game agent. */
+    public void forward(final DirectBuffer message, final int offset, final int length)
+    {
+        final EventRing ring = rings.get();
+        if (ring != null && !ring.events.write(TYPE_ID, message, offset, length))
+        {
+            ring.overflowed.incrementAndGet();
+        }
     }
 
     /** Copies an event for the game agent. */
@@ -44,16 +74,17 @@ public final class EventRecorder
             return;
         }
 
-        final int index = ring.events.tryClaim(TYPE_ID, FIXED_BYTES + event.name().length() + event.fields().length());
+        final RingBuffer events = held == null ? ring.events : held;
+        final int index = events.tryClaim(typeId, FIXED_BYTES + event.name().length() + event.fields().length());
         if (index < 0)
         {
             ring.overflowed.incrementAndGet();
             return;
         }
 
-        encoder.wrapAndApplyHeader(ring.events.buffer(), index, header)
+        encoder.wrapAndApplyHeader(events.buffer(), index, header)
             .instanceId(instanceId).tick(tick).timeMs(clock.time()).userId(event.userId()).accountId(event.accountId())
             .gameType(gameType).name(event.name()).fields(event.fields());
-        ring.events.commit(index);
+        events.commit(index);
     }
 }

@@ -5,8 +5,8 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.game.GameParameters;
 import io.muster.game.instance.Instance;
-import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameSetup;
@@ -15,6 +15,7 @@ import io.muster.game.worker.LoadingInstances.LoadingInstance;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 import static io.muster.codecs.RefusalCode.GAME_NODES_FULL;
 import static io.muster.codecs.RefusalCode.GAME_TYPE_UNKNOWN;
@@ -27,12 +28,18 @@ final class InstanceStarter
     final LoadingInstances loading;
     private final InstanceRegistry instances;
     private final InstanceHost host;
+    private final Consumer<Instance> onWantsStandby;
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
 
-    InstanceStarter(final InstanceRegistry instances, final InstanceHost host, final Executor loader)
+    InstanceStarter(
+        final InstanceRegistry instances,
+        final InstanceHost host,
+        final Executor loader,
+        final Consumer<Instance> onWantsStandby)
     {
         this.instances = instances;
         this.host = host;
+        this.onWantsStandby = onWantsStandby;
         loading = new LoadingInstances(loader);
     }
 
@@ -105,14 +112,18 @@ final class InstanceStarter
 
     private boolean start(final long instanceId, final TickWheel wheel, final PreparedGame game)
     {
-        final Instance instance = new Instance(instanceId, game, host);
+        final Instance instance = new Instance(instanceId, game, host.copy(host.ports()));
         final boolean isStarted = instance.start();
         if (isStarted)
         {
             instances.add(instance, wheel);
             host.counters().instancesStarted.increment();
-            host.master().instanceStarted(instanceId);
+            host.master().instanceStarted(instanceId, instances.wantsStandby(instance));
             instance.describeAccess();
+            if (instances.wantsStandby(instance) && host.master().knowsStandbys())
+            {
+                onWantsStandby.accept(instance);
+            }
         }
         else
         {

@@ -1,5 +1,6 @@
 package io.muster.game.worker;
 
+import io.muster.game.instance.LoadTask;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.runner.PreparedGame;
 import org.agrona.DirectBuffer;

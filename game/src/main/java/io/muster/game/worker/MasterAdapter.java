@@ -1,13 +1,20 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.AnnounceStopDecoder;
+import io.muster.codecs.AssignStandbyDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.CommandsCountedDecoder;
+import io.muster.codecs.DropInstanceDecoder;
 import io.muster.codecs.EndInstanceDecoder;
+import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
+import io.muster.codecs.StartStandbyDecoder;
 import io.muster.codecs.StopInstanceDecoder;
+import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.VacateSeatDecoder;
 import io.muster.game.Account;
 import io.muster.game.Player;
@@ -15,9 +22,11 @@ import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.standby.Standbys;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -41,15 +50,17 @@ final class MasterAdapter implements MessageHandler
     private final InstanceRegistry instances;
     private final InstanceHost host;
     private final InstanceStarter starts;
+    private final Standbys standbys;
+
+    /** True while the node is drained, and its instances do not move. */
     private boolean isDraining;
     private long nowNs;
 
     MasterAdapter(
-        final RingBuffer events,
-        final InstanceRegistry instances,
-        final InstanceHost host,
-        final InstanceStarter starts)
+        final RingBuffer events, final InstanceRegistry instances, final InstanceHost host,
+        final InstanceStarter starts, final Standbys standbys)
     {
+        this.standbys = standbys;
         this.starts = starts;
         this.events = events;
         this.instances = instances;
@@ -89,6 +100,7 @@ final class MasterAdapter implements MessageHandler
     void stopAll()
     {
         starts.loading.cancelAll();
+        standbys.dropAll(nowNs);
         instances.stopAll(nowNs);
     }
 
@@ -103,7 +115,7 @@ final class MasterAdapter implements MessageHandler
         {
             if (isDraining)
             {
-                instances.nodeStopping(loaded.instanceId);
+                instances.nodeStopping(loaded.instanceId, nowNs);
             }
             loaded.forEachOffer((offer) -> on(offerSeat.wrapAndApplyHeader(offer, 0, header)));
         }
@@ -165,6 +177,29 @@ final class MasterAdapter implements MessageHandler
                 }
             }
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, index, header));
+            default -> onStandbyEvent(buffer, index);
+        }
+    }
+
+    /** These events are rare, so their decoders are not kept. */
+    private void onStandbyEvent(final DirectBuffer buffer, final int index)
+    {
+        switch (header.templateId())
+        {
+            case AssignStandbyDecoder.TEMPLATE_ID ->
+                standbys.on(new AssignStandbyDecoder().wrapAndApplyHeader(buffer, index, header), nowNs);
+            case StartStandbyDecoder.TEMPLATE_ID ->
+                standbys.on(new StartStandbyDecoder().wrapAndApplyHeader(buffer, index, header), nowNs);
+            case CommandsCountedDecoder.TEMPLATE_ID ->
+                standbys.on(new CommandsCountedDecoder().wrapAndApplyHeader(buffer, index, header));
+            case KeepSeatsDecoder.TEMPLATE_ID ->
+                standbys.on(new KeepSeatsDecoder().wrapAndApplyHeader(buffer, index, header));
+            case TakeOverDecoder.TEMPLATE_ID ->
+                standbys.on(new TakeOverDecoder().wrapAndApplyHeader(buffer, index, header), nowNs);
+            case DropInstanceDecoder.TEMPLATE_ID ->
+                standbys.on(new DropInstanceDecoder().wrapAndApplyHeader(buffer, index, header), nowNs);
+            case AnnounceStopDecoder.TEMPLATE_ID -> instances.nodeStopping(
+                new AnnounceStopDecoder().wrapAndApplyHeader(buffer, index, header).instanceId(), nowNs);
             default -> throw new IllegalStateException("unexpected event " + header.templateId());
         }
     }
@@ -176,6 +211,7 @@ final class MasterAdapter implements MessageHandler
             host.master().instanceRemoved(event.instanceId());
             return;
         }
+        standbys.runAlone(event.instanceId());
         final Instance instance = instances.byId(event.instanceId());
         if (instance != null)
         {
@@ -204,10 +240,10 @@ final class MasterAdapter implements MessageHandler
     private void on(final NodeDrainingDecoder event)
     {
         final boolean wasDraining = isDraining;
-        isDraining = event.isDraining() == BooleanType.TRUE;
+        isDraining = event.isDraining() == BooleanType.TRUE && event.movesInstances() != BooleanType.TRUE;
         if (isDraining && !wasDraining)
         {
-            instances.nodeStopping();
+            instances.nodeStopping(nowNs);
         }
     }
 

@@ -1,37 +1,46 @@
 package io.muster.game.worker;
 
 import io.muster.codecs.AttachSeatDecoder;
-import io.muster.codecs.DetachSeatDecoder;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.SeatAckDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.PlayPublisher;
+import io.muster.game.instance.SeatPackets;
+import io.muster.game.standby.Standbys;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
-/** Passes players' packets to the instances of one worker. */
+import java.nio.ByteOrder;
+
+/** Passes the packets of session nodes to the instances of one worker, and those of game nodes to its standbys. */
 final class PlayAdapter implements MessageHandler
 {
     private static final int PACKET_LIMIT = 256;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AttachSeatDecoder attachSeat = new AttachSeatDecoder();
-    private final DetachSeatDecoder detachSeat = new DetachSeatDecoder();
     private final SeatInputDecoder seatInput = new SeatInputDecoder();
-    private final SeatAckDecoder seatAck = new SeatAckDecoder();
     private final FlushSeatDecoder flushSeat = new FlushSeatDecoder();
 
+    private final SeatPackets packets = new SeatPackets();
     private final RingBuffer fromPlayers;
+    private final Standbys standbys;
     private final InstanceRegistry instances;
     private final PlayPublisher players;
     private long nowNs;
 
-    PlayAdapter(final RingBuffer fromPlayers, final InstanceRegistry instances, final PlayPublisher players)
+    PlayAdapter(
+        final RingBuffer fromPlayers,
+        final InstanceRegistry instances,
+        final Standbys standbys,
+        final PlayPublisher players)
     {
+        this.standbys = standbys;
         this.fromPlayers = fromPlayers;
         this.instances = instances;
         this.players = players;
@@ -48,92 +57,45 @@ final class PlayAdapter implements MessageHandler
     @Override
     public void onMessage(final int typeId, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        final int nodeId = typeId - 1;
-        header.wrap(buffer, index);
-        switch (header.templateId())
+        final int templateId = header.wrap(buffer, index).templateId();
+        final long instanceId = buffer.getLong(index + MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        final Instance instance = instances.byId(instanceId);
+        if (Standbys.isPacket(templateId))
         {
-            case AttachSeatDecoder.TEMPLATE_ID -> on(attachSeat.wrapAndApplyHeader(buffer, index, header));
-            case DetachSeatDecoder.TEMPLATE_ID -> on(detachSeat.wrapAndApplyHeader(buffer, index, header));
-            case SeatInputDecoder.TEMPLATE_ID -> on(nodeId, seatInput.wrapAndApplyHeader(buffer, index, header));
-            case SeatAckDecoder.TEMPLATE_ID -> on(seatAck.wrapAndApplyHeader(buffer, index, header));
-            case FlushSeatDecoder.TEMPLATE_ID -> on(flushSeat.wrapAndApplyHeader(buffer, index, header));
-            default -> throw new IllegalStateException("unexpected packet " + header.templateId());
+            standbys.onPacket(buffer, index, nowNs);
+        }
+        else if (instance != null)
+        {
+            packets.apply(instance, typeId - 1, buffer, index, length, nowNs);
+            if (instance.isClosed())
+            {
+                instances.remove(instance);
+            }
+        }
+        else if (!standbys.keepForTakeover(instanceId, buffer, index, length))
+        {
+            reject(typeId - 1, instanceId, buffer, index);
         }
     }
 
-    private void on(final AttachSeatDecoder packet)
+    /** An instance that has moved away gives no reply. The session node soon sends the packet to its new node. */
+    private void reject(final int nodeId, final long instanceId, final DirectBuffer buffer, final int index)
     {
-        final Instance instance = instances.byId(packet.instanceId());
-        if (instance == null)
+        final RefusalCode code = instances.refusalFor(instanceId);
+        switch (code == RefusalCode.NONE ? 0 : header.templateId())
         {
-            reject(packet.nodeId(), packet.instanceId(), packet.userId(), packet.eventSeq());
-        }
-        else
-        {
-            instance.traffic().attach(packet, nowNs);
-            applyEffects(instance);
-        }
-    }
-
-    private void on(final DetachSeatDecoder packet)
-    {
-        final Instance instance = instances.byId(packet.instanceId());
-        if (instance != null)
-        {
-            instance.traffic().detach(packet.userId(), packet.attachment());
-            applyEffects(instance);
-        }
-    }
-
-    private void on(final int nodeId, final SeatInputDecoder packet)
-    {
-        final Instance instance = instances.byId(packet.instanceId());
-        if (instance == null)
-        {
-            reject(nodeId, packet.instanceId(), packet.userId(), packet.eventSeq());
-        }
-        else
-        {
-            instance.traffic().input(nodeId, packet, nowNs);
-            applyEffects(instance);
-        }
-    }
-
-    private void on(final SeatAckDecoder packet)
-    {
-        final Instance instance = instances.byId(packet.instanceId());
-        if (instance != null)
-        {
-            instance.traffic().ack(packet, nowNs);
-            applyEffects(instance);
-        }
-    }
-
-    private void on(final FlushSeatDecoder packet)
-    {
-        final Instance instance = instances.byId(packet.instanceId());
-        if (instance == null)
-        {
-            players.seatFlushed(packet.nodeId(), packet.instanceId(), packet.userId(), packet.eventSeq());
-        }
-        else
-        {
-            instance.traffic().flush(packet, nowNs);
-            applyEffects(instance);
-        }
-    }
-
-    private void reject(final int nodeId, final long instanceId, final long userId, final long eventSeq)
-    {
-        players.seatRefused(nodeId, instanceId, userId, eventSeq, instances.refusalFor(instanceId));
-    }
-
-    private void applyEffects(final Instance instance)
-    {
-        instance.applyEffects(nowNs);
-        if (instance.isClosed())
-        {
-            instances.remove(instance);
+            case AttachSeatDecoder.TEMPLATE_ID -> players.seatRefused(
+                attachSeat.wrapAndApplyHeader(buffer, index, header).nodeId(), instanceId, attachSeat.userId(),
+                attachSeat.eventSeq(), code);
+            case SeatInputDecoder.TEMPLATE_ID -> players.seatRefused(nodeId, instanceId,
+                seatInput.wrapAndApplyHeader(buffer, index, header).userId(), seatInput.eventSeq(), code);
+            case FlushSeatDecoder.TEMPLATE_ID -> players.seatFlushed(
+                flushSeat.wrapAndApplyHeader(buffer, index, header).nodeId(), instanceId, flushSeat.userId(),
+                flushSeat.eventSeq());
+            default ->
+            {
+                // No other packet has a reply.
+            }
         }
     }
 }

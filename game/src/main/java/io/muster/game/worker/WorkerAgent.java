@@ -8,6 +8,7 @@ import io.muster.game.instance.TickWheel;
 import io.muster.game.output.BufferPool;
 import io.muster.game.progress.SlowestInstances;
 import io.muster.game.progress.WorkerProgress;
+import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreClient;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.Agent;
@@ -39,6 +40,7 @@ public final class WorkerAgent implements Agent
     private final InstanceRegistry instances;
     private final MasterAdapter fromMaster;
     private final PlayAdapter fromPlayers;
+    private final Standbys standbys;
     private final TickLateness tickLateness;
     private final SlowestInstances slowest = new SlowestInstances();
     private long windowEndNs;
@@ -68,8 +70,12 @@ public final class WorkerAgent implements Agent
             .map((type) -> new TickWheel(type, clock, host.counters(), progress))
             .toArray(TickWheel[]::new);
         instances = new InstanceRegistry(wheels, host, progress);
-        fromMaster = new MasterAdapter(channel.events(), instances, host, new InstanceStarter(instances, host, loader));
-        fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, host.players());
+        standbys = new Standbys(host, instances, channel.toPlayers(), loader);
+        fromMaster = new MasterAdapter(
+            channel.events(), instances, host,
+            new InstanceStarter(instances, host, loader, (instance) -> standbys.onStarted(instance, clock.nanoTime())),
+            standbys);
+        fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, standbys, host.players());
         final long nowNs = clock.nanoTime();
         tickLateness = new TickLateness(counters, index, nowNs);
         windowEndNs = nowNs + WINDOW_NS;
@@ -97,10 +103,13 @@ public final class WorkerAgent implements Agent
         }
 
         final long nowNs = clock.nanoTime();
-        return Math.max(planTick(nowNs), tickedNs + POLL_NS - nowNs);
+        return Math.max(Math.min(planTick(nowNs), standbys.untilPollNs(nowNs)), tickedNs + POLL_NS - nowNs);
     }
 
-    /** Publishes the time of the next tick, for which the game agent must have read the inputs. Returns the wait. */
+    /**
+     * Publishes the time of the next tick, for which the game agent must have read the inputs. Returns the wait. The
+     * outputs of a pair wait for its packets, so those must always be read at once.
+     */
     private long planTick(final long nowNs)
     {
         long untilNs = Long.MAX_VALUE;
@@ -108,7 +117,7 @@ public final class WorkerAgent implements Agent
         {
             untilNs = Math.min(untilNs, wheel.untilNextTickNs(nowNs));
         }
-        progress.planTick(nowNs + Math.min(untilNs, WINDOW_NS));
+        progress.planTick(nowNs + Math.min(untilNs, standbys.isEmpty() ? WINDOW_NS : 0));
         return untilNs;
     }
 
@@ -143,6 +152,7 @@ public final class WorkerAgent implements Agent
                 tickedNs = nowNs;
             }
         }
+        standbys.poll(nowNs);
         if (ticked > 0)
         {
             planTick(nowNs);

@@ -63,6 +63,10 @@ public final class InstanceCommand implements Callable<Integer>
     @Option(names = "--games", paramLabel = "JAR", split = ",", description = "jars of games that are not Muster's")
     private List<Path> games = List.of();
 
+    @Option(names = "--also", paramLabel = "CAPTURE",
+        description = "the capture of another game node on which the instance has run; may be repeated")
+    private List<Path> otherCaptures = new ArrayList<>();
+
     @Option(names = "--salvage", description = "continue after corrupt or missing data, from the next captured state")
     private boolean isSalvage;
 
@@ -81,6 +85,7 @@ public final class InstanceCommand implements Callable<Integer>
         {
             return list();
         }
+        otherCaptures.forEach(replay::also);
         if (isSalvage)
         {
             replay.salvage();

@@ -1,8 +1,6 @@
 package io.muster.replay.instance;
 
-import io.muster.codecs.CaptureWay;
 import io.muster.codecs.GameTickedDecoder;
-import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.GameType;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
@@ -17,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Replays one instance from the capture of its game node, in the caller's thread. In a unit test, or under a debugger:
@@ -28,10 +27,8 @@ import java.util.function.Consumer;
  */
 public final class InstanceReplay
 {
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final GameTickedDecoder any = new GameTickedDecoder();
     private final List<String> notes = new ArrayList<>();
-    private final Path capture;
+    private final List<Path> captures = new ArrayList<>();
     private final long instanceId;
     private final Collection<GameType> types;
     private long toTick = Long.MAX_VALUE;
@@ -39,6 +36,10 @@ public final class InstanceReplay
     private Consumer<String> storeSteps = (line) -> {};
     private JournalReplay rerun;
     private DeterminismCheck determinismCheck;
+    private JournalPart part;
+
+    /** The last tick of the present part that counts. A primary may have run further before its standby took over. */
+    private long partToTick;
     private long messages;
     private boolean isPassed;
     private long firstTick;
@@ -53,14 +54,21 @@ public final class InstanceReplay
     /** @param types must include the game of the instance. */
     public InstanceReplay(final Path capture, final long instanceId, final Collection<GameType> types)
     {
-        this.capture = capture;
         this.instanceId = instanceId;
         this.types = types;
+        also(capture);
+    }
+
+    /** Adds the capture of another game node on which the instance has run. */
+    public InstanceReplay also(final Path capture)
+    {
         if (!CaptureReader.isCapture(capture))
         {
             throw ErrorCode.NO_LOG.exception(Files.isDirectory(capture) ?
                 capture + " is not a capture: it has no file that ends in .cq4" : capture + " does not exist");
         }
+        captures.add(capture);
+        return this;
     }
 
     /** Sets the last tick to replay. */
@@ -92,6 +100,30 @@ public final class InstanceReplay
      */
     public InstanceReplay run()
     {
+        final List<JournalPart> parts = new ArrayList<>(JournalPart.of(captures, instanceId, isSalvaged));
+        if (parts.isEmpty())
+        {
+            parts.add(new JournalPart(captures.get(0), 0, 0));
+        }
+        for (int i = 0; i < parts.size(); i++)
+        {
+            final boolean isLast = i + 1 == parts.size() || parts.get(i + 1).firstTick() > toTick;
+            part = parts.get(i);
+            partToTick = isLast ? toTick : parts.get(i + 1).firstTick();
+            runPart();
+            if (isLast || rerun.difference() != null)
+            {
+                break;
+            }
+            notes.add("tick " + firstTick + " to " + rerun.tick() + " in " + part.capture() + ": identical; the " +
+                "journal continues at tick " + partToTick + " in " + parts.get(i + 1).capture());
+        }
+        return this;
+    }
+
+    private void runPart()
+    {
+        messages = 0;
         rerun = new JournalReplay(types, storeSteps);
         read(this::take);
         if (messages == 0 && isPassed)
@@ -100,7 +132,7 @@ public final class InstanceReplay
         }
         if (messages == 0)
         {
-            throw ErrorCode.NO_INSTANCE.exception("instance " + instanceId + " is not in " + capture +
+            throw ErrorCode.NO_INSTANCE.exception("instance " + instanceId + " is not in " + part.capture() +
                 "; muster replay instance without --instance lists those that are");
         }
         if (rerun.game() == null && rerun.difference() == null && rerun.startFailure() != null)
@@ -117,27 +149,14 @@ public final class InstanceReplay
             determinismCheck = new DeterminismCheck(types);
             read(this::applyTwice);
         }
-        return this;
     }
 
-    private interface JournalHandler
+    /** Passes the present part of the journal to a handler, until it returns false. */
+    private void read(final Predicate<CaptureReader> handler)
     {
-        boolean onMessage(CaptureReader reader);
-    }
-
-    /** Passes the instance's journal to a handler, until it returns false. */
-    private void read(final JournalHandler handler)
-    {
-        try (CaptureReader reader = new CaptureReader(capture, isSalvaged))
+        try (CaptureReader reader = new CaptureReader(part.capture(), isSalvaged))
         {
-            boolean hasNext = true;
-            while (hasNext && reader.next())
-            {
-                if (reader.direction() == CaptureWay.JOURNAL && reader.captured().peer() == instanceId)
-                {
-                    hasNext = handler.onMessage(reader);
-                }
-            }
+            part.read(reader, instanceId, handler);
             if (reader.corruption() != null && !isSalvaged && rerun.difference() == null)
             {
                 throw ErrorCode.LOG_CORRUPT.exception(reader.corruption() + " (--salvage continues after it)");
@@ -151,10 +170,8 @@ public final class InstanceReplay
 
     private boolean take(final CaptureReader reader)
     {
-        header.wrap(reader.buffer(), reader.offset());
-        any.wrap(reader.buffer(), reader.offset() + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(),
-            header.version());
-        if (any.tick() > toTick)
+        final GameTickedDecoder any = JournalPart.stepOf(reader);
+        if (any.tick() > partToTick)
         {
             isPassed = true;
             rerun.finish(reader.buffer(), reader.offset());

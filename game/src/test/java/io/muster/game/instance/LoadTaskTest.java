@@ -1,4 +1,4 @@
-package io.muster.game.worker;
+package io.muster.game.instance;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.muster.game.worker;
+package io.muster.game.instance;
 
 import java.util.concurrent.FutureTask;
 
@@ -7,7 +7,7 @@ public final class LoadTask extends FutureTask<Void>
 {
     private final long instanceId;
 
-    LoadTask(final long instanceId, final Runnable load)
+    public LoadTask(final long instanceId, final Runnable load)
     {
         super(load, null);
         this.instanceId = instanceId;

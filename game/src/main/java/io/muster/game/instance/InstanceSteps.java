@@ -1,0 +1,54 @@
+package io.muster.game.instance;
+
+import io.muster.codecs.StepKind;
+import io.muster.game.WriteOutcome;
+import io.muster.game.store.SeatOffer;
+import org.agrona.DirectBuffer;
+
+/**
+ * Receives all that changes an instance, before the instance acts on it. A standby that repeats these steps has the
+ * same game, the same seats and the same outputs.
+ */
+public interface InstanceSteps
+{
+    /** The receiver for an instance without a standby. */
+    InstanceSteps NONE = new InstanceSteps()
+    {
+    };
+
+    /** Precedes each step, and anything else that the instance emits. */
+    default void onTime(final long nowNs)
+    {
+    }
+
+    /** A step that the schema describes by its kind. */
+    default void onStep(final StepKind kind, final long id, final long number, final String text)
+    {
+    }
+
+    /** A packet of a session node. */
+    default void onPacket(final DirectBuffer packet, final int offset, final int length)
+    {
+    }
+
+    /** The game is about to decide on a player. */
+    default void onJoin(final SeatOffer offer, final boolean isLoaded)
+    {
+    }
+
+    /** The outcome of a write, or with the number 0 of a release. */
+    default void onOutcome(final long fence, final WriteOutcome outcome)
+    {
+    }
+
+    /** A tick has ended, and its outputs are flushed. */
+    default void onTicked()
+    {
+    }
+
+    /** True while the instance must not tick. */
+    default boolean isStalled()
+    {
+        return false;
+    }
+}

@@ -1,0 +1,227 @@
+package io.muster.game.instance;
+
+import io.muster.codecs.InstanceStepDecoder;
+import io.muster.codecs.SeatReason;
+import io.muster.game.LeaveReason;
+import io.muster.game.WriteOutcome;
+import io.muster.game.jar.JarVersion;
+import io.muster.game.journal.CopiedState;
+import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.GameRunner;
+import io.muster.game.store.SeatOffer;
+import io.muster.game.store.SharedAccounts;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.stream.IntStream;
+
+/**
+ * An instance as one of two copies: the operations by which it gets a standby, follows a primary, takes over, or is
+ * dropped. Owned by the worker's thread.
+ */
+public final class Replica
+{
+    public final Instance instance;
+
+    /** Null if the game does not use the store. */
+    public final SharedAccounts accounts;
+
+    private final OutputHash hash = new OutputHash();
+    private final UnsafeBuffer snapshot = new UnsafeBuffer(0, 0);
+    private final ExpandableArrayBuffer scratch;
+
+    /** @param scratch takes snapshots; shared by the replicas of a worker. */
+    public Replica(final Instance instance, final ExpandableArrayBuffer scratch)
+    {
+        this.instance = instance;
+        this.scratch = scratch;
+        accounts = instance.accounts == null ? null : new SharedAccounts(instance.accounts);
+    }
+
+    public GameRunner runner()
+    {
+        return instance.runner;
+    }
+
+    /** True if the game runs and no input is queued, as after each tick that the game has not skipped. */
+    public boolean canSeed()
+    {
+        return instance.isRunning() &&
+            IntStream.range(0, instance.seats.places()).mapToObj(instance.seats::at)
+            .noneMatch((seat) -> seat.isPlaying() && seat.inputsQueued() > 0);
+    }
+
+    /** Returns the checksum of the game's jar. */
+    public long version()
+    {
+        return JarVersion.checksumOf(instance.prepared.game());
+    }
+
+    /** Passes all later steps to a receiver, or with {@link InstanceSteps#NONE} to nobody. */
+    public void recordTo(final InstanceSteps steps)
+    {
+        instance.steps = steps;
+    }
+
+    /** Starts or stops the hash of outputs. Both copies start it at the seed. */
+    public void hashOutputs(final boolean isOn)
+    {
+        instance.actions.hash = isOn ? hash : null;
+    }
+
+    /** Returns the hash of the outputs since the last call, and of the numbers of all seats. */
+    public long takeOutputHash()
+    {
+        for (int i = 0; i < instance.seats.places(); i++)
+        {
+            final Seat seat = instance.seats.at(i);
+            if (seat.isTaken())
+            {
+                hash.add(seat.userId).add(seat.appliedInputSeq).add(seat.outputs.lastSeq()).add(seat.states.lastSeq())
+                    .add(seat.isPlaying() ? i : ~i);
+            }
+        }
+        return hash.add(instance.isRunning() ? 1 : 0).take();
+    }
+
+    /** Returns the hash of the game's state, which is never 0. To be called right after {@link #takeOutputHash}. */
+    public long stateHash()
+    {
+        final DirectBuffer bytes = snapshot();
+        hash.add(runner().stage().random().state()).add(runner().writeCount());
+        return (bytes == null ? hash : hash.add(bytes, 0, bytes.capacity())).take() | 1;
+    }
+
+    /** Returns a snapshot of the game as a whole buffer, which is valid until the next one; or null. */
+    public DirectBuffer snapshot()
+    {
+        final int length = runner().snapshot(scratch, 0);
+        if (length < 0 || length > scratch.capacity())
+        {
+            return null;
+        }
+        snapshot.wrap(scratch, 0, length);
+        return snapshot;
+    }
+
+    /** Returns the state of the game with one of its snapshots. */
+    public CopiedState state(final DirectBuffer gameSnapshot)
+    {
+        return CopiedState.of(instance.id(), runner(), instance.prepared.checksum(), gameSnapshot);
+    }
+
+    /** Sends all that the instance emits from now on to other receivers. */
+    public void connect(final InstanceHost.Ports ports)
+    {
+        instance.seats.count(-1);
+        instance.host.connect(ports);
+        instance.seats.count(1);
+    }
+
+    /** Starts a new instance as a standby, whose seats follow. Returns false if the game throws. */
+    public boolean restore(final CopiedState state)
+    {
+        if (accounts != null)
+        {
+            accounts.follow();
+        }
+        final boolean isRestored = state.restore(runner());
+        instance.seats.clearBroadcasts();
+        hashOutputs(true);
+        return isRestored;
+    }
+
+    /** Repeats an offer on which the game of the primary has decided. */
+    public void join(final SeatOffer offer, final long nowNs)
+    {
+        if (offer.fence() == 0)
+        {
+            instance.joinAsOffered(offer, nowNs);
+        }
+        else
+        {
+            accounts.joinLoaded(offer, nowNs);
+        }
+    }
+
+    /** Repeats the outcome of a write or a release. */
+    public void onOutcome(final long fence, final WriteOutcome outcome)
+    {
+        instance.onOutcome(fence, outcome);
+    }
+
+    /** Repeats a step that the primary has passed to {@link InstanceSteps#onStep}. */
+    public void repeat(final InstanceStepDecoder step, final long nowNs)
+    {
+        switch (step.kind())
+        {
+            case TICK -> instance.tick(step.id(), step.number() != 0, nowNs);
+            case VACATE -> instance.vacate(step.id(), MessageConverter.reason((int)step.number()), nowNs);
+            case END -> instance.end(SeatReason.get((short)step.number()), step.text(), nowNs);
+            case NODE_GONE -> instance.onNodeGone((int)step.id(), nowNs);
+            case NODE_STOPPING -> instance.nodeStopping(nowNs);
+            case LOAD -> accounts.onLoad(step.id(), step.number());
+            default -> instance.applyEffects(nowNs);
+        }
+    }
+
+    /**
+     * Makes a standby the primary. The players may lack any unacknowledged output, so all are sent again.
+     *
+     * @param shiftNs the time of this node less that of the last step.
+     */
+    public void takeOver(final InstanceHost.Ports ports, final long shiftNs, final long nowNs)
+    {
+        connect(ports);
+        hashOutputs(false);
+        instance.game.takeOver(ports.journal(), runner());
+        instance.reports.markUnsent();
+        if (accounts != null)
+        {
+            accounts.takeOver();
+        }
+        for (int i = 0; i < instance.seats.places(); i++)
+        {
+            final Seat seat = instance.seats.at(i);
+            seat.end.sinceNs += shiftNs;
+            seat.nextReplyNs = nowNs;
+            seat.rewind(nowNs);
+        }
+    }
+
+    /**
+     * Applies what the former primary may have missed: departures and lost connections.
+     *
+     * @param attached for each user that the master has in the instance, 1 if it has a connection and else 0.
+     */
+    public void reconcile(final Long2LongHashMap attached, final long nowNs)
+    {
+        for (int i = 0; i < instance.seats.places(); i++)
+        {
+            final Seat seat = instance.seats.at(i);
+            if (seat.isTaken() && !attached.containsKey(seat.userId))
+            {
+                instance.vacate(seat.userId, LeaveReason.USER_GONE, nowNs);
+            }
+            else if (seat.isTaken() && attached.get(seat.userId) == 0)
+            {
+                instance.traffic().detach(seat.userId, seat.attachment);
+            }
+        }
+        instance.applyEffects(nowNs);
+    }
+
+    /** Frees the instance without a call of its game, since the other node has it. @param muted sends nothing. */
+    public void drop(final InstanceHost.Ports muted, final long nowNs)
+    {
+        recordTo(InstanceSteps.NONE);
+        connect(muted);
+        if (accounts != null)
+        {
+            accounts.leave();
+        }
+        instance.close(nowNs);
+    }
+}

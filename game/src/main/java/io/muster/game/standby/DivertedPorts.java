@@ -1,0 +1,68 @@
+package io.muster.game.standby;
+
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.instance.InstanceCounters;
+import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.MasterPublisher;
+import io.muster.game.instance.PlayPublisher;
+import io.muster.game.journal.Journal;
+import io.muster.game.stream.EventRecorder;
+import io.muster.node.status.Counters;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+
+/** Receivers for instances whose output must not leave the node at once. The caller drains them after each use. */
+final class DivertedPorts
+{
+    private static final int HELD_RING_BYTES = 1 << 20;
+    private static final int MUTED_RING_BYTES = 1 << 16;
+
+    final InstanceHost.Ports ports;
+
+    private final RingBuffer ring;
+
+    private DivertedPorts(final RingBuffer ring, final InstanceHost.Ports ports)
+    {
+        this.ring = ring;
+        this.ports = ports;
+        ports.master().incarnation(HeldOutput.COMMAND);
+        ports.master().level(MessageHeaderEncoder.SCHEMA_VERSION);
+    }
+
+    /** Returns the ports of primaries, which pass packets, commands and events to {@link #drain}. */
+    static DivertedPorts held(final InstanceHost host)
+    {
+        final RingBuffer ring = ring(HELD_RING_BYTES);
+        return new DivertedPorts(ring, new InstanceHost.Ports(
+            new MasterPublisher(ring), new PlayPublisher(ring, host.counters()), host.journal(),
+            host.events().holdingIn(ring, HeldOutput.EVENT), host.counters(), host.failures()));
+    }
+
+    /** Returns the ports of standbys, which pass only commands to {@link #drain}. They count and report nothing. */
+    static DivertedPorts muted()
+    {
+        final RingBuffer ring = ring(MUTED_RING_BYTES);
+        final InstanceCounters unread = new InstanceCounters(new Counters());
+        return new DivertedPorts(ring, new InstanceHost.Ports(new MasterPublisher(ring), PlayPublisher.muted(unread),
+            Journal.off(), EventRecorder.OFF, unread, (failure) -> {}));
+    }
+
+    /** Passes each message to a handler, with the id of its session node or a type of {@link HeldOutput}. */
+    void drain(final MessageHandler handler)
+    {
+        while (!ports.master().sendWaiting() || ring.size() > 0)
+        {
+            ring.read(handler);
+        }
+    }
+
+    private static RingBuffer ring(final int bytes)
+    {
+        return new OneToOneRingBuffer(new UnsafeBuffer(
+            BufferUtil.allocateDirectAligned(bytes + RingBufferDescriptor.TRAILER_LENGTH, Long.BYTES)));
+    }
+}

@@ -1,0 +1,125 @@
+package io.muster.game.standby;
+
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableRingBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.MessageHandler;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+
+/** All that a primary has emitted and its standby may lack the steps for: packets, commands, events and writes. */
+final class HeldOutput implements Executor
+{
+    /** The types of entries, beside the ids of session nodes. */
+    static final int COMMAND = Integer.MAX_VALUE - 1;
+    static final int EVENT = Integer.MAX_VALUE - 2;
+    private static final int WRITES = Integer.MAX_VALUE - 3;
+
+    /** An entry consists of a position in the stream of steps, a type, and a message or a number of writes. */
+    private static final int TYPE_OFFSET = Long.BYTES;
+    private static final int MESSAGE_OFFSET = 2 * Long.BYTES;
+
+    private final ExpandableRingBuffer entries = new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
+    private final ExpandableRingBuffer.MessageConsumer release = this::release;
+    private final MessageHandler hold = this::hold;
+    private final Queue<Runnable> writes = new ArrayDeque<>();
+    private final StandbyContext context;
+    private int newWrites;
+    private long position;
+    private boolean dropsPackets;
+
+    HeldOutput(final StandbyContext context)
+    {
+        this.context = context;
+    }
+
+    /** Holds a load, a write or a release. {@link #collect} follows. */
+    @Override
+    public void execute(final Runnable write)
+    {
+        writes.add(write);
+        newWrites++;
+    }
+
+    /**
+     * Takes what the instance has emitted since the last call.
+     *
+     * @param stepsEnd the position after the steps that have caused it.
+     * @return true if there was anything.
+     */
+    boolean collect(final long stepsEnd)
+    {
+        position = stepsEnd;
+        final int sizeBefore = entries.size();
+        context.held().drain(hold);
+        if (newWrites > 0)
+        {
+            context.scratch.putInt(MESSAGE_OFFSET, newWrites);
+            append(WRITES, Integer.BYTES);
+            newWrites = 0;
+        }
+        return entries.size() > sizeBefore;
+    }
+
+    /** Drops later packets, which their senders repeat. So a long wait for the master needs little memory. */
+    void dropPackets()
+    {
+        dropsPackets = true;
+    }
+
+    private void hold(final int typeId, final DirectBuffer message, final int index, final int length)
+    {
+        if (!dropsPackets || typeId >= EVENT)
+        {
+            context.scratch.putBytes(MESSAGE_OFFSET, message, index, length);
+            append(typeId, length);
+        }
+    }
+
+    private void append(final int typeId, final int length)
+    {
+        context.scratch.putLong(0, position);
+        context.scratch.putInt(TYPE_OFFSET, typeId);
+        entries.append(context.scratch, 0, MESSAGE_OFFSET + length);
+    }
+
+    /** Sends all that the steps before a position have caused. */
+    void releaseUpTo(final long applied)
+    {
+        position = applied;
+        entries.consume(release, Integer.MAX_VALUE);
+    }
+
+    private boolean release(final MutableDirectBuffer entry, final int offset, final int length, final int headOffset)
+    {
+        if (entry.getLong(offset) > position)
+        {
+            return false;
+        }
+        final int typeId = entry.getInt(offset + TYPE_OFFSET);
+        final int index = offset + MESSAGE_OFFSET;
+        switch (typeId)
+        {
+            case COMMAND -> context.host.master().forward(entry, index, length - MESSAGE_OFFSET);
+            case EVENT -> context.host.events().forward(entry, index, length - MESSAGE_OFFSET);
+            case WRITES -> releaseWrites(entry.getInt(index));
+            default -> context.host.players().forward(typeId, entry, index, length - MESSAGE_OFFSET);
+        }
+        return true;
+    }
+
+    private void releaseWrites(final int count)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            writes.remove().run();
+        }
+    }
+
+    boolean isEmpty()
+    {
+        return entries.isEmpty();
+    }
+}

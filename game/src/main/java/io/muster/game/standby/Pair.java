@@ -1,0 +1,10 @@
+package io.muster.game.standby;
+
+/**
+ * The pairing of an instance with its standby, as one of the two nodes sees it.
+ *
+ * @param peerId the other node.
+ */
+record Pair(long instanceId, long epoch, int peerId)
+{
+}

@@ -1,0 +1,69 @@
+package io.muster.game.standby;
+
+import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.InstanceRegistry;
+import io.muster.game.instance.Replica;
+import io.muster.game.instance.SeatPackets;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+
+import java.util.concurrent.Executor;
+
+/** The objects that the primaries and standbys of one worker share. */
+final class StandbyContext
+{
+    /** Limit of the steps that one node of a pair keeps for the other. Beyond it the pair ends. */
+    static final int STREAM_BYTES_MAX = 32 << 20;
+
+    final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
+    final SeatPackets packets = new SeatPackets();
+    final InstanceHost host;
+    final InstanceRegistry instances;
+    final PairMessages messages;
+    final Executor loader;
+    final long timeoutNs;
+
+    /** The primary whose instance was called last. Its output may still be in {@link #held}. */
+    private Primary current;
+    private DivertedPorts held;
+    private DivertedPorts muted;
+
+    StandbyContext(
+        final InstanceHost host, final InstanceRegistry instances, final RingBuffer toPeers, final Executor loader)
+    {
+        this.host = host;
+        this.instances = instances;
+        this.loader = loader;
+        messages = new PairMessages(toPeers, host);
+        timeoutNs = host.limits().standbyTimeoutNs();
+    }
+
+    /** Lets the last primary take its output, before another is called. @param next null for none. */
+    void switchTo(final Primary next)
+    {
+        if (current != next && current != null)
+        {
+            current.collect();
+        }
+        current = next;
+    }
+
+    DivertedPorts held()
+    {
+        held = held == null ? DivertedPorts.held(host) : held;
+        return held;
+    }
+
+    DivertedPorts muted()
+    {
+        muted = muted == null ? DivertedPorts.muted() : muted;
+        return muted;
+    }
+
+    /** Frees an instance that the other node has, without a trace on this node. */
+    void drop(final Replica replica, final long nowNs)
+    {
+        replica.drop(muted().ports, nowNs);
+        muted().drain((typeId, command, index, length) -> {});
+    }
+}

@@ -1,0 +1,92 @@
+package io.muster.game.standby;
+
+import io.muster.codecs.InstanceStepEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.StandbyHoldingEncoder;
+import io.muster.codecs.StandbyOutcomeEncoder;
+import io.muster.codecs.StandbyPlayerEncoder;
+import io.muster.codecs.StepKind;
+import io.muster.game.Account;
+import io.muster.game.Player;
+import io.muster.game.WriteOutcome;
+import io.muster.game.instance.Replica;
+import io.muster.game.instance.SeatSeeds;
+import io.muster.game.journal.CopiedState;
+import io.muster.game.journal.MessageConverter;
+import io.muster.game.journal.TicketConverter;
+import io.muster.game.output.StepBuffer;
+import io.muster.game.runner.GameRunner;
+import io.muster.game.store.SeatOffer;
+
+/** Encodes the seed and the steps of a primary. Packets and ticks allocate nothing. */
+final class StepWriter
+{
+    private final InstanceStepEncoder step = new InstanceStepEncoder();
+    private final StepBuffer out;
+
+    StepWriter(final StepBuffer out)
+    {
+        this.out = out;
+    }
+
+    void step(final StepKind kind, final long id, final long number, final String text)
+    {
+        step.wrapAndApplyHeader(out.buffer(), out.next(), out.header()).id(id).number(number).kind(kind);
+        out.commit((text.isEmpty() ? step.putText(out.buffer(), 0, 0) : step.text(text)).limit());
+    }
+
+    /** Writes all that a standby needs to continue from here. To be called right after a tick. */
+    void seed(final Replica replica, final CopiedState state)
+    {
+        final GameRunner runner = replica.runner();
+        step(StepKind.SEED, replica.version(), 0, "");
+        out.append(state.message(), 0, state.message().capacity());
+        for (int seat = 0; seat < runner.setup().seatsMax(); seat++)
+        {
+            if (runner.occupant(seat) != null)
+            {
+                player(new SeatOffer(seat, runner.occupant(seat), 0, 0), false);
+            }
+        }
+        step(StepKind.RESTORE, 0, 0, "");
+        SeatSeeds.write(replica.instance, out);
+        if (replica.accounts != null)
+        {
+            replica.accounts.seed(
+                () -> new StandbyHoldingEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header()),
+                out::commit);
+            replica.accounts.visitLoads((accountId, fence) -> step(StepKind.LOAD, accountId, fence, ""));
+        }
+        runner.visitOutcomes((outcome, userId) -> outcome(0, userId, outcome));
+    }
+
+    void player(final SeatOffer offer, final boolean isLoaded)
+    {
+        final Player player = offer.player();
+        final Account account = player.account();
+        final StandbyPlayerEncoder message = new StandbyPlayerEncoder()
+            .wrapAndApplyHeader(out.buffer(), out.next(), out.header())
+            .userId(player.userId()).partyId(player.partyId()).team((short)player.team()).accountId(account.id())
+            .guildId(player.guild().id()).guildRank((short)player.guild().rank())
+            .eventSeq(offer.eventSeq()).fence(isLoaded ? offer.fence() : 0).place(offer.seat());
+        final StandbyPlayerEncoder.BalancesEncoder balances = message.balancesCount(account.balances().size());
+        account.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+        final StandbyPlayerEncoder.DocumentsEncoder documents = message.documentsCount(account.documents().size());
+        account.documents().forEach((it) -> documents.next().collection(Keyword.of(it.collection()))
+            .version(it.version()).name(it.name()).putContents(it.contents(), 0, it.contents().capacity()));
+        final byte[] ticket = TicketConverter.toJournal(player.ticket());
+        out.commit(message.name(player.name()).putJoinData(player.joinData(), 0, player.joinData().capacity())
+            .putTicket(ticket, 0, ticket.length).limit());
+    }
+
+    void outcome(final long fence, final long userId, final WriteOutcome outcome)
+    {
+        final StandbyOutcomeEncoder message = new StandbyOutcomeEncoder()
+            .wrapAndApplyHeader(out.buffer(), out.next(), out.header())
+            .fence(fence).userId(userId).number(outcome.number()).accountId(outcome.accountId())
+            .version(outcome.version()).code(MessageConverter.code(outcome.cause()));
+        final StandbyOutcomeEncoder.BalancesEncoder balances = message.balancesCount(outcome.balances().size());
+        outcome.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+        out.commit(message.limit());
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Runs an instance on two nodes. The primary streams its steps to the standby, which repeats them and sends nothing.
+ * What a step emits leaves the primary only after the standby has applied that step. See "Standbys" in
+ * docs/survival.md.
+ * <p>
+ * A worker's thread owns all objects here. They receive the master's events about pairs, StandbySteps and StandbyAck,
+ * and never decide a takeover: only the master does.
+ */
+package io.muster.game.standby;

@@ -1,0 +1,185 @@
+package io.muster.game.store;
+
+import io.muster.codecs.StandbyHoldingDecoder;
+import io.muster.codecs.StandbyHoldingEncoder;
+import org.agrona.collections.LongLongConsumer;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The accounts of an instance between two nodes: their seed, the gate of the primary, and the change of roles. */
+public final class SharedAccounts
+{
+    /** The seat of a holding whose player has left, and to which the game may still write. */
+    private static final int DEPARTED = -1;
+
+    /** The seat of a holding that only waits for outcomes. */
+    private static final int FORGOTTEN = -2;
+
+    /** A standby is not told of the loads that fail, so it forgets the oldest. */
+    private static final int LOADS_MAX = 2_048;
+
+    /** In a standby: the account of each fence that the primary loads, and that has not joined. */
+    private final Map<Long, Long> loads = new LinkedHashMap<>();
+    private final InstanceAccounts accounts;
+    private final SeatWrites writes;
+    private final StoreChannel channel;
+    private AtomicBoolean isSynced = new AtomicBoolean();
+
+    public SharedAccounts(final InstanceAccounts accounts)
+    {
+        this.accounts = accounts;
+        writes = accounts.writes;
+        channel = accounts.client.channel;
+    }
+
+    /** Sets if a standby may continue the seats. If so, the end of this process does not release their documents. */
+    public void share(final boolean isShared)
+    {
+        final List<Holding> holdings = Stream.concat(holdings().keySet().stream(), accounts.loadingHoldings()).toList();
+        final AtomicBoolean done = new AtomicBoolean();
+        isSynced = done;
+        accounts.isShared = isShared;
+        channel.submit((agent) ->
+        {
+            holdings.forEach((holding) -> agent.share(holding, isShared));
+            agent.afterSync(() -> done.set(true));
+        });
+    }
+
+    /** True once the last {@link #share} is on the disk. */
+    public boolean isSynced()
+    {
+        return isSynced.get();
+    }
+
+    /** Passes later writes and releases through a gate. */
+    public void gate(final Executor gate)
+    {
+        writes.gate = gate;
+    }
+
+    /** Passes later loads through a gate. */
+    public void gateLoads(final Executor gate)
+    {
+        accounts.loadGate = gate;
+    }
+
+    /** Passes the account and the fence of each running load to a visitor, for a seed. */
+    public void visitLoads(final LongLongConsumer visitor)
+    {
+        accounts.loadingHoldings().forEach((holding) -> visitor.accept(holding.owner, holding.fence));
+    }
+
+    /** Notes that the primary of this standby loads an account, which makes its seat the holder of the documents. */
+    public void onLoad(final long accountId, final long fence)
+    {
+        loads.put(fence, accountId);
+        if (loads.size() > LOADS_MAX)
+        {
+            loads.remove(loads.keySet().iterator().next());
+        }
+    }
+
+    /** Offers a player whose account the primary of this standby has loaded. */
+    public void joinLoaded(final SeatOffer offer, final long nowNs)
+    {
+        loads.remove(offer.fence());
+        accounts.joinLoaded(offer, nowNs);
+    }
+
+    /** Encodes each holding for a seed. @param next returns the encoder for another message. */
+    public void seed(final Supplier<StandbyHoldingEncoder> next, final IntConsumer commit)
+    {
+        holdings().forEach((holding, seat) -> commit.accept(next.get().accountId(holding.owner).fence(holding.fence)
+            .writeCount(holding.writeCount).outcomeCount(holding.outcomeCount).seat(seat.shortValue()).limit()));
+    }
+
+    /** Returns each holding with its seat. Those of departed players are in the order of their departure. */
+    private Map<Holding, Integer> holdings()
+    {
+        final Map<Holding, Integer> seats = new LinkedHashMap<>();
+        accounts.departed.values().forEach((holding) -> seats.put(holding, DEPARTED));
+        for (int seat = 0; seat < accounts.bySeat.length; seat++)
+        {
+            if (accounts.bySeat[seat] != null)
+            {
+                seats.put(accounts.bySeat[seat], seat);
+            }
+        }
+        writes.unresolved.forEach((holding) -> seats.putIfAbsent(holding, FORGOTTEN));
+        return seats;
+    }
+
+    /** Makes these the accounts of a standby, which keeps its writes. */
+    public void follow()
+    {
+        writes.gate = null;
+    }
+
+    /** Adds a holding of a seed. */
+    public void on(final StandbyHoldingDecoder message)
+    {
+        final Holding holding = accounts.newHolding(message.accountId(), message.fence());
+        holding.writeCount = message.writeCount();
+        holding.outcomeCount = message.outcomeCount();
+        if (message.seat() >= 0)
+        {
+            accounts.bySeat[message.seat()] = holding;
+        }
+        else if (message.seat() == DEPARTED)
+        {
+            accounts.departed.put(holding.owner, holding);
+        }
+        if (holding.outcomeCount < holding.writeCount)
+        {
+            writes.unresolved.add(holding);
+        }
+    }
+
+    /** True if the standby has each write that has no outcome. */
+    public boolean isComplete()
+    {
+        return writes.areAllKept();
+    }
+
+    /** True if this node could not take the writes of its standby. */
+    public boolean isOverloaded()
+    {
+        return accounts.client.keptBytes > SeatWrites.KEPT_BYTES_MAX || accounts.hasHoldings && !channel.hasSpool;
+    }
+
+    /** Continues the seats on this node, repeats the writes without an outcome, and releases unfinished loads. */
+    public void takeOver()
+    {
+        writes.gate = Runnable::run;
+        holdings().forEach((holding, seat) -> writes.adopt(holding, seat >= 0));
+        loads.forEach((fence, accountId) -> release(accounts.newHolding(accountId, fence)));
+        loads.clear();
+    }
+
+    private void release(final Holding unseated)
+    {
+        channel.submitWrite(SeatWrites.OVERHEAD_BYTES, (agent) ->
+        {
+            agent.adopt(unseated, WriteMessages.LAST_NUMBER - 1, true);
+            agent.release(unseated);
+        });
+    }
+
+    /** Leaves the seats to the other node. No document is released, except by the loads of this node. */
+    public void leave()
+    {
+        final Set<Holding> holdings = holdings().keySet();
+        holdings.forEach(writes::discardKept);
+        writes.gate = (task) -> {};
+        channel.submit((agent) -> holdings.forEach(agent::forget));
+    }
+}
