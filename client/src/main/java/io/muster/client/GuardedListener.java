@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
 import java.util.List;
+import java.util.Set;
 
 /** Calls the listener of a player, and passes its exceptions to {@link CallbackFailures}. */
 final class GuardedListener
@@ -71,6 +72,11 @@ final class GuardedListener
     void onDescribed(final Player player, final long queryId, final UserDescription user)
     {
         failures.run(() -> listener.onDescribed(player, queryId, user));
+    }
+
+    void onOutages(final Player player, final Set<Outage> outages)
+    {
+        failures.run(() -> listener.onOutages(player, outages));
     }
 
     void onAttached(final Player player)

@@ -27,6 +27,7 @@ import io.muster.codecs.seat.RoomLimits;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /**
  * A player that logs in, stays logged in across failures, joins instances and plays. Created by {@link Client#player}.
@@ -57,6 +58,7 @@ public final class Player
     private final PendingOperations pending;
     private final PlayerFacets facets;
     private final SeatEvents seatEvents;
+    private Set<Outage> outages = Set.of();
     private final InstanceTraffic play;
     private final RequestWriter requests = new RequestWriter();
     private final QueryWriter queries = new QueryWriter();
@@ -392,6 +394,12 @@ public final class Player
         return instanceId != 0 && instanceId == seat.instanceId() && seat.hasInputsToSend(client.nowNs());
     }
 
+    /** Returns the outages that concern the player now. */
+    public Set<Outage> outages()
+    {
+        return outages;
+    }
+
     SeatEvents seatEvents()
     {
         return seatEvents;
@@ -427,11 +435,21 @@ public final class Player
         facets.onWelcome(message.eventSeq());
         userId = message.userId();
         listener.onWelcome(this, message.resumedRaw() != 0);
+        setOutages(Set.of());
         if (isRestored && seat.instanceId() != 0)
         {
             listener.onSeatGranted(this, 0);
         }
         send(client.nowNs());
+    }
+
+    void setOutages(final Set<Outage> present)
+    {
+        if (!present.equals(outages))
+        {
+            outages = Set.copyOf(present);
+            listener.onOutages(this, outages);
+        }
     }
 
     void onAttached(final AttachedDecoder message)

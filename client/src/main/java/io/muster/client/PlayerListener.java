@@ -6,6 +6,7 @@ import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.Causes;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * Receives the events of a player. Called in {@link Client#poll} only, one call at a time. Each method may call the
@@ -123,6 +124,15 @@ public interface PlayerListener
 
     /** The result of {@link Player#describe}. */
     default void onDescribed(final Player player, final long queryId, final UserDescription user)
+    {
+    }
+
+    /**
+     * The outages that concern the player have changed. The player keeps its seat and its inputs meanwhile.
+     *
+     * @param outages all present outages; empty when everything has resumed.
+     */
+    default void onOutages(final Player player, final Set<Outage> outages)
     {
     }
 

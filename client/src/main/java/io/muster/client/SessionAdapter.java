@@ -6,6 +6,7 @@ import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.AccountDescribedDecoder;
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.BalancesReadDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.ChatAdvancedDecoder;
 import io.muster.codecs.ChatEndedDecoder;
@@ -36,6 +37,7 @@ import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageReportedDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
+import io.muster.codecs.OutagesDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.PartyChangedDecoder;
 import io.muster.codecs.PartyInvitationsChangedDecoder;
@@ -63,7 +65,9 @@ import io.muster.codecs.frame.Flow;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
@@ -92,6 +96,7 @@ final class SessionAdapter
     private final OutputDecoder output = new OutputDecoder();
     private final StateDecoder state = new StateDecoder();
     private final AttachedDecoder attached = new AttachedDecoder();
+    private final OutagesDecoder outages = new OutagesDecoder();
     private final ResyncDecoder resync = new ResyncDecoder();
     private final TicketStatusDecoder ticketStatus = new TicketStatusDecoder();
     private final TicketRestoredDecoder ticketRestored = new TicketRestoredDecoder();
@@ -166,6 +171,7 @@ final class SessionAdapter
                 player.seatEvents().on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case OutputDecoder.TEMPLATE_ID -> player.onOutput(output.wrapAndApplyHeader(frame, 0, header));
             case StateDecoder.TEMPLATE_ID -> player.onState(state.wrapAndApplyHeader(frame, 0, header));
+            case OutagesDecoder.TEMPLATE_ID -> on(outages.wrapAndApplyHeader(frame, 0, header));
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
             case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> player.onAttached(attached.wrapAndApplyHeader(frame, 0, header));
@@ -258,6 +264,17 @@ final class SessionAdapter
     private void on(final MoveToNodeDecoder message)
     {
         session.onMove(message.nodeId(), message.delayMs());
+    }
+
+    private void on(final OutagesDecoder message)
+    {
+        final Map<Outage, BooleanType> flags = new EnumMap<>(Map.of(
+            Outage.GAME_NODE_SILENT, message.isGameNodeSilent(),
+            Outage.GAME_PAUSED, message.isGamePaused(),
+            Outage.STORE_AWAY, message.isStoreAway(),
+            Outage.WORLD_AWAY, message.isWorldAway()));
+        flags.values().removeIf((flag) -> flag != BooleanType.TRUE);
+        player.setOutages(flags.keySet());
     }
 
     private void on(final ResyncDecoder message)

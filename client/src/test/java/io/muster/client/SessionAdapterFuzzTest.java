@@ -9,6 +9,7 @@ import io.muster.codecs.AccountDescribedEncoder;
 import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.BalancesReadEncoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedEncoder;
 import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatPostedEncoder;
@@ -33,6 +34,7 @@ import io.muster.codecs.LeaderboardsListedEncoder;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OutagesEncoder;
 import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.PartyChangedEncoder;
 import io.muster.codecs.PartyInvitationsChangedEncoder;
@@ -214,6 +216,8 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .requestSeq(small).eventSeq(seq).instanceId(INSTANCE).text("no").limit();
             case AttachedEncoder.TEMPLATE_ID -> new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instanceId(INSTANCE).ackedInputSeq(small).limit();
+            case OutagesEncoder.TEMPLATE_ID -> new OutagesEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .isStoreAway(BooleanType.get((short)small)).limit();
             case OutputEncoder.TEMPLATE_ID -> new OutputEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instanceId(INSTANCE).outputSeq(small).ackedInputSeq(small).putPayload(BYTES, 0, 3).limit();
             case StateEncoder.TEMPLATE_ID -> new StateEncoder().wrapAndApplyHeader(buffer, 0, header)

@@ -12,6 +12,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
+import io.muster.codecs.NodeSuspendedDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.PresencesFoundDecoder;
@@ -25,6 +26,8 @@ import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
+import io.muster.codecs.SeatWaitsForStoreDecoder;
+import io.muster.codecs.SeatsMovedDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StoredTicketDecoder;
 import io.muster.codecs.TickOutputsDecoder;
@@ -97,6 +100,9 @@ final class BackendMessageDispatcher implements BackendListener
     private final PlayerReplyDecoder playerReply = new PlayerReplyDecoder();
     private final UserMuteChangedDecoder userMuteChanged = new UserMuteChangedDecoder();
 
+    private final NodeSuspendedDecoder nodeSuspended = new NodeSuspendedDecoder();
+    private final SeatWaitsForStoreDecoder seatWaitsForStore = new SeatWaitsForStoreDecoder();
+    private final SeatsMovedDecoder seatsMoved = new SeatsMovedDecoder();
     private final SessionFeatures features;
     private final AtomicCounter unknown;
 
@@ -127,6 +133,8 @@ final class BackendMessageDispatcher implements BackendListener
             case NodeGoneDecoder.TEMPLATE_ID ->
                 features.onNodeGone(nodeGone.wrapAndApplyHeader(buffer, offset, header).nodeId());
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, offset, header));
+            case NodeSuspendedDecoder.TEMPLATE_ID ->
+                features.outages.on(nodeSuspended.wrapAndApplyHeader(buffer, offset, header));
             case UserEnteredDecoder.TEMPLATE_ID -> on(userEntered.wrapAndApplyHeader(buffer, offset, header));
             case UserRefusedDecoder.TEMPLATE_ID ->
                 features.logins.on(userRefused.wrapAndApplyHeader(buffer, offset, header));
@@ -138,6 +146,8 @@ final class BackendMessageDispatcher implements BackendListener
             case UserSeatedDecoder.TEMPLATE_ID -> on(userSeated.wrapAndApplyHeader(buffer, offset, header));
             case UserUnseatedDecoder.TEMPLATE_ID ->
                 features.seats.on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
+            case SeatsMovedDecoder.TEMPLATE_ID ->
+                features.seats.on(seatsMoved.wrapAndApplyHeader(buffer, offset, header));
             case FriendsChangedDecoder.TEMPLATE_ID ->
                 features.friends.on(friendsChanged.wrapAndApplyHeader(buffer, offset, header));
             case QueueChangedDecoder.TEMPLATE_ID ->
@@ -269,6 +279,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatRefused.wrapAndApplyHeader(buffer, offset, header));
             case SeatFlushedDecoder.TEMPLATE_ID ->
                 features.seats.on(seatFlushed.wrapAndApplyHeader(buffer, offset, header));
+            case SeatWaitsForStoreDecoder.TEMPLATE_ID ->
+                features.outages.on(seatWaitsForStore.wrapAndApplyHeader(buffer, offset, header));
             case TicketUpdateDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketUpdate.wrapAndApplyHeader(buffer, offset, header));
             case AuthenticatedDecoder.TEMPLATE_ID ->

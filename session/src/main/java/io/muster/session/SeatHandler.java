@@ -8,6 +8,7 @@ import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
+import io.muster.codecs.SeatsMovedDecoder;
 import io.muster.codecs.TickOutputsDecoder;
 import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.UserEnteredDecoder;
@@ -197,6 +198,20 @@ final class SeatHandler implements Feature
         {
             player.seat.eventSeq = event.eventSeq();
             take(player, event.instanceId(), event.gameNodeId());
+        }
+    }
+
+    /** The instance has another game node. The numbers of the seats continue there. */
+    void on(final SeatsMovedDecoder event)
+    {
+        for (final SeatsMovedDecoder.UsersDecoder user : event.users())
+        {
+            final Player player = players.byUser(user.userId());
+            if (player != null && player.seat.instanceId == event.instanceId())
+            {
+                player.seat.moveTo(event.gameNodeId());
+                attach(player);
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import io.muster.session.limit.WrongCodes;
 import io.muster.session.list.RoomWatches;
 import io.muster.session.match.TicketHandler;
 import io.muster.session.moderation.MutedPlayers;
+import io.muster.session.outage.OutageNotices;
 import io.muster.session.party.PartyMembers;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -66,6 +67,7 @@ final class SessionFeatures
     final MutedPlayers mutes;
     final ChannelReaders chatReaders;
     final ChatCalls chat;
+    final OutageNotices outages;
     private final Feature[] inOrder;
 
     SessionFeatures(
@@ -115,11 +117,12 @@ final class SessionFeatures
         final SenderRates chatRates = new SenderRates(clock, publisher, settings.chatRate);
         chatReaders = new ChannelReaders(clock, publisher, world, chatAccess);
         chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes, settings.visitorChat);
+        outages = new OutageNotices(clock, players, publisher, world);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
-            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders };
+            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages };
     }
 
     void onRegistered()

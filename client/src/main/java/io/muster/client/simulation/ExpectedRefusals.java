@@ -63,7 +63,7 @@ final class ExpectedRefusals
         return switch (code)
         {
             case INSTANCE_FULL, INSTANCE_ENDED, INSTANCE_UNKNOWN, SEAT_DECLINED, GAME_NODE_LOST, NODE_DRAINING,
-                INSTANCE_LOCKED, INSTANCE_CLOSED -> true;
+                INSTANCE_LOCKED, INSTANCE_CLOSED, INSTANCE_UNAVAILABLE -> true;
             default -> false;
         };
     }

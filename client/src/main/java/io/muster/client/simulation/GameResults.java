@@ -1,5 +1,7 @@
 package io.muster.client.simulation;
 
+import org.agrona.collections.LongHashSet;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -32,6 +34,7 @@ final class GameResults
             return size() > INSTANCES_MAX;
         }
     };
+    private final LongHashSet lost = new LongHashSet();
     private long finished;
     private long disputed;
     private long confirmed;
@@ -54,6 +57,17 @@ final class GameResults
             reported.isDisputed = true;
             disputed++;
         }
+    }
+
+    /** Handles a seat that has closed because its instance was lost with a game node. */
+    void onLost(final long instanceId)
+    {
+        lost.add(instanceId);
+    }
+
+    long lost()
+    {
+        return lost.size();
     }
 
     long finished()

@@ -19,6 +19,7 @@ final class PlayerMetrics
     {
         private final long atNs;
         private long waitMaxNs;
+        private long silenceMaxNs;
 
         private ProcessKill(final long atNs)
         {
@@ -28,6 +29,9 @@ final class PlayerMetrics
 
     /** Time after a kill in which a wait may begin and still be attributed to it. */
     static final long KILL_WINDOW_NS = TimeUnit.SECONDS.toNanos(15);
+
+    /** The same for a time without outputs. Play feels a kill at once. */
+    private static final long SILENCE_WINDOW_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long ROUND_TRIP_MAX_NS = TimeUnit.MINUTES.toNanos(2);
     private static final int DIGITS = 3;
@@ -65,7 +69,7 @@ final class PlayerMetrics
         kills.add(new ProcessKill(nowNs));
     }
 
-    /** Records a wait for a control reply. */
+    /** Records a wait for a control reply. It counts for the last kill before it, and for the kills during it. */
     void onWait(final long fromNs, final long toNs)
     {
         final long waitNs = toNs - fromNs;
@@ -74,13 +78,23 @@ final class PlayerMetrics
         {
             final ProcessKill kill = kills.get(i);
             kill.waitMaxNs = toNs - kill.atNs >= 0 ? Math.max(kill.waitMaxNs, waitNs) : kill.waitMaxNs;
+            if (fromNs - kill.atNs >= 0)
+            {
+                break;
+            }
         }
     }
 
     /** Records a time without an output in a running 20 Hz instance for an attached player. */
-    void onOutputGap(final long silenceNs)
+    void onOutputGap(final long fromNs, final long toNs)
     {
+        final long silenceNs = toNs - fromNs;
         silenceMaxNs = Math.max(silenceMaxNs, silenceNs);
+        for (int i = kills.size() - 1; i >= 0 && fromNs - kills.get(i).atNs <= SILENCE_WINDOW_NS; i--)
+        {
+            final ProcessKill kill = kills.get(i);
+            kill.silenceMaxNs = toNs - kill.atNs >= 0 ? Math.max(kill.silenceMaxNs, silenceNs) : kill.silenceMaxNs;
+        }
     }
 
     void onRoundTrip(final long sentNs, final long nowNs)
@@ -107,6 +121,11 @@ final class PlayerMetrics
     long[] controlGapsMs()
     {
         return kills.stream().mapToLong((kill) -> TimeUnit.NANOSECONDS.toMillis(kill.waitMaxNs)).toArray();
+    }
+
+    long[] playGapsMs()
+    {
+        return kills.stream().mapToLong((kill) -> TimeUnit.NANOSECONDS.toMillis(kill.silenceMaxNs)).toArray();
     }
 
     long playGapMs()

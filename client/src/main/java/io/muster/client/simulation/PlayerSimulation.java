@@ -19,6 +19,7 @@ import io.muster.client.simulation.phase.InputLatency;
 import io.muster.client.simulation.social.Community;
 import io.muster.client.simulation.social.CommunitySettings;
 import io.muster.client.simulation.social.SocialPlayer;
+import io.muster.codecs.RefusalCode;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
 
@@ -205,6 +206,12 @@ public final class PlayerSimulation implements AutoCloseable
         return metrics.controlGapsMs();
     }
 
+    /** Returns the longest time without outputs at each call of {@link #onProcessKilled}, in milliseconds. */
+    public long[] playGapsMs()
+    {
+        return metrics.playGapsMs();
+    }
+
     /** Starts another phase of the run. The round trips of inputs are measured for each. */
     public void startPhase(final FaultPhase phase, final long nowNs)
     {
@@ -297,14 +304,21 @@ public final class PlayerSimulation implements AutoCloseable
         return community == null ? null : community.add(player, game, ledger::addProblem);
     }
 
+    long timeoutNs()
+    {
+        return settings.timeoutNs;
+    }
+
     boolean hasAccounts()
     {
         return settings.hasAccounts;
     }
 
-    boolean mayLackDatabases()
+    /** True if a refusal follows from an outage of the store that the settings announce. */
+    boolean expects(final RefusalCode code)
     {
-        return settings.mayLackDatabases;
+        return settings.mayLackDatabases && ExpectedRefusals.withoutDatabase(code) ||
+            settings.mayLackWorldNodes && code == RefusalCode.NO_WORLD_NODE;
     }
 
     boolean hasQueue(final String game)

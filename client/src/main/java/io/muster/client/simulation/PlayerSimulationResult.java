@@ -24,6 +24,7 @@ import io.muster.client.simulation.social.SocialCounts;
  * @param tickets the outcomes of matchmaking.
  * @param coins                    of the players with accounts.
  * @param social                   the outcomes of guilds, parties, chat and scores; null if the players had none.
+ * @param gamesLost                instances that were lost with their game node while players had seats.
  * @param verdict                  {@code ok}, or sentences about all errors.
  */
 public record PlayerSimulationResult(
@@ -43,6 +44,7 @@ public record PlayerSimulationResult(
     TicketCounts tickets,
     CoinCounts coins,
     SocialCounts social,
+    long gamesLost,
     String verdict)
 {
     /** The verdict of a run without errors. */
@@ -68,7 +70,7 @@ public record PlayerSimulationResult(
     {
         this(players, gamesFinished, gamesDisputed, commandsAcknowledged, commandsAcknowledgedLost, eventsDuplicated,
             inputsSent, inputsLost, inputsDuplicated, controlGapMs, playGapMs, inputP50Us, inputP99Us, tickets,
-            CoinCounts.NONE, null, verdict);
+            CoinCounts.NONE, null, 0, verdict);
     }
 
     /** Returns the number of acknowledged commands, inputs, tickets, coins, chat messages and points that were lost. */

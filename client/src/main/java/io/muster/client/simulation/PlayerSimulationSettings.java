@@ -69,6 +69,12 @@ public final class PlayerSimulationSettings
     /** Time after {@link PlayerSimulation#stopPlaying} in which games may finish; players leave the others then. */
     public long finishMaxNs = TimeUnit.SECONDS.toNanos(60);
 
+    /** True if all world nodes may be away, so that NO_WORLD_NODE is no error. */
+    public boolean mayLackWorldNodes;
+
+    /** Time after which a player that gets no reply and no output reports an error. */
+    public long timeoutNs = TimeUnit.SECONDS.toNanos(60);
+
     /** Minimum number of finished games for a valid run. Must be 0 for games without known rules. */
     public int gamesMin = 1;
 

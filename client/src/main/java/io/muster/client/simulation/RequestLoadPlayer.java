@@ -19,7 +19,6 @@ final class RequestLoadPlayer implements PlayerListener
 {
     private static final String GAME_TYPE = "connect-four";
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private enum RequestStep
     {
@@ -88,7 +87,7 @@ final class RequestLoadPlayer implements PlayerListener
         {
             stateCheck.poll(nowNs);
         }
-        if (step != RequestStep.DONE && nowNs - stepNs >= TIMEOUT_NS)
+        if (step != RequestStep.DONE && nowNs - stepNs >= simulation.timeoutNs())
         {
             ledger.addProblem("timed out in step " + step + "; its connection is " + player.state());
             timers.close(nowNs);

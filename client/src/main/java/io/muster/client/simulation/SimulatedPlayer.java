@@ -34,7 +34,6 @@ final class SimulatedPlayer implements PlayerListener
     private static final long REST_LONG_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long END_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private enum PlayerStep
@@ -253,6 +252,10 @@ final class SimulatedPlayer implements PlayerListener
     {
         onEvent(requestSeq);
         timers.onOutputsEnded(simulation.nowNs(), reason != SeatReason.GAME_NODE_LOST);
+        if (reason == SeatReason.GAME_NODE_LOST)
+        {
+            simulation.results().onLost(instanceId);
+        }
         strategy.finish(ledger.ackedInputSeq());
         if (account != null)
         {
@@ -373,7 +376,7 @@ final class SimulatedPlayer implements PlayerListener
     private void checkRefusal(
         final boolean isExpected, final String what, final RefusalCode code, final String sentence)
     {
-        if (!isExpected && !(simulation.mayLackDatabases() && ExpectedRefusals.withoutDatabase(code)))
+        if (!isExpected && !simulation.expects(code))
         {
             ledger.addRefusal(what, code, sentence);
         }
@@ -482,7 +485,7 @@ final class SimulatedPlayer implements PlayerListener
     {
         final long sinceNs = step == PlayerStep.PLAYING ? Math.max(outputNs, stepNs) : stepNs;
         final boolean isAtEnd = isStopping && nowNs - leaveAtNs >= 0;
-        if (nowNs - sinceNs >= (isAtEnd ? STOP_TIMEOUT_NS : TIMEOUT_NS))
+        if (nowNs - sinceNs >= (isAtEnd ? STOP_TIMEOUT_NS : simulation.timeoutNs()))
         {
             ledger.addProblem("timed out in step " + step + "; its connection is " + player.state());
             timers.close(nowNs);

@@ -54,6 +54,7 @@ final class Verdict
             metrics.tickets,
             coins,
             social,
+            results.lost(),
             errors.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", errors));
     }
 

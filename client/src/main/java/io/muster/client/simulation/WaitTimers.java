@@ -74,7 +74,7 @@ final class WaitTimers
     {
         if (silentSinceNs != NONE && counts)
         {
-            metrics.onOutputGap(nowNs - silentSinceNs);
+            metrics.onOutputGap(silentSinceNs, nowNs);
         }
         silentSinceNs = NONE;
     }

@@ -34,6 +34,13 @@ public final class Seat
     public long closedInstanceId;
     public RefusalCode closedCode = RefusalCode.NOT_SEATED;
 
+    /** The outages that the game node has reported last, and the end of that report. */
+    public int storeOutages;
+    public long storeOutagesUntilNs;
+
+    /** The outages that this connection was told last. */
+    public int toldOutages;
+
     public boolean isTaken()
     {
         return instanceId != 0;
@@ -50,6 +57,8 @@ public final class Seat
         inputSeq = 0;
         isFlushUnknown = false;
         flush = Flush.NONE;
+        storeOutages = 0;
+        toldOutages = 0;
         closedInstanceId = 0;
         closedCode = RefusalCode.NOT_SEATED;
     }
@@ -63,5 +72,12 @@ public final class Seat
         PENDING,
         /** The seat may close. */
         DONE
+    }
+
+    /** Continues on another game node, to which the seat is not attached yet. */
+    public void moveTo(final int newGameNodeId)
+    {
+        gameNodeId = newGameNodeId;
+        isAttached = false;
     }
 }

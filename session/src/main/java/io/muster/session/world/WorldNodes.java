@@ -102,6 +102,12 @@ public final class WorldNodes implements Feature
         return slots.isEmpty();
     }
 
+    /** True if the cluster has a store, but no world node has slots. */
+    public boolean isAway()
+    {
+        return slots.epoch() != 0 && slots.isEmpty();
+    }
+
     /** Returns the epoch of the slot table, which changes whenever a world node comes or goes. */
     public long slotEpoch()
     {
