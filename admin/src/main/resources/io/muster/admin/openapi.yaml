@@ -157,6 +157,7 @@ paths:
         snapshot: operator
         kick: operator
         close-instance: operator
+        move: operator
         start: operator
         stop: operator
         restart: operator
@@ -172,6 +173,7 @@ paths:
         drain: [target]
         kick: [target]
         close-instance: [target]
+        move: [target]
         start: [target]
         stop: [target]
         restart: [target]
@@ -185,7 +187,8 @@ paths:
       x-kind-options:
         promote: [expectTerm]
         demote: [expectTerm]
-        drain: [deadlineMs, atDeadline, spreadMs, joins, keep, force]
+        drain: [deadlineMs, atDeadline, spreadMs, joins, keep, force, move]
+        move: [to]
         start: [build]
         stop: [graceMs, now]
         restart: [graceMs, now, build]
@@ -211,7 +214,7 @@ paths:
                 kind:
                   type: string
                   enum: [promote, demote, drain, snapshot, kick, close-instance, start, stop, restart, roll, drill,
-                         replace, change-setting, change-queue, replace-ranges, finalize]
+                         replace, change-setting, change-queue, replace-ranges, finalize, move]
                 target:
                   type: string
                   maxLength: 64
@@ -221,6 +224,8 @@ paths:
                     by commas.
                 reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
                 by: {type: string, maxLength: 64, description: The node that replaces the target.}
+                to: {type: string, maxLength: 64, description: "The game node to which an instance moves, by default any."}
+                move: {type: boolean, description: The drain of a game node moves its instances to other nodes.}
                 expectTerm: {type: integer, minimum: 0, description: Refuse if another term has begun.}
                 value: {type: string, minLength: 1, maxLength: 64, description: "New value of a setting, such as 20s."}
                 deadlineMs:
@@ -278,6 +283,7 @@ paths:
               snapshot: {value: {kind: snapshot}}
               kick: {value: {kind: kick, target: ada, reason: insults in the chat}}
               close-instance: {value: {kind: close-instance, target: "281"}}
+              move: {value: {kind: move, target: "281", to: game-2}}
               change-setting: {value: {kind: change-setting, target: master.grace, value: 20s}}
               pause-queue: {value: {kind: change-queue, target: arena, state: paused}}
               split-range: {value: {kind: change-queue, target: connect-four, splitAt: 1500}}

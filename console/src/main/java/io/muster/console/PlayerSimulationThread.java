@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ public final class PlayerSimulationThread implements AutoCloseable
 
     // Written by the console.
     private final Queue<Long> kills = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger killCount = new AtomicInteger();
     private volatile FaultPhase phase = FaultPhase.UNDEFINED;
     private volatile long playMaxNs = Long.MAX_VALUE;
     private volatile boolean isStopping;
@@ -37,6 +39,7 @@ public final class PlayerSimulationThread implements AutoCloseable
     // Written by the thread of the players.
     private volatile SimulationProgress live = new SimulationProgress(0, 0, 0, 0, 0, 0, 0, 0);
     private volatile long[] controlGapsMs = {};
+    private volatile long[] playGapsMs = {};
     private volatile Map<FaultPhase, InputLatency> inputLatencies = Map.of();
     private volatile PlayerSimulationResult result;
     private volatile Throwable failure;
@@ -67,6 +70,7 @@ public final class PlayerSimulationThread implements AutoCloseable
             play(simulation);
             final PlayerSimulationResult finalResult = simulation.result();
             controlGapsMs = simulation.controlGapsMs();
+            playGapsMs = simulation.playGapsMs();
             inputLatencies = Stream.of(FaultPhase.values())
                 .collect(Collectors.toUnmodifiableMap(Function.identity(), simulation::inputLatency));
             result = finalResult;
@@ -107,10 +111,11 @@ public final class PlayerSimulationThread implements AutoCloseable
         }
     }
 
-    /** Records that a process has just been killed. */
-    public void recordKill()
+    /** Records that a process has just been killed. Returns the index of this kill in the arrays of gaps. */
+    public int recordKill()
     {
         kills.add(System.nanoTime());
+        return killCount.getAndIncrement();
     }
 
     /** Starts another phase of the run. The round trips of inputs are measured for each. */
@@ -155,6 +160,12 @@ public final class PlayerSimulationThread implements AutoCloseable
     public long[] controlGapsMs()
     {
         return controlGapsMs.clone();
+    }
+
+    /** Returns the longest time without outputs at each {@link #recordKill}, once done or closed. */
+    public long[] playGapsMs()
+    {
+        return playGapsMs.clone();
     }
 
     /** Returns the round trips of the inputs that were sent in a phase, once done or closed. */

@@ -39,7 +39,8 @@ class MusterTest
     @ValueSource(strings = {
         "demo", "up", "down", "status", "find", "bots", "node", "bench", "promote", "demote", "drain", "leave",
         "operations", "operation", "snapshot", "settings", "upgrade", "start", "stop", "restart", "replace", "roll",
-        "host", "top", "audit", "kick", "close-instance", "token", "users", "nodes", "instances", "account", "store",
+        "host", "top", "audit", "kick", "close-instance", "move",
+        "token", "users", "nodes", "instances", "account", "store",
         "crashes", "events"})
     void shouldDescribeEachCommandWithExamples(final String name)
     {

@@ -44,6 +44,7 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
             }
         }
         alerts.addAll(StoreAlerts.of(cluster));
+        alerts.addAll(StandbyAlerts.of(cluster));
         cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));
         cluster.crashes().stream().filter((crash) -> crash.path("ageMs").asLong() < CRASH_SHOWN_MS)
             .map((crash) -> crash.path("game").asText()).distinct()

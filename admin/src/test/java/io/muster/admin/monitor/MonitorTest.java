@@ -157,6 +157,18 @@ class MonitorTest
     }
 
     @Test
+    void shouldWarnOfInstancesThatNoOtherNodeCanTakeOver()
+    {
+        final ClusterReading single = atLevel(5);
+        ((ObjectNode)single.processes().get(2).status()).put("instances_alone", 1);
+
+        assertEquals(List.of("The instances of game-1 have no standbys"), alerts(single));
+        assertEquals(List.of(), alerts(atLevel(5, node("game-2", true, Map.of("instances_alone", 1)))));
+        assertEquals(List.of("A standby on game-2 has differed from its primary"),
+            alerts(atLevel(5, node("game-2", true, Map.of("standbys_diverged_total", 1)))));
+    }
+
+    @Test
     void shouldKeepAPeakInALongSpan()
     {
         final RateHistory history = new RateHistory();

@@ -47,6 +47,9 @@ public final class DirectCluster implements Cluster
     private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
     private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
 
+    /** Longer than a game may take to load. */
+    private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(15);
+
     private final LocalCluster cluster;
     private final Supplier<LocalCluster> listed;
     private final OperationClient operations;
@@ -211,6 +214,10 @@ public final class DirectCluster implements Cluster
                 OperationKind.KICK, new OperationTarget(TargetKind.USER, targets().userId(target)), reason));
             case "close-instance" -> OperationPlan.ofMasters(OperationRequest.of(OperationKind.CLOSE_INSTANCE,
                 new OperationTarget(TargetKind.INSTANCE, targets().instanceId(target)), reason));
+            case "move" -> OperationPlan.ofMasters(OperationRequest.of(OperationKind.MOVE,
+                new OperationTarget(TargetKind.INSTANCE, targets().instanceId(target)), reason)
+                .withTimeout(MOVE_TIMEOUT).withParameters(change.has("to") ? "to=" + change.path("to").asText() : "")
+                .withOptions(change.has("to") ? "&toNodeId=" + nodeOf(change.path("to").asText()).id() : ""));
             case "drain" -> OperationPlan.ofMasters(drainOptions(change).request(nodeOf(target), reason));
             case "change-setting" ->
             {
@@ -231,7 +238,8 @@ public final class DirectCluster implements Cluster
         return new DrainOptions(
             Duration.ofMillis(change.path("deadlineMs").asLong(DEADLINE_MS)), change.path("atDeadline").asText("keep"),
             Duration.ofMillis(change.path("spreadMs").asLong(SPREAD_MS)), change.path("joins").asBoolean(),
-            change.path("keep").asBoolean(), change.path("force").asBoolean());
+            change.path("keep").asBoolean(), change.path("force").asBoolean(),
+            change.path("move").asBoolean());
     }
 
     /** A listed node may never have registered; then the log refuses its drain. */

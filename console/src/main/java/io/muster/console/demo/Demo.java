@@ -24,19 +24,22 @@ import io.muster.console.report.Verdict;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * The demo: starts a cluster, kills and restarts a world node and the leader, and reports what simulated players
- * observed. The main thread runs the schedule and prints; {@link PlayerSimulationThread} runs the players.
+ * The demo: starts a cluster, kills and restarts a world node, a game node and the leader, and reports what simulated
+ * players observed. The main thread runs the schedule and prints; {@link PlayerSimulationThread} runs the players.
  */
 final class Demo
 {
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int RESTART_AFTER_S = 5;
+    /** A starting JVM takes a whole core, so by default the other nodes return after the last failover. */
+    private static final int NODE_RESTART_AFTER_S = 27;
     private static final int SETTLE_S = 20;
     private static final int FINISH_S = 30;
 
@@ -56,7 +59,11 @@ final class Demo
     private boolean isSupervised;
     private LocalNode killed;
     private boolean isRestarted;
-    private DemoWorldKill worldKill;
+    private DemoNodeKill worldKill;
+    private DemoNodeKill gameKill;
+    /** The indexes of two kills in the players' arrays of gaps, or -1. */
+    private int leaderKillIndex = -1;
+    private int gameKillIndex = -1;
     private DemoPromotion promotion;
     private long startNs;
     private ProgressLine progress;
@@ -88,6 +95,7 @@ final class Demo
                 " " + seconds + " s" +
                 (settings.killWorldAt() == 0 ? "" : "; a world node is killed at second " + settings.killWorldAt()) +
                 (killAt == 0 ? "" : "; the leader is killed at second " + killAt) +
+                (settings.killGameAt() == 0 ? "" : "; a game node is killed at second " + settings.killGameAt()) +
                 (promoteAt == 0 ? "." : "; another one is promoted at second " + promoteAt + "."));
             play();
             return conclude(json);
@@ -128,11 +136,8 @@ final class Demo
         print("The leaderboard, while the demo runs: curl '" +
             cluster.nodes(ProcessKind.WORLD).get(1).spec().readApiUrl() + "/v1/leaderboards/arena/entries?limit=5'");
         tracker = new LeaderTracker(cluster, cluster.awaitLeader());
-        worldKill = new DemoWorldKill(cluster, settings, isSupervised, (event) ->
-        {
-            recorder.mark(event);
-            progress.printLine(status() + "   <- " + event);
-        });
+        worldKill = killOf(ProcessKind.WORLD, settings.killWorldAt());
+        gameKill = killOf(ProcessKind.GAME, settings.killGameAt());
         final PlayerSimulationSettings playerSettings = playerSettings();
         report.start(recorder, playerSettings, cluster);
         simulation = new PlayerSimulationThread(playerSettings);
@@ -149,10 +154,24 @@ final class Demo
         progress.clear();
     }
 
+    private DemoNodeKill killOf(final ProcessKind kind, final int second)
+    {
+        final int restartAt = Math.min(second + NODE_RESTART_AFTER_S, seconds);
+        return new DemoNodeKill(cluster, kind, second, restartAt, isSupervised, (event) ->
+        {
+            recorder.mark(event);
+            progress.printLine(status() + "   <- " + event);
+        });
+    }
+
     /** Performs the actions that are due at this second. */
     private void runSchedule(final int elapsedS)
     {
         worldKill.poll(elapsedS);
+        if (gameKill.poll(elapsedS))
+        {
+            gameKillIndex = simulation.recordKill();
+        }
         if (killAt > 0 && killed == null && elapsedS >= killAt)
         {
             killLeader();
@@ -181,7 +200,7 @@ final class Demo
 
     private boolean isOver()
     {
-        return simulation.isDone() && isWhole() && worldKill.isBack();
+        return simulation.isDone() && isWhole() && worldKill.isBack() && gameKill.isBack();
     }
 
     /** True if there is a leader, and no killed master is missing. */
@@ -195,7 +214,7 @@ final class Demo
         killed = cluster.awaitLeader();
         recorder.mark(killed + ", the leader, is killed");
         cluster.kill(killed);
-        simulation.recordKill();
+        leaderKillIndex = simulation.recordKill();
         tracker.onKilled(killed);
     }
 
@@ -242,9 +261,9 @@ final class Demo
         {
             failures.add("the killed master did not rejoin as a follower");
         }
-        if (!worldKill.isBack())
+        if (!worldKill.isBack() || !gameKill.isBack())
         {
-            failures.add("the killed world node did not return");
+            failures.add("the killed " + (worldKill.isBack() ? "game" : "world") + " node did not return");
         }
         if (!simulation.isDone())
         {
@@ -258,10 +277,22 @@ final class Demo
         final PlayerSimulationResult result = simulation.result();
         final LedgerCheck ledger = LedgerCheck.of(cluster, result.coins());
         failures.addAll(ledger.failures());
+        if (result.gamesLost() > 0)
+        {
+            failures.add(result.gamesLost() + " games were lost with their node");
+        }
+        final long gameKillGapMs = gameKillIndex < 0 ? 0 : simulation.playGapsMs()[gameKillIndex];
         final Verdict verdict = new Verdict(result, failures);
-        json.write(verdict.json());
+        if (leaderKillIndex >= 0)
+        {
+            verdict.setControlGapMs(simulation.controlGapsMs()[leaderKillIndex]);
+        }
+        json.write(verdict.json().put("gameKillGapMs", gameKillGapMs));
         report.add(recorder.finish("demo", LoadSource.of("Matched players on one machine.", verdict.text(), result)));
-        print(verdict.summary(killed, (promotion == null ? "" : promotion.summary()) + ledger.summary()));
+        final String takeover = gameKillIndex < 0 ? "" : String.format(Locale.ROOT,
+            "Longest gap in an arena after a game node was killed: %,d ms. Games lost: %d.%n",
+            gameKillGapMs, result.gamesLost());
+        print(verdict.summary(killed, takeover + (promotion == null ? "" : promotion.summary()) + ledger.summary()));
         if (!verdict.isOk())
         {
             print("The logs of the nodes are in " + cluster.keepFiles() + ".");

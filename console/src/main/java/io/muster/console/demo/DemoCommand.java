@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
     description = {
         "Starts ${bundle:kinds.counts}, as processes on this machine." +
             " Simulated players log in to accounts, form guilds and parties, chat, and earn coins and points on a" +
-            " leaderboard in Connect Four and a 20 Hz arena. A world node" +
+            " leaderboard in Connect Four and a 20 Hz arena. A world node, a game node" +
             " and the leading master are killed and restarted. Then another master is promoted, as an operator does" +
             " before maintenance. At the end the command prints what the players observed, adds up the ledger, and" +
             " removes all files."
@@ -43,6 +43,8 @@ public final class DemoCommand implements MusterCommand
     private static final int SECONDS_MAX = 3_600;
     /** Its lease expires before the leader is killed, so that the wait for the master is measured alone. */
     private static final int KILL_WORLD_AT = 3;
+    /** After the failover, and once the leader that was killed has started again. */
+    private static final int KILL_GAME_AT = 25;
     private static final int PROMOTE_AT = 20;
 
     @Spec
@@ -77,6 +79,13 @@ public final class DemoCommand implements MusterCommand
     private Integer killWorldAt;
 
     @Option(
+        names = "--kill-game-at",
+        paramLabel = "S",
+        description = "second at which a game node is killed; 0: never (default: 25 if the run is longer and the" +
+            " leader is killed)")
+    private Integer killGameAt;
+
+    @Option(
         names = "--promote-at",
         paramLabel = "S",
         description = "second at which another master is promoted; 0: never (default: 20 if the run is longer)")
@@ -100,11 +109,14 @@ public final class DemoCommand implements MusterCommand
         final int kill = killAt == null ? Math.min(10, seconds / 2) : killAt;
         final int promote = promoteAt == null ? seconds > PROMOTE_AT ? PROMOTE_AT : 0 : promoteAt;
         final int killWorld = killWorldAt == null ? kill == 0 ? 0 : KILL_WORLD_AT : killWorldAt;
+        final int killGame = killGameAt == null ? kill == 0 || seconds <= KILL_GAME_AT ? 0 : KILL_GAME_AT : killGameAt;
         requireSecond("--kill-leader-at", kill);
+        requireSecond("--kill-game-at", killGame);
         requireSecond("--kill-world-at", killWorld);
         requireSecond("--promote-at", promote);
         report.check();
-        final DemoSettings settings = new DemoSettings(players, seconds, kill, killWorld, promote, games.setting());
+        final DemoSettings settings =
+            new DemoSettings(players, seconds, kill, killWorld, killGame, promote, games.setting());
         final Demo demo = new Demo(spec.commandLine().getOut(), settings, report);
         return (hasConsole ? demo.runWithConsole(json) : demo.run(json)) ? 0 : 1;
     }

@@ -16,10 +16,12 @@ final class DemoPromotion
     private final LeaderChangeRequest request;
     private final LocalNode target;
     private final PlayerSimulationThread players;
+    private final int gapIndex;
 
     private DemoPromotion(
         final LeaderChangeRequest request, final LocalNode target, final PlayerSimulationThread players)
     {
+        gapIndex = players.recordKill();
         this.request = request;
         this.target = target;
         this.players = players;
@@ -32,9 +34,9 @@ final class DemoPromotion
         final LocalNode target = cluster.nodes(ProcessKind.MASTER).stream()
             .filter((master) -> !master.equals(leader)).findFirst().orElseThrow();
         final LeaderChangeRequest request = LeaderChangeRequest.promote(cluster, target, "demo");
-        players.recordKill();
+        final DemoPromotion promotion = new DemoPromotion(request, target, players);
         request.begin();
-        return new DemoPromotion(request, target, players);
+        return promotion;
     }
 
     LocalNode target()
@@ -59,8 +61,7 @@ final class DemoPromotion
     /** Returns a line for the summary. Call it when the players are done. */
     String summary()
     {
-        final long[] gapsMs = players.controlGapsMs();
         return String.format(Locale.ROOT, "Longest wait for a reply of the master after %s was promoted: %,d ms.%n",
-            target, gapsMs[gapsMs.length - 1]);
+            target, players.controlGapsMs()[gapIndex]);
     }
 }

@@ -13,9 +13,11 @@ import java.time.Duration;
  * @param allowsJoins true if the running instances of a game node still accept players.
  * @param isKept      true if the node takes nobody after a restart either.
  * @param isForced    true to drain the last node that can take new players or instances.
+ * @param moves       true if the instances of a game node move to other nodes, instead of running to their end.
  */
 public record DrainOptions(
-    Duration deadline, String atDeadline, Duration spread, boolean allowsJoins, boolean isKept, boolean isForced)
+    Duration deadline, String atDeadline, Duration spread, boolean allowsJoins, boolean isKept, boolean isForced,
+    boolean moves)
 {
     private static final Duration SPREAD_MAX = Duration.ofSeconds(5);
 
@@ -28,7 +30,7 @@ public record DrainOptions(
     {
         final Duration spread = grace.dividedBy(2);
         return new DrainOptions(
-            grace, "keep", spread.compareTo(SPREAD_MAX) < 0 ? spread : SPREAD_MAX, false, false, true);
+            grace, "keep", spread.compareTo(SPREAD_MAX) < 0 ? spread : SPREAD_MAX, false, false, true, true);
     }
 
     /** Returns the request to drain a session node or a game node. */
@@ -37,6 +39,7 @@ public record DrainOptions(
         return OperationRequest.of(OperationKind.DRAIN, node, reason)
             .withTimeout(deadline)
             .withOptions("&spreadMs=" + spread.toMillis() + "&atDeadline=" + atDeadline +
-                "&allowsJoins=" + allowsJoins + "&isKept=" + isKept + "&isForced=" + isForced);
+                "&allowsJoins=" + allowsJoins + "&isKept=" + isKept + "&isForced=" + isForced +
+                "&movesInstances=" + moves);
     }
 }

@@ -132,7 +132,7 @@ public final class OperationClient implements Operations
     {
         final JsonNode reply = send("/operations?" + request.query() + switch (request.kind())
         {
-            case PROMOTE, DEMOTE, DRAIN, KICK, CLOSE_INSTANCE -> "";
+            case PROMOTE, DEMOTE, DRAIN, KICK, CLOSE_INSTANCE, MOVE -> "";
             default -> "&leaseMs=" + LEASE_MS + "&executor=" + executor();
         });
         if (reply.path("code").asText().equals("OPERATION_KEY_REUSED"))
@@ -145,6 +145,10 @@ public final class OperationClient implements Operations
 
     private CodedException refusalOf(final Operation refused)
     {
+        if (refused.kind().equals("move") && !refused.text("code").matches("INSTANCE_UNKNOWN|OPERATIONS_FULL"))
+        {
+            return ErrorCode.MOVE_REFUSED.exception(OperationText.ofMove(refused) + "; nothing was changed");
+        }
         final CodedException drain = DrainRefusal.of(refused);
         if (drain != null)
         {

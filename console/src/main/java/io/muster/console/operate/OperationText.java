@@ -99,4 +99,12 @@ public final class OperationText
         return UNPRINTABLE.matcher(text).replaceAll(
             (match) -> String.format(Locale.ROOT, "\\\\u%04x", match.group().codePointAt(0)));
     }
+
+    /** Returns the reason for which a move was refused or has failed, with the node that was asked for. */
+    public static String ofMove(final Operation move)
+    {
+        final RefusalCode code = RefusalCode.valueOf(move.text("code"));
+        return move.text("target") + " cannot move" + move.text("parameters").replaceFirst("^.*?\\bto=", " to ") +
+            ": " + RefusalSentences.of(code) + " (" + code + ")";
+    }
 }

@@ -18,16 +18,24 @@ public final class Verdict
 
     private final PlayerSimulationResult result;
     private final List<String> failures = new ArrayList<>();
+    private long controlGapMs;
 
     /** @param observed failures that the players cannot observe, one sentence each. */
     public Verdict(final PlayerSimulationResult result, final List<String> observed)
     {
         this.result = result;
+        controlGapMs = result.controlGapMs();
         if (!result.passed())
         {
             failures.add(result.verdict());
         }
         failures.addAll(observed);
+    }
+
+    /** Reports the wait for the master at one kill, instead of the longest at any kill. */
+    public void setControlGapMs(final long gapMs)
+    {
+        controlGapMs = gapMs;
     }
 
     public boolean isOk()
@@ -48,13 +56,14 @@ public final class Verdict
             .put("players", result.players())
             .put("gamesFinished", result.gamesFinished())
             .put("gamesDisputed", result.gamesDisputed())
+            .put("gamesLost", result.gamesLost())
             .put("commandsAcknowledged", result.commandsAcknowledged())
             .put("commandsAcknowledgedLost", result.commandsAcknowledgedLost())
             .put("eventsDuplicated", result.eventsDuplicated())
             .put("inputsSent", result.inputsSent())
             .put("inputsLost", result.inputsLost())
             .put("inputsDuplicated", result.inputsDuplicated())
-            .put("controlGapMs", result.controlGapMs())
+            .put("controlGapMs", controlGapMs)
             .put("playGapMs", result.playGapMs())
             .put("inputP50Us", result.inputP50Us())
             .put("inputP99Us", result.inputP99Us())
@@ -95,7 +104,7 @@ public final class Verdict
             result.commandsAcknowledged(), result.commandsAcknowledgedLost(), result.eventsDuplicated(),
             result.inputsSent(), result.inputsLost(), result.inputsDuplicated(),
             result.inputP50Us() / US_PER_MS, result.inputP99Us() / US_PER_MS,
-            result.controlGapMs(), result.playGapMs(),
+            controlGapMs, result.playGapMs(),
             text());
     }
 

@@ -46,6 +46,7 @@ class VerdictTest
               "players" : 200,
               "gamesFinished" : 143,
               "gamesDisputed" : 0,
+              "gamesLost" : 0,
               "commandsAcknowledged" : 1234,
               "commandsAcknowledgedLost" : 0,
               "eventsDuplicated" : 0,

@@ -47,8 +47,7 @@ import java.util.concurrent.TimeUnit;
     },
     footer = {
         "  ./muster drain session-1",
-        "  ./muster drain game-2 --deadline 2h --at-deadline stop --reason \"new kernel\"",
-        "  ./muster drain session-1 --status",
+        "  ./muster drain game-2 --move --deadline 2h --at-deadline stop --reason \"new kernel\"",
         "  ./muster drain session-1 --cancel"
     })
 public final class DrainCommand implements MusterCommand
@@ -80,6 +79,9 @@ public final class DrainCommand implements MusterCommand
 
     @Option(names = "--joins", description = "game nodes: running instances still accept players")
     private boolean allowsJoins;
+
+    @Option(names = "--move", description = "game nodes: move the instances to other nodes")
+    private boolean moves;
 
     @Option(names = "--keep", description = "the node takes nobody after a restart either")
     private boolean isKept;
@@ -172,7 +174,7 @@ public final class DrainCommand implements MusterCommand
         return client.begin(Cluster.change("drain", String.valueOf(node.id()), options.reason())
             .put("deadlineMs", TimeUnit.NANOSECONDS.toMillis(deadlineNs)).put("atDeadline", atDeadline)
             .put("spreadMs", TimeUnit.NANOSECONDS.toMillis(spreadNs))
-            .put("joins", allowsJoins).put("keep", isKept).put("force", isForced)).operation();
+            .put("joins", allowsJoins).put("keep", isKept).put("force", isForced).put("move", moves)).operation();
     }
 
     private Operation lastOf(final Operations client, final DrainedNode node)

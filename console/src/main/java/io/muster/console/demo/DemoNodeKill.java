@@ -6,12 +6,9 @@ import io.muster.console.local.ProcessKind;
 
 import java.util.function.Consumer;
 
-/** The kill of a world node in the demo, and its restart. */
-final class DemoWorldKill
+/** The kill of a world node or a game node in the demo, and its restart. */
+final class DemoNodeKill
 {
-    /** A starting JVM takes a whole core, so by default the node returns after the failover and the promotion. */
-    private static final int RESTART_AFTER_S = 27;
-
     private final LocalCluster cluster;
     private final LocalNode node;
     private final Consumer<String> events;
@@ -23,33 +20,37 @@ final class DemoWorldKill
     private boolean isRestarted;
 
     /**
+     * @param killAt       the second of the kill; 0: never.
      * @param isSupervised true if a host agent restarts the node.
      * @param events       receives a sentence for each step.
      */
-    DemoWorldKill(
+    DemoNodeKill(
         final LocalCluster cluster,
-        final DemoSettings settings,
+        final ProcessKind kind,
+        final int killAt,
+        final int restartAt,
         final boolean isSupervised,
         final Consumer<String> events)
     {
         this.cluster = cluster;
         this.isSupervised = isSupervised;
         this.events = events;
-        node = cluster.nodes(ProcessKind.WORLD).get(0);
-        killAt = settings.killWorldAt();
-        restartAt = Math.min(killAt + RESTART_AFTER_S, settings.seconds());
+        node = cluster.nodes(kind).get(0);
+        this.killAt = killAt;
+        this.restartAt = restartAt;
     }
 
-    /** Performs the step that is due at this second. */
-    void poll(final int elapsedS)
+    /** Performs the step that is due at this second. Returns true if that was the kill. */
+    boolean poll(final int elapsedS)
     {
         if (killAt > 0 && !isKilled && elapsedS >= killAt)
         {
             isKilled = true;
             cluster.kill(node);
             events.accept(node + " killed");
+            return true;
         }
-        else if (isKilled && !isRestarted && (isSupervised ? node.isAlive() : elapsedS >= restartAt))
+        if (isKilled && !isRestarted && (isSupervised ? node.isAlive() : elapsedS >= restartAt))
         {
             isRestarted = true;
             if (!isSupervised)
@@ -58,6 +59,7 @@ final class DemoWorldKill
             }
             events.accept(node + " restarted");
         }
+        return false;
     }
 
     /** True unless the node was killed and does not serve again yet. */

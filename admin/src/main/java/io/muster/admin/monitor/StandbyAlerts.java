@@ -1,0 +1,37 @@
+package io.muster.admin.monitor;
+
+import io.muster.console.local.ProcessKind;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The alerts about instances that would not survive their game node. */
+final class StandbyAlerts
+{
+    private StandbyAlerts()
+    {
+    }
+
+    /** Each new instance lacks its standby for a moment, so only the lack of another node counts. */
+    static List<ClusterAlert> of(final ClusterReading cluster)
+    {
+        final List<ProcessReading> games = cluster.processes().stream()
+            .filter((node) -> node.kind().equals(ProcessKind.GAME.word()) && node.state().equals("up")).toList();
+        final List<ClusterAlert> alerts = new ArrayList<>();
+        for (final ProcessReading node : games)
+        {
+            final String name = node.name();
+            if (games.size() == 1 && node.number("instances_alone") > 0)
+            {
+                alerts.add(new ClusterAlert(name, false, "The instances of " + name + " have no standbys",
+                    "They would end with their node. Start another game node, or cancel its drain."));
+            }
+            if (node.number("standbys_diverged_total") > 0)
+            {
+                alerts.add(new ClusterAlert(name, false, "A standby on " + name + " has differed from its primary",
+                    "A game is not deterministic. The node's log names the tick and the field, with M1100."));
+            }
+        }
+        return alerts;
+    }
+}
