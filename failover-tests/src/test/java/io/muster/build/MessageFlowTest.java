@@ -36,7 +36,7 @@ class MessageFlowTest
 
         assertEquals(
             List.of(
-                "game/src/main/java/io/muster/game/worker/PlayAdapter.java",
+                "game/src/main/java/io/muster/game/instance/SeatPackets.java",
                 "session/src/main/java/io/muster/session/backend/GameNodePublisher.java"),
             tree.mainSources().stream()
                 .filter((file) -> SourceTree.text(file).matches("(?s).*DetachSeat(En|De)coder.*"))

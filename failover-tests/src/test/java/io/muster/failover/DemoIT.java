@@ -39,6 +39,8 @@ class DemoIT
     /** The followers miss a killed leader only after this time, so an arena that waited for the election has more. */
     private static final long PLAY_GAP_MS_MAX = 500;
 
+    private static final long TAKEOVER_GAP_MS_MAX = 1_600;
+
     @TempDir
     private Path folder;
 
@@ -84,6 +86,20 @@ class DemoIT
         expectGap("a reply after the promotion", Long.parseLong(promotion.group(1).replace(",", "")),
             CONTROL_GAP_MS_MAX);
         expectGap("an output of a running arena", json.required("playGapMs").asLong(), PLAY_GAP_MS_MAX);
+    }
+
+    @Test
+    void shouldLoseNoGameWhenAGameNodeIsKilled() throws Exception
+    {
+        final MusterProcess demo = MusterProcess.run(folder, ENDS_S, "demo", "--players", "60", "--seconds", "15",
+            "--kill-leader-at", "0", "--kill-game-at", "9", "--json", "demo.json");
+
+        assertEquals(0, demo.exitStatus(), demo::text);
+        assertTrue(demo.out().contains("<- game-1 killed") && demo.out().contains("Games lost: 0."), demo::text);
+        final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
+        assertEquals(0, json.required("gamesLost").asLong());
+        assertTrue(json.required("gameKillGapMs").asLong() > 0, json::toPrettyString);
+        expectGap("the standby of an arena", json.path("gameKillGapMs").asLong(), TAKEOVER_GAP_MS_MAX);
     }
 
     /** A longer gap is a time-out of the players, which a busy machine can cause. */

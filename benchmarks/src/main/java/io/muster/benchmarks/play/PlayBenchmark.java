@@ -42,7 +42,7 @@ final class PlayBenchmark
                 progress.printLine("Starting " + server + " for " + players + " players ...");
                 switch (server)
                 {
-                    case MUSTER -> runMuster();
+                    case MUSTER, STANDBY -> runMuster(server);
                     case COLYSEUS -> runColyseus(colyseus);
                     default -> runReference(server, FloorServer.command(), FloorServer::reserve);
                 }
@@ -59,19 +59,22 @@ final class PlayBenchmark
         }
     }
 
-    private void runMuster() throws IOException
+    private void runMuster(final PlayServer server) throws IOException
     {
-        try (LocalCluster cluster = new LocalCluster(ClusterPlan.temporary().withAllKinds().capturing(), true);
+        final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing()
+            .with(ProcessKind.GAME, "game.standbys", String.valueOf(server == PlayServer.STANDBY));
+        try (LocalCluster cluster = new LocalCluster(plan, true);
             MusterArenaClient client = new MusterArenaClient(cluster))
         {
             cluster.start();
             final PlayMeasurement run = play(client, processes(cluster, ProcessKind.values()));
-            report.add(PlayServer.MUSTER, run, run.coresOf(processes(cluster, ProcessKind.SESSION, ProcessKind.GAME)));
+            report.add(server, run, run.coresOf(processes(cluster, ProcessKind.SESSION, ProcessKind.GAME)));
             for (final ProcessKind kind : ProcessKind.values())
             {
-                report.addNodes(kind, run, run.coresOf(processes(cluster, kind)));
+                report.addNodes(server, kind, run, run.coresOf(processes(cluster, kind)));
             }
             report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
+            report.require(server == PlayServer.MUSTER || sum(cluster, "standbys") > 0, "no instance had a standby");
             report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
                 sum(cluster, "capture_suspended") > 0);
         }

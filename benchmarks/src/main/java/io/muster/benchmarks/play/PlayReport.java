@@ -46,10 +46,16 @@ final class PlayReport
         putRatio("ratioToFloor", PlayServer.FLOOR);
     }
 
-    void addNodes(final ProcessKind kind, final PlayMeasurement run, final double cores)
+    void addNodes(final PlayServer server, final ProcessKind kind, final PlayMeasurement run, final double cores)
     {
         rows.add(String.format(Locale.ROOT, "  %-14s %10.1f %7.3f", kind.plural(),
-            put(kind.word() + "UsPerPacket", run.usPerPacket(cores)), put(kind.word() + "Cores", cores)));
+            put(server.key(kind.word() + "UsPerPacket"), run.usPerPacket(cores)),
+            put(server.key(kind.word() + "Cores"), cores)));
+        if (json.has("gameUsPerPacket") && json.has("standbyGameUsPerPacket"))
+        {
+            put("standbyGameRatio", number("standbyGameUsPerPacket") / number("gameUsPerPacket"));
+            put("standbyAddedMs", number("standbyP50Ms") - number("p50Ms"));
+        }
     }
 
     void addCapture(final long messages, final long dropped, final boolean isSuspended)
@@ -86,6 +92,11 @@ final class PlayReport
         }
         printRatio(out, "ratioToColyseus", "Colyseus");
         printRatio(out, "ratioToFloor", "the floor");
+        if (json.has("standbyAddedMs"))
+        {
+            out.printf(Locale.ROOT, "Standbys add %.1f ms to the median, and the game nodes take %.2f times as much.%n",
+                number("standbyAddedMs"), number("standbyGameRatio"));
+        }
         json.get("notes").forEach((note) -> out.println(note.asText()));
     }
 
@@ -114,6 +125,11 @@ final class PlayReport
             json.put("valid", false);
             note("The run is not valid: " + reason + ".");
         }
+    }
+
+    private double number(final String key)
+    {
+        return json.get(key).asDouble();
     }
 
     private double put(final String key, final double value)

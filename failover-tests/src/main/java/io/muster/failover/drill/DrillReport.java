@@ -12,8 +12,8 @@ import java.util.Locale;
 /** Prints the results of a drill as a table, and as JSON. */
 final class DrillReport
 {
-    private static final String HEAD = "%-25s %8s %15s %14s %13s %12s %6s %10s  %s%n";
-    private static final String LINE = "%-25s %8d %,12d ms %,11d ms %,10d ms %,12d %6d %10d  %s%n";
+    private static final String HEAD = "%-25s %8s %15s %14s %13s %13s %12s %6s %10s  %s%n";
+    private static final String LINE = "%-25s %8d %,12d ms %,11d ms %,10d ms %,10d ms %,12d %6d %10d  %s%n";
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final List<DrillResult> rows;
@@ -26,12 +26,13 @@ final class DrillReport
     void print(final PrintStream out)
     {
         out.printf(Locale.ROOT,
-            HEAD, "fault", "injected", "control gap p50", "max", "play gap max", "acknowledged", "lost",
+            HEAD, "fault", "injected", "control gap p50", "max", "play gap p50", "play gap max", "acknowledged", "lost",
             "duplicated", "verdict");
         for (final DrillResult row : rows)
         {
             out.printf(Locale.ROOT, LINE, row.fault(), row.injected(), row.controlGapP50Ms(), row.controlGapMaxMs(),
-                row.playGapMaxMs(), row.acknowledged(), row.lost(), row.duplicated(), row.verdict());
+                row.playGapP50Ms(), row.playGapMaxMs(), row.acknowledged(), row.lost(), row.duplicated(),
+                row.verdict());
         }
         rows.stream().filter((row) -> row.slowdown().isMeasured())
             .forEach((row) -> out.println(row.fault() + ": " + row.slowdown().sentence()));
@@ -53,7 +54,9 @@ final class DrillReport
             .put("injected", row.injected())
             .put("controlGapP50Ms", row.controlGapP50Ms())
             .put("controlGapMaxMs", row.controlGapMaxMs())
+            .put("playGapP50Ms", row.playGapP50Ms())
             .put("playGapMaxMs", row.playGapMaxMs())
+            .put("gamesLost", row.gamesLost())
             .put("acknowledged", row.acknowledged())
             .put("lost", row.lost())
             .put("duplicated", row.duplicated())

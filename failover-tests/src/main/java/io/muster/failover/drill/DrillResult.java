@@ -9,7 +9,9 @@ import io.muster.client.simulation.PlayerSimulationResult;
  * @param injected        number of injections that had an effect.
  * @param controlGapP50Ms median, over the injections, of the longest wait for a control reply around each.
  * @param controlGapMaxMs the longest of these waits.
+ * @param playGapP50Ms    median, over the injections, of the longest time without outputs at each.
  * @param playGapMaxMs    longest time that an attached player of a running arena received no output.
+ * @param gamesLost       instances that were lost with their game node.
  * @param acknowledged    commands that were acknowledged to players.
  * @param lost            acknowledged commands without effect, acknowledged inputs that the game does not have, and
  *                        coins that an account lacks.
@@ -22,7 +24,9 @@ record DrillResult(
     int injected,
     long controlGapP50Ms,
     long controlGapMaxMs,
+    long playGapP50Ms,
     long playGapMaxMs,
+    long gamesLost,
     long acknowledged,
     long lost,
     long duplicated,
@@ -34,13 +38,13 @@ record DrillResult(
     /** The result of a fault that this machine cannot inject. */
     static DrillResult impossible(final String fault, final String why)
     {
-        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, IMPOSSIBLE + why);
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, IMPOSSIBLE + why);
     }
 
     /** The result of a fault that could not be injected, since the cluster did not start. */
     static DrillResult voided(final String fault, final String why)
     {
-        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED,
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED,
             "void: " + why.lines().findFirst().orElse(""));
     }
 

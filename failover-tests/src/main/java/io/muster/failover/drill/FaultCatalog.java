@@ -16,6 +16,8 @@ import io.muster.failover.fault.edge.SlowLookups;
 import io.muster.failover.fault.edge.SmallPackets;
 import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
+import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.SuspendGameNode;
 import io.muster.failover.fault.hostile.Churn;
 import io.muster.failover.fault.hostile.FrameFloods;
 import io.muster.failover.fault.hostile.Ghosts;
@@ -43,6 +45,7 @@ import io.muster.failover.fault.store.DatabaseOutage;
 import io.muster.failover.fault.store.FullStoreDisk;
 import io.muster.failover.fault.store.KillWorldNode;
 import io.muster.failover.fault.store.KillWorldNodeWhileChatting;
+import io.muster.failover.fault.store.RestartWorldNodes;
 import io.muster.failover.fault.store.SinkOutage;
 
 import java.util.List;
@@ -56,12 +59,18 @@ final class FaultCatalog
         KillMasters.follower(),
         KillMasters.majority(),
         KillMasters.all(),
+        KillMasters.allForAMinute(),
         new KillDuringSnapshot(),
         new PauseLeader(),
         new KillNode(ProcessKind.SESSION),
-        new KillNode(ProcessKind.GAME),
+        LoseGameNode.killed(),
+        LoseGameNode.withoutPower(),
+        LoseGameNode.withoutCable(),
         new PauseNode(ProcessKind.SESSION),
         new PauseNode(ProcessKind.GAME),
+        SuspendGameNode.paused(),
+        SuspendGameNode.cutFromMasters(7),
+        SuspendGameNode.cutFromMasters(25),
         new RollingRestart(),
         new BackupUnderLoad(),
         new RestoreMasters(),
@@ -78,6 +87,7 @@ final class FaultCatalog
         MatchFault.killSession(),
         new KillWorldNode(),
         new KillWorldNodeWhileChatting(),
+        new RestartWorldNodes(),
         DatabaseOutage.ofStore(),
         DatabaseOutage.restartOfStore(),
         DatabaseOutage.ofAccounts(),

@@ -265,19 +265,26 @@ final class FaultRun
         {
             violations.add(result.verdict());
         }
+        if (fault.keepsGames() && !fault.endsUsers() && result.gamesLost() > 0)
+        {
+            violations.add(result.gamesLost() + " games were lost with their node");
+        }
         final Slowdown slowdown = fault.isCompared() ? new Slowdown(
             players.inputLatency(FaultPhase.BEFORE), players.inputLatency(FaultPhase.DURING)) : Slowdown.NOT_MEASURED;
         if (fault.isCompared())
         {
             slowdown.violation().ifPresent(violations::add);
         }
-        final long[] gaps = gapsOfInjections();
+        final long[] gaps = gapsOfInjections(players.controlGapsMs());
+        final long[] playGaps = gapsOfInjections(players.playGapsMs());
         return new DrillResult(
             fault.name(),
             gaps.length,
             gaps.length == 0 ? 0 : gaps[gaps.length / 2],
             gaps.length == 0 ? 0 : gaps[gaps.length - 1],
+            playGaps.length == 0 ? 0 : playGaps[playGaps.length / 2],
             result.playGapMs(),
+            result.gamesLost(),
             result.commandsAcknowledged(),
             result.lost(),
             result.duplicated(),
@@ -288,9 +295,8 @@ final class FaultRun
     /**
      * Sorted. A fault may disturb the players several times, such as a partition and its end: the longest gap counts.
      */
-    private long[] gapsOfInjections()
+    private long[] gapsOfInjections(final long[] all)
     {
-        final long[] all = players.controlGapsMs();
         final int injections = progress.injections();
         final long[] gaps = new long[injections];
         for (int i = 0; i < injections; i++)

@@ -106,6 +106,12 @@ public interface Fault
         return false;
     }
 
+    /** True if no game may be lost with its node. */
+    default boolean keepsGames()
+    {
+        return true;
+    }
+
     /** Maximum number of injections in one run. */
     default int injectionsMax()
     {

@@ -15,10 +15,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DrillReportTest
 {
     private static final List<String> KEYS = List.of("fault", "injected", "controlGapP50Ms", "controlGapMaxMs",
-        "playGapMaxMs", "acknowledged", "lost", "duplicated", "verdict");
+        "playGapP50Ms", "playGapMaxMs", "gamesLost", "acknowledged", "lost", "duplicated", "verdict");
 
     private final DrillReport report = new DrillReport(List.of(
-        new DrillResult("leader-kill", 7, 900, 1_200, 55, 12_345, 0, 0, Slowdown.NOT_MEASURED, "ok"),
+        new DrillResult("leader-kill", 7, 900, 1_200, 52, 55, 0, 12_345, 0, 0, Slowdown.NOT_MEASURED, "ok"),
         DrillResult.impossible("one-way-cut", "needs root")));
 
     @Test

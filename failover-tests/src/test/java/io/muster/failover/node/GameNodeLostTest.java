@@ -1,13 +1,13 @@
 package io.muster.failover.node;
 
-import io.muster.codecs.SeatReason;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/** A game node is killed: its players lose their seats, and players of the other node do not notice. */
+/** A game node is killed: its players keep their seats, and so do the players of the other node. */
 abstract class GameNodeLostTest
 {
     private final TestCluster cluster;
@@ -18,23 +18,30 @@ abstract class GameNodeLostTest
     }
 
     @Test
-    void shouldCloseTheSeatsOfItsPlayersOnly()
+    void shouldContinueItsGameOnTheStandby()
     {
         final TestPlayer ada = cluster.login("Ada");
         final TestPlayer bob = cluster.login("Bob");
         create(ada);
         create(bob);
+        final LocalNode other = cluster.processes.node(ProcessKind.GAME, 2);
+        cluster.await(() -> cluster.processes.nodes(ProcessKind.GAME).stream()
+            .allMatch((node) -> count(node, "instances_alone") == 0), ada, bob);
+        final long takeovers = count(other, "takeovers_total");
 
         cluster.processes.kill(cluster.processes.node(ProcessKind.GAME, 1));
+        cluster.await(() -> count(other, "takeovers_total") > takeovers, ada, bob);
 
-        cluster.await(() -> ada.closed() != null || bob.closed() != null, ada, bob);
-        final TestPlayer lost = ada.closed() != null ? ada : bob;
-        final TestPlayer unaffected = lost == ada ? bob : ada;
-        assertEquals(SeatReason.GAME_NODE_LOST, lost.closed());
-        assertNull(unaffected.closed(), "instances start on the least loaded node, so the two are on different nodes");
-        shouldContinue(unaffected);
-        create(lost);
+        shouldContinue(ada, "Cyd");
+        shouldContinue(bob, "Dan");
+        assertNull(ada.closed());
+        assertNull(bob.closed());
         assertEquals(0, ada.disconnections() + bob.disconnections());
+    }
+
+    private long count(final LocalNode node, final String counter)
+    {
+        return cluster.processes.status(node).orElseThrow().number(counter);
     }
 
     private void create(final TestPlayer player)
@@ -43,12 +50,12 @@ abstract class GameNodeLostTest
         cluster.await(player::isSeated, player);
     }
 
-    private void shouldContinue(final TestPlayer unaffected)
+    private void shouldContinue(final TestPlayer player, final String opponent)
     {
-        final TestPlayer cyd = cluster.login("Cyd");
-        final int outputs = unaffected.outputs();
-        cyd.player().join(unaffected.player().instanceId());
+        final TestPlayer second = cluster.login(opponent);
+        final int outputs = player.outputs();
+        second.player().join(player.player().instanceId());
 
-        cluster.await(() -> cyd.isSeated() && unaffected.outputs() > outputs, unaffected, cyd);
+        cluster.await(() -> second.isSeated() && player.outputs() > outputs, player, second);
     }
 }

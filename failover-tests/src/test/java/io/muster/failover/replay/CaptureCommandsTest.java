@@ -94,7 +94,9 @@ abstract class CaptureCommandsTest extends RecordedClusterTest
                 assertEquals(0, run("replay", "instance", recorded.game(number), "--json", "--instance",
                     instance.path("instance").asLong()), this::text);
                 assertTrue(objects().get(0).path("same").asBoolean(), this::text);
-                assertTrue(objects().get(0).path("states").asLong() > 0, this::text);
+                // An instance that a standby has taken over may end before its next recorded state.
+                final JsonNode replayed = objects().get(0);
+                assertTrue(replayed.path("states").asLong() > 0 || replayed.path("firstTick").asLong() > 1, this::text);
             }
         }
     }

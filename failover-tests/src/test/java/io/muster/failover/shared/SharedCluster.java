@@ -21,7 +21,8 @@ final class SharedCluster implements AutoCloseable
         "master.leaderTimeout=5s", "master.canvassTimeout=10s", "master.diskStall=60s", "master.lease=600s",
         "master.grace=600s", "master.sessionTimeout=600s", "master.startTimeout=600s", "master.usersMax=10000",
         "master.createInterval=0s", "link.messageTimeout=60s", "link.newLeaderTimeout=15s", "queries.timeout=60s",
-        "session.heartbeat=60s", "session.loginMax=600s", "session.enterMax=600s", "session.drainSettle=0s");
+        "session.heartbeat=60s", "session.loginMax=600s", "session.enterMax=600s", "session.drainSettle=0s",
+        "game.standbyTimeout=60s");
 
     final Operator operator;
     final TestCluster players;

@@ -34,7 +34,8 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
     /** Mounts the disks, if they are required, and adds the settings that follow from the environment. */
     public void prepare(final ClusterPlan plan)
     {
-        disks = needs.contains(FaultRequirement.MOUNTS) ? new MasterDisks(plan) : null;
+        disks = needs.contains(FaultRequirement.MOUNTS) ? new MasterDisks(plan, ProcessKind.MASTER) :
+            needs.contains(FaultRequirement.SPOOL_MOUNTS) ? new MasterDisks(plan, ProcessKind.GAME) : null;
         storeDisk = needs.contains(FaultRequirement.SMALL_STORE_DISK) ?
             mountSmall(plan.storeFolder().toString()) : null;
         if (network != null)

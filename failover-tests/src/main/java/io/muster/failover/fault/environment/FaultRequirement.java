@@ -11,6 +11,8 @@ public enum FaultRequirement
     NAMESPACES("root", "nftables"),
     /** A file system for each master that can be shut down at once. */
     MOUNTS("root", "e2fsprogs"),
+    /** The same for the spool of each game node. */
+    SPOOL_MOUNTS("root", "e2fsprogs"),
     /** A C compiler, for the library between a process and its disk and clock. */
     COMPILER("gcc"),
     /** Python, for the network emulator. */

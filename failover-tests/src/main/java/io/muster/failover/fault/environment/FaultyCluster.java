@@ -71,7 +71,7 @@ public final class FaultyCluster implements AutoCloseable
     }
 
     /**
-     * Cuts the power of some masters: their file systems stop at once, which loses all data that was not synced, then
+     * Cuts the power of some nodes: their file systems stop at once, which loses all data that was not synced, then
      * the processes are killed. Afterwards the disks are mounted again; the processes are not restarted.
      *
      * @return number of written bytes that were lost.
@@ -310,10 +310,10 @@ public final class FaultyCluster implements AutoCloseable
         }
     }
 
-    /** The directory of a master's log, snapshots and votes. */
-    public Path directory(final LocalNode master)
+    /** The directory of a master's log, snapshots and votes, or of a game node's spool. */
+    public Path directory(final LocalNode node)
     {
-        return plan.data().resolve(master.name());
+        return MasterDisks.directoryOf(plan, node.spec());
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.muster.failover.fault.environment;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 
 import java.io.IOException;
@@ -13,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A file system in a file for each master. It can be shut down at once, which loses all data that was not synced, and
- * it can be filled.
+ * A file system in a file for each master, or for the spool of each game node. It can be shut down at once, which
+ * loses all data that was not synced, and it can be filled.
  */
 public final class MasterDisks implements AutoCloseable
 {
@@ -36,11 +37,17 @@ public final class MasterDisks implements AutoCloseable
     private final Path images;
     private final List<Path> folders = new ArrayList<>();
 
-    MasterDisks(final ClusterPlan plan)
+    MasterDisks(final ClusterPlan plan, final ProcessKind kind)
     {
         this(plan.data().resolveSibling("disks"), plan.nodes().stream()
-            .filter((spec) -> spec.kind() == ProcessKind.MASTER)
-            .map((spec) -> plan.data().resolve(spec.name())).toList());
+            .filter((spec) -> spec.kind() == kind)
+            .map((spec) -> directoryOf(plan, spec)).toList());
+    }
+
+    /** Returns the directory of a master's files, or of a game node's spool. */
+    static Path directoryOf(final ClusterPlan plan, final NodeSpec node)
+    {
+        return (node.kind() == ProcessKind.GAME ? plan.data().resolve("spool") : plan.data()).resolve(node.name());
     }
 
     /** Mounts a new file system at each folder. @param images directory of their files. */

@@ -27,7 +27,7 @@ public final class NetworkNamespaces implements AutoCloseable
     private static final int MOVED = 100;
     private static final int MTU = 9_000;
     private static final int PORTS = 10;
-    private static final int[] FIRST = {10, 20, 30};
+    private static final int[] FIRST = {10, 20, 30, 40, 50};
     private static final Pattern DROPPED = Pattern.compile("counter packets (\\d+)");
 
     /** Packets from one address to another: all of them, or only those to a range of ports. */
@@ -61,6 +61,7 @@ public final class NetworkNamespaces implements AutoCloseable
         {
             add("session-" + i, address(ProcessKind.SESSION, i));
             add("game-" + i, address(ProcessKind.GAME, i));
+            add("world-" + i, address(ProcessKind.WORLD, i));
         }
         emulator = isEmulated ? new NetworkEmulator(addresses) : null;
         if (!isEmulated)

@@ -17,7 +17,7 @@ import java.util.List;
 public final class DrainNode implements Fault
 {
     private static final DrainOptions OPTIONS =
-        new DrainOptions(Duration.ofSeconds(10), "stop", Duration.ofSeconds(2), false, false, false);
+        new DrainOptions(Duration.ofSeconds(10), "stop", Duration.ofSeconds(2), false, false, false, false);
 
     private final ProcessKind kind;
     private int injections;

@@ -1,5 +1,6 @@
 package io.muster.failover.fault.process;
 
+import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
@@ -9,16 +10,19 @@ import io.muster.node.Await;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Kills some masters at once, and restarts them. Without a majority there is no leader until they are back. */
 public final class KillMasters implements Fault
 {
     private static final long DOWN_MS = 1_000;
+    private static final long MINUTE_MS = 60_000;
 
     private final String name;
     private final String sentence;
     private final boolean isLeaderKilled;
     private final int followersKilled;
+    private long downMs = DOWN_MS;
 
     private KillMasters(
         final String name, final String sentence, final boolean isLeaderKilled, final int followersKilled)
@@ -47,6 +51,19 @@ public final class KillMasters implements Fault
     public static KillMasters all()
     {
         return new KillMasters("all-kill", "SIGKILL of all masters at once", true, 2);
+    }
+
+    public static KillMasters allForAMinute()
+    {
+        final KillMasters fault = new KillMasters("masters-away", "all masters gone for a minute", true, 2);
+        fault.downMs = MINUTE_MS;
+        return fault;
+    }
+
+    @Override
+    public void preparePlayers(final PlayerSimulationSettings players)
+    {
+        players.timeoutNs += TimeUnit.MILLISECONDS.toNanos(downMs);
     }
 
     @Override
@@ -81,7 +98,7 @@ public final class KillMasters implements Fault
         }
         else
         {
-            Await.delay(DOWN_MS);
+            Await.delay(downMs);
         }
         cluster.restart(nodes);
         return killed + " killed";

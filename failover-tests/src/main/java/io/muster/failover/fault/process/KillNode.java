@@ -9,7 +9,7 @@ import io.muster.node.Await;
 
 import java.util.List;
 
-/** Kills a session node or a game node, another one each time. */
+/** Kills a node of a kind, another one each time. */
 public final class KillNode implements Fault
 {
     private static final long DOWN_MS = 2_000;

@@ -9,7 +9,7 @@ import io.muster.node.Await;
 
 import java.util.List;
 
-/** Suspends a session node or a game node for longer than its lease, so that the master declares it down. */
+/** Suspends a session node or a game node for longer than its lease. Standbys take over the games. */
 public final class PauseNode implements Fault
 {
     private static final long PAUSED_MS = 8_000;

@@ -10,7 +10,7 @@ import io.muster.node.error.ErrorCode;
 import java.util.List;
 
 /** A fault in a cluster with world nodes, while the players earn coins. */
-interface StoreFault extends Fault
+public interface StoreFault extends Fault
 {
     /** Time for a node to notice a change. */
     long NOTICE_MS = 30_000;

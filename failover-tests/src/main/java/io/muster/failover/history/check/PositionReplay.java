@@ -119,8 +119,9 @@ public final class PositionReplay
             case NOT_SEATED -> seats.mayHaveNoSeat(operation) ? null : "the user has the seat";
             case SEAT_DECLINED, INSTANCE_NOT_STARTED -> null;
             case GAME_NODE_LOST -> loseGameNode(operation);
-            case GAME_NODES_FULL -> operation.kind == OperationKind.CREATE || operation.kind == OperationKind.JOIN ?
-                null : "unexpected refusal";
+            case GAME_NODES_FULL, INSTANCE_UNAVAILABLE ->
+                operation.kind == OperationKind.CREATE || operation.kind == OperationKind.JOIN ?
+                    null : "unexpected refusal";
             case GAME_TYPE_UNKNOWN, RATE_LIMITED ->
                 operation.kind == OperationKind.CREATE ? null : "unexpected refusal";
             default -> "unexpected refusal";

@@ -46,6 +46,7 @@ public record SimulationShape(
         .with(ClusterSetting.USERS_MAX, 1_000)
         .with(ClusterSetting.INSTANCES_MAX, 1_000)
         .with(ClusterSetting.LEASE_MS, 2_000)
+        .with(ClusterSetting.RECLAIM_MS, 10_000)
         .with(ClusterSetting.GRACE_MS, 60_000)
         .with(ClusterSetting.START_TIMEOUT_MS, 1_000)
         .with(ClusterSetting.CREATE_INTERVAL_MS, 0);
@@ -61,6 +62,7 @@ public record SimulationShape(
             .with(ClusterSetting.OUTBOX_BYTES_MAX, OUTBOX_BYTES[random.below(OUTBOX_BYTES.length)])
             .with(ClusterSetting.LEASE_MS, 1_500 + 500L * random.below(3))
             .with(ClusterSetting.GRACE_MS, 2_000 + 1_000L * random.below(3))
+            .with(ClusterSetting.RECLAIM_MS, isTight ? 500 : 2_000)
             .with(ClusterSetting.START_TIMEOUT_MS, 1_000)
             .with(ClusterSetting.CREATE_INTERVAL_MS, isTight ? 1_000 : 0);
         final boolean isTermBlind = random.below(10) < 7;

@@ -29,7 +29,6 @@ final class LedgerGame implements Game
     private int[] stays;
     private int[] inputs;
     private int[] outputs;
-    private long now;
 
     /** Ends an instance, as a defect of its game would. */
     private static final class DeliberateFailure extends RuntimeException
@@ -64,7 +63,7 @@ final class LedgerGame implements Game
     @Override
     public boolean joinAttempt(final int seat, final Player player)
     {
-        return type.isFaultless() || (player.userId() + now) % 9 != 0;
+        return type.isFaultless() || (player.userId() + stage.tick()) % 9 != 0;
     }
 
     @Override
@@ -169,7 +168,6 @@ final class LedgerGame implements Game
     @Override
     public void tick(final long tick)
     {
-        now = tick;
         for (int seat = 0; seat < inputs.length; seat++)
         {
             if ((tick + seat) % OUTPUT_EVERY_TICKS == 0 && inputs[seat] > 0 && players[seat] != NOBODY)

@@ -14,6 +14,7 @@ public final class LedgerGameType implements GameType
     static final String MAP = "map";
     static final String RANKED = "ranked";
 
+    private static final String WITH_STANDBY = "arena";
     private static final int TICKS_PER_SECOND = 10;
 
     private final String name;
@@ -95,6 +96,13 @@ public final class LedgerGameType implements GameType
     public List<String> tags()
     {
         return declares ? List.of(RANKED) : List.of();
+    }
+
+    /** The instances of the other types run alone, unless a drain moves them. */
+    @Override
+    public boolean wantsStandby()
+    {
+        return name.equals(WITH_STANDBY);
     }
 
     @Override

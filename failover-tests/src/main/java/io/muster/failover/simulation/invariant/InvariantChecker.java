@@ -42,7 +42,8 @@ public final class InvariantChecker implements LogObserver, NodeObserver
         new MailboxesHoldUnreceivedMessages(),
         new RestoredEngineEqual(),
         new MonotonicReads(),
-        new OnlyDivergedReplicasStop()));
+        new OnlyDivergedReplicasStop(),
+        new OnePrimaryPerEpoch()));
     private final OperationChecks operations = new OperationChecks();
     private SimulatedCluster cluster;
     private List<SimulatedNode> nodes;

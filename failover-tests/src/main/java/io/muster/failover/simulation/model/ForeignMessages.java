@@ -3,6 +3,7 @@ package io.muster.failover.simulation.model;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.StartInstanceDecoder;
+import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.failover.simulation.event.EventFieldsReader;
@@ -32,6 +33,9 @@ import java.util.function.Predicate;
  */
 final class ForeignMessages implements EventObserver
 {
+    /** The takeovers among the messages that were added, and that the model has yet to follow. */
+    final Deque<Takeover> takeovers = new ArrayDeque<>();
+
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Map<Long, Long> codes = new HashMap<>();
@@ -46,6 +50,11 @@ final class ForeignMessages implements EventObserver
 
     /** @param groupId equal for the users that wait for their seats together; otherwise 0. */
     record SeatOffer(long command, long instanceId, long userId, long groupId)
+    {
+    }
+
+    /** An instance that has changed its node. */
+    record Takeover(int nodeId, long instanceId)
     {
     }
 
@@ -199,6 +208,12 @@ final class ForeignMessages implements EventObserver
     {
         if (output instanceof NodeOutput event)
         {
+            if (FrameSchema.templateId(event.foreign, 0) == TakeOverDecoder.TEMPLATE_ID)
+            {
+                takeovers.add(new Takeover(event.nodeId,
+                    new TakeOverDecoder().wrapAndApplyHeader(event.foreign, 0, new MessageHeaderDecoder())
+                    .instanceId()));
+            }
             model.events.addForeign(
                 model.nodes.get(event.nodeId), reader.read(event.foreign, 0), event.foreign.capacity());
         }

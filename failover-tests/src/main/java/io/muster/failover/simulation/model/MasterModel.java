@@ -90,6 +90,7 @@ public final class MasterModel
         enter(entry);
         deadlines.enforce();
         world.tick();
+        batches.finishEntry();
         recordFacts(position);
     }
 

@@ -5,8 +5,10 @@ import io.muster.codecs.CommandsAppliedEncoder;
 import io.muster.codecs.CommandsWantedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
+import io.muster.codecs.PrimarySilentDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -159,6 +161,10 @@ final class ModelBatches
             {
                 model.commands++;
                 commands.apply(node, batch.buffer(), at);
+                if (FrameSchema.templateId(batch.buffer(), at) == PrimarySilentDecoder.TEMPLATE_ID)
+                {
+                    nodes.onPrimarySilent();
+                }
                 nodes.finish();
             }
         }

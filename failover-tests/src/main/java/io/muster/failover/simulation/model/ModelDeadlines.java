@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
 import io.muster.failover.simulation.event.EventFields;
+import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.ArrayList;
 
@@ -30,6 +31,10 @@ final class ModelDeadlines
             if (model.nowMs - node.lastContactMs >= model.settings.leaseMs())
             {
                 enforce(node);
+            }
+            else
+            {
+                node.isSuspended &= node.suspectedMs >= node.lastContactMs;
             }
         }
         for (final ModelUser user : new ArrayList<>(model.detached))
@@ -61,7 +66,13 @@ final class ModelDeadlines
 
     private void enforce(final ModelNode node)
     {
-        if (node.isUp)
+        if (node.isUp && !node.instances.isEmpty() && model.featureLevel >= FeatureLevel.SURVIVAL &&
+            model.nowMs - node.lastContactMs < model.settings.leaseMs() + model.settings.reclaimMs())
+        {
+            node.isSuspended = true;
+            new ArrayList<>(node.instances.values()).forEach(users::withdrawOffers);
+        }
+        else if (node.isUp)
         {
             nodes.declareDown(node, RefusalCode.LEASE_EXPIRED);
         }

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 public final class ModelInstance
 {
     final long id;
-    final ModelNode node;
     final long type;
     final ModelUser[] seats;
     final long createdMs;
@@ -20,6 +19,7 @@ public final class ModelInstance
     final Set<ModelUser> users = new LinkedHashSet<>();
     final Map<Long, Long> attributes = new TreeMap<>();
     final Set<Long> tags = new TreeSet<>();
+    ModelNode node;
     boolean isRunning;
     /** True if only a match may seat players here. */
     boolean isReserved;
@@ -94,7 +94,7 @@ public final class ModelInstance
 
     boolean takesStrangers()
     {
-        return node.isOpen() && !isLocked && !isUnlisted && endReason == null;
+        return node.isOpen() && !node.isSuspended && !isLocked && !isUnlisted && endReason == null;
     }
 
     /** Values of the attributes, by name. */

@@ -4,6 +4,7 @@ import io.muster.codecs.NodeKind;
 import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +40,12 @@ public final class ModelNode
     final Map<Long, GameTypeLimits> games = new TreeMap<>();
     /** In the order of their attachment. */
     final Set<ModelUser> carried = new LinkedHashSet<>();
-    /** Ordered by age. */
-    final Map<Long, ModelInstance> instances = new TreeMap<>();
+    /** In the order of their arrival. */
+    final Map<Long, ModelInstance> instances = new LinkedHashMap<>();
     long incarnation;
     boolean isUp;
+    boolean isSuspended;
+    long suspectedMs;
     long lastContactMs;
     long commandSeq;
     boolean isGapReported;
@@ -160,6 +163,11 @@ public final class ModelNode
     public int id()
     {
         return id;
+    }
+
+    public boolean isSuspended()
+    {
+        return isSuspended;
     }
 
     public boolean isUp()

@@ -3,12 +3,14 @@ package io.muster.failover.simulation.model;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.NodeDownEncoder;
 import io.muster.codecs.NodeGoneEncoder;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeRegisteredEncoder;
 import io.muster.codecs.NodeUpEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.failover.simulation.event.EventFields;
+import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -86,12 +88,29 @@ final class ModelNodes
     private void markDown(final ModelNode node)
     {
         node.isUp = false;
+        node.isSuspended = false;
         node.hasStore = false;
         node.lastContactMs = model.nowMs;
         new ArrayList<>(node.carried).forEach(users::detach);
         for (final ModelInstance instance : new ArrayList<>(node.instances.values()))
         {
-            users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
+            model.foreign.catchUp();
+            if (model.foreign.takeovers.stream().anyMatch((takeover) -> takeover.instanceId() == instance.id))
+            {
+                followTakeover();
+            }
+            else
+            {
+                users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
+            }
+        }
+        for (final ModelNode other : model.nodes.values())
+        {
+            if (node.kind == NodeKind.GAME && other.kind == NodeKind.GAME &&
+                model.featureLevel >= FeatureLevel.SURVIVAL)
+            {
+                model.events.send(other, EventFields.of(NodeGoneEncoder.TEMPLATE_ID, node.id));
+            }
         }
         for (final ModelNode other : model.nodes.values())
         {
@@ -106,7 +125,38 @@ final class ModelNodes
     void finish()
     {
         model.foreign.catchUp();
+        while (!model.foreign.takeovers.isEmpty())
+        {
+            followTakeover();
+            model.foreign.catchUp();
+        }
         declareOverflowedDown();
+    }
+
+    /** Suspends the former primary's node, if the command has led to a takeover. */
+    void onPrimarySilent()
+    {
+        model.foreign.catchUp();
+        if (!model.foreign.takeovers.isEmpty())
+        {
+            final ModelNode silent = model.instances.get(model.foreign.takeovers.element().instanceId()).node;
+            followTakeover();
+            model.foreign.catchUp();
+            silent.suspectedMs = model.nowMs;
+            silent.isSuspended = true;
+            new ArrayList<>(silent.instances.values()).forEach(users::withdrawOffers);
+        }
+    }
+
+    /** The model has no standbys. It learns of a takeover, and predicts what follows for the users. */
+    private void followTakeover()
+    {
+        final ForeignMessages.Takeover takeover = model.foreign.takeovers.remove();
+        final ModelInstance instance = model.instances.get(takeover.instanceId());
+        instance.node.instances.remove(instance.id);
+        instance.node = model.nodes.get(takeover.nodeId());
+        instance.node.instances.put(instance.id, instance);
+        users.withdrawOffers(instance);
     }
 
     void declareOverflowedDown()

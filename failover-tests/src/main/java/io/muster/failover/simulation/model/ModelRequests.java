@@ -76,7 +76,8 @@ final class ModelRequests
             if (offer != null)
             {
                 final boolean hasSeats = offer.seatsFor(seats) != 0;
-                final boolean hasRoom = hasSeats && node.load() < node.capacity && isResponsive(node);
+                final boolean hasRoom = hasSeats && node.load() < node.capacity && isResponsive(node) &&
+                    !node.isSuspended;
                 refusal = hasRoom || refusal == RefusalCode.NONE ? RefusalCode.NONE :
                     hasSeats || refusal == RefusalCode.GAME_NODES_FULL ?
                         RefusalCode.GAME_NODES_FULL : RefusalCode.SEATS_OUT_OF_RANGE;

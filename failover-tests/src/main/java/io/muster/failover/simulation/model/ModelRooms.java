@@ -239,6 +239,7 @@ final class ModelRooms
                 instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL : RefusalCode.INSTANCE_LOCKED;
         }
         return !instance.node.isOpen() ? RefusalCode.NODE_DRAINING :
+            instance.node.isSuspended ? RefusalCode.INSTANCE_UNAVAILABLE :
             requests.isResponsive(instance.node) ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
     }
 }

@@ -222,6 +222,19 @@ final class ModelUsers
         free(user);
     }
 
+    /** Withdraws the offers of an instance whose game node may never reply. */
+    void withdrawOffers(final ModelInstance instance)
+    {
+        for (final ModelUser user : instance.users.toArray(new ModelUser[0]))
+        {
+            if (user.isPending())
+            {
+                sendVacate(user, SeatReason.LEFT);
+                revoke(user, SeatReason.GAME_NODE_LOST, RefusalCode.INSTANCE_UNAVAILABLE, 0);
+            }
+        }
+    }
+
     private void refuseCompanions(
         final ModelUser user, final SeatReason reason, final RefusalCode code, final int gameTextBytes)
     {

@@ -155,6 +155,12 @@ public final class SimulatedGameNode extends SimulatedNode
         return counters.value("instances");
     }
 
+    /** Number of instances here that ask for a standby and have none ready. */
+    public long instancesAlone()
+    {
+        return counters.value("instances_alone");
+    }
+
     /** Number of players with a seat here. */
     public long seatsTaken()
     {

@@ -67,6 +67,7 @@ public final class OperatorMessages
         begun++;
         final boolean isDrain = random.below(DRAINS_ONE_IN) == 0;
         return new BeginOperationEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .movesInstances(BooleanType.get((short)(begun % 2)))
             .operationKey(FIRST_KEY + random.below(KEYS))
             .target(nodeIds[random.below(nodeIds.length)])
             .timeoutMs(500 + random.below(8_000))
@@ -95,6 +96,17 @@ public final class OperatorMessages
             .code(RefusalCode.NONE)
             .state(STATES[random.below(STATES.length)])
             .phase("").encodedLength();
+    }
+
+    /** Returns a message that drains a game node, and moves its instances. */
+    public DirectBuffer drainWithMoves(final int nodeId)
+    {
+        return copy(new BeginOperationEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .operationKey(FIRST_KEY + KEYS + ++begun).target(nodeId).timeoutMs(60_000)
+            .kind(OperationKind.DRAIN).targetKind(TargetKind.NODE).leaseMs(0).executor(0).partOf(0).spreadMs(0)
+            .atDeadline(DeadlineAction.KEEP).allowsJoins(BooleanType.FALSE).isKept(BooleanType.FALSE)
+            .isForced(BooleanType.TRUE).movesInstances(BooleanType.TRUE)
+            .requestedBy("operator").reason("").parameters("").encodedLength());
     }
 
     /** Returns a message that cancels an operation. */

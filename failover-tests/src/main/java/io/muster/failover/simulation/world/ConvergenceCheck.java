@@ -6,6 +6,7 @@ import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.model.ModelInstance;
+import io.muster.failover.simulation.model.ModelNode;
 import io.muster.failover.simulation.model.ModelUser;
 import io.muster.failover.simulation.node.LoadNode;
 import io.muster.failover.simulation.node.SimulatedGameNode;
@@ -68,9 +69,10 @@ final class ConvergenceCheck
     {
         for (final SimulatedNode node : nodes)
         {
-            if (!node.isRegistered())
+            final ModelNode known = checker.model().node(node.nodeId());
+            if (!node.isRegistered() || known != null && known.isSuspended())
             {
-                return "node " + node.nodeId() + " is not registered";
+                return "node " + node.nodeId() + " is not registered, or is suspended";
             }
         }
         return null;

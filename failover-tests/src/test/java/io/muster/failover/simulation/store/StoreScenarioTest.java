@@ -116,7 +116,8 @@ class StoreScenarioTest
     @Test
     void shouldStoreTheLastSavesOfANodeThatLosesItsLease()
     {
-        first.node().pauseUntil(world.schedule().nowNs() + 3_000 * SimulatedWorld.MS);
+        final long pausedMs = 3_000 + world.checker().model().settings().reclaimMs();
+        first.node().pauseUntil(world.schedule().nowNs() + pausedMs * SimulatedWorld.MS);
         await(ada.player::isFree);
         seat(ada);
 
@@ -166,6 +167,6 @@ class StoreScenarioTest
 
     private void await(final BooleanSupplier condition)
     {
-        world.await("Convergence", 10_000, condition, "the script does not continue");
+        world.await("Convergence", 20_000, condition, "the script does not continue");
     }
 }
