@@ -53,6 +53,7 @@ final class HostFixture
     {
         final List<GameType> types = List.of(scriptedGames, new Arena.Type(), new ConnectFour.Type());
         final GameSettings settings = new GameSettings(Settings.of(null, Map.of(
+            "game.standbys", "false", // The scripted master assigns none.
             "game.workers", String.valueOf(WORKERS), "game.instancesMax", "1000", "game.outputsMax", "64k",
             "game.controlRing", "64k", "game.packetRing", "1m", "game.bufferMax", bufferMax)));
         players.listener = new PacketSplitter(
