@@ -115,14 +115,16 @@ final class Pairs
         seats.withdrawOffers(instance);
     }
 
-    /** Drops the standby of an instance that is removed. The record stays until a former primary has replied. */
+    /**
+     * Ends the pair of an instance that is removed. The primary is told too, since it may hold replies to late packets.
+     * The record stays until a former primary has replied.
+     */
     void close(final int record)
     {
-        events.drop(standbyOf(record), standbys.get(record, ID), false);
         operations.endMove(standbys.get(record, MOVE), RefusalCode.INSTANCE_ENDED, clock);
         standbys.put(record, MOVE, 0);
         standbys.put(record, IS_WANTED, 0);
-        becomeAlone(record, 0);
+        unpair(record, 0);
         standbys.put(record, PHASE, ENDED);
         standbys.removeIfIdle(record);
     }
