@@ -66,7 +66,8 @@ final class ModelDeadlines
 
     private void enforce(final ModelNode node)
     {
-        if (node.isUp && !node.instances.isEmpty() && model.featureLevel >= FeatureLevel.SURVIVAL &&
+        final boolean isKept = !node.instances.isEmpty() || node.isSuspended && node.suspectedMs < node.lastContactMs;
+        if (node.isUp && isKept && model.featureLevel >= FeatureLevel.SURVIVAL &&
             model.nowMs - node.lastContactMs < model.settings.leaseMs() + model.settings.reclaimMs())
         {
             node.isSuspended = true;

@@ -44,11 +44,15 @@ public final class Suspensions implements Feature
         withdrawOffers = seats::withdrawOffers;
     }
 
-    /** Handles a node that is up and whose lease has expired. Returns false if the node must be declared down. */
+    /**
+     * Handles a node that is up and whose lease has expired. Returns false if the node must be declared down. A node
+     * stays suspended when its last player leaves, since it may still hold scores and results.
+     */
     public boolean keep(final Node node)
     {
         final EngineSettings times = settings.inForce();
-        final boolean isKept = node.kind() == NodeKind.GAME && node.load() > 0 &&
+        final boolean isKept = node.kind() == NodeKind.GAME &&
+            (node.load() > 0 || node.isSuspended() && !node.isSuspected()) &&
             settings.level().inForce() >= FeatureLevel.SURVIVAL &&
             clock.nowMs() - node.lastContactMs() < times.leaseMs() + times.reclaimMs();
         if (isKept)
