@@ -107,6 +107,11 @@ public final class RetriedPublication implements AutoCloseable
     @Override
     public void close()
     {
+        if (registrationId != Aeron.NULL_VALUE && !aeron.isClosed())
+        {
+            poll(); // The driver reports an error for the removal of a publication that it has refused.
+        }
+
         if (publication != null)
         {
             CloseHelper.quietClose(publication);
