@@ -168,7 +168,19 @@
             <validValue name="NODE_DRAINED" description="The game node had to stop before the game was over. Clients before version 5 get INSTANCE_ENDED">8</validValue>
             <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full. Clients before version 5 get REMOVED_BY_GAME">9</validValue>
             <validValue name="ABANDONED" description="The last player has left the instance that the user was spectating">10</validValue>
+            <validValue name="TRANSFERRED" description="The player is on its way to another instance. SeatGranted follows: there, or for this seat again. Clients before version 5 get REMOVED_BY_GAME">11</validValue>
         </enum>
+        <enum name="ArrivalKind" encodingType="uint8" description="The way by which a player comes to a seat">
+            <validValue name="JOINED" description="The join data is from the player">0</validValue>
+            <validValue name="TRANSFERRED" description="The join data is the state that the previous game has handed over">1</validValue>
+            <validValue name="RETURNED" description="A transfer has failed. The join data is the state that this game has handed over">2</validValue>
+        </enum>
+        <enum name="LayerPolicy" encodingType="uint8" description="Chooses among the layers of an area that have room">
+            <validValue name="FILL" description="The layer with the most players">0</validValue>
+            <validValue name="SPREAD" description="The layer with the fewest players">1</validValue>
+        </enum>
+        <type name="AreaBytes" primitiveType="char" length="200"/>
+        <type name="HandedBytes" primitiveType="char" length="256"/>
         <enum name="AttributeKind" encodingType="uint8" description="The type of an attribute's value">
             <validValue name="KEYWORD" description="A word, such as the name of a map">1</validValue>
             <validValue name="INTEGER" description="A number, such as a rating">2</validValue>
@@ -812,8 +824,13 @@
             <validValue name="SNAPSHOT_MISSING" description="The game has no snapshot, or its snapshot or restore threw">374</validValue>
             <validValue name="SNAPSHOT_TOO_LARGE" description="The snapshot of the game has more than 4 MiB">375</validValue>
             <validValue name="GAME_VERSION_MISSING" description="The other game node has another version of the game's jar, or has loaded other data">376</validValue>
-            <validValue name="ALREADY_THERE" description="The instance runs on that node already">377</validValue>
+            <validValue name="ALREADY_THERE" description="The instance or the player is there already">377</validValue>
             <validValue name="OUTCOME_LOST" description="The write was applied or refused once, but its result was lost when the instance changed its node">378</validValue>
+            <validValue name="AREA_UNKNOWN" description="There is no such area">380</validValue>
+            <validValue name="AREA_FULL" description="All layers of the area are full, and no further layer can open">381</validValue>
+            <validValue name="AREAS_FULL" description="The cluster has the maximum number of areas">382</validValue>
+            <validValue name="TRANSFER_DECLINED" description="The game does not let the player go">383</validValue>
+            <validValue name="TRANSFERS_FULL" description="Too many players are being transferred; retry later">384</validValue>
         </enum>
         <enum name="StepKind" encodingType="uint8" description="A step of a primary that needs no message of its own">
             <validValue name="TIME" description="The following steps happened at the time id, in nanoseconds of the primary's clock">1</validValue>
@@ -1327,6 +1344,7 @@
         <field name="queue" id="11" type="Keyword" sinceVersion="5" description="The queue of that match, or 0"/>
         <field name="code" id="12" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
         <field name="isUnlisted" id="13" type="BooleanType" sinceVersion="5" description="From CreateRoom"/>
+        <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the Create message; at most 8">
             <field name="name" id="6" type="Keyword"/>
             <field name="value" id="7" type="int64" description="A number, or a Keyword"/>
@@ -1348,6 +1366,7 @@
         <field name="fence" id="10" type="int64" sinceVersion="5" description="Higher than that of every earlier seat of the account; 0 for a visitor"/>
         <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
         <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
+        <field name="arrival" id="62" type="ArrivalKind" sinceVersion="5"/>
         <data name="name" id="4" type="nameString"/>
         <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, from the Create or Join message; at most 256 bytes"/>
         <data name="ticket" id="11" type="attributesMessage" sinceVersion="5" description="The TicketAttributes of a matched player, or empty"/>
@@ -1604,6 +1623,7 @@
         <field name="locationId" id="22" type="int64" offset="112" sinceVersion="5" description="From OfferStore"/>
         <field name="zone" id="25" type="Keyword" sinceVersion="5" description="From LocateNode"/>
         <field name="suspectedMs" id="26" type="int64" sinceVersion="5" description="The time of the last takeover from the node after a PrimarySilent"/>
+        <field name="regionHash" id="27" type="int64" sinceVersion="5" description="Of the region in LocateNode, or 0"/>
     </sbe:message>
     <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A starting or running instance, and its taken seats">
         <field name="instanceId" id="1" type="int64"/>
@@ -1756,6 +1776,7 @@
         <field name="queue" id="14" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
         <field name="code" id="15" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
         <field name="isUnlisted" id="16" type="BooleanType" sinceVersion="5" description="As in StartInstance"/>
+        <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <group name="parameterAttributes" id="8" dimensionType="attributeGroup" sinceVersion="2" description="As in StartInstance">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
@@ -1776,6 +1797,7 @@
         <field name="spectator" id="12" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
         <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
         <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
+        <field name="arrival" id="62" type="ArrivalKind" sinceVersion="5"/>
         <data name="name" id="5" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
         <data name="ticket" id="13" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
@@ -1793,6 +1815,7 @@
         <field name="spectator" id="12" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
         <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
         <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
+        <field name="arrival" id="62" type="ArrivalKind" sinceVersion="5"/>
         <data name="name" id="6" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
         <data name="ticket" id="13" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
@@ -1863,6 +1886,7 @@
         <field name="isLocked" id="36" type="BooleanType" sinceVersion="5" description="As in DescribeInstance"/>
         <field name="isUnlisted" id="37" type="BooleanType" sinceVersion="5" description="As in DescribeInstance"/>
         <field name="hasResult" id="38" type="BooleanType" sinceVersion="5" description="TRUE if the game has reported its result"/>
+        <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <group name="attributes" id="8" dimensionType="groupSizeEncoding">
             <field name="value" id="9" type="int64"/>
             <field name="number" id="10" type="uint8" description="In the order of the game type"/>
@@ -1888,6 +1912,7 @@
             <field name="spectator" id="39" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
             <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
             <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
+            <field name="arrival" id="62" type="ArrivalKind" sinceVersion="5"/>
             <data name="name" id="27" type="nameString"/>
             <data name="joinData" id="28" type="joinBytes"/>
             <data name="ticket" id="40" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
@@ -3909,8 +3934,9 @@
         <field name="isWorldAway" id="4" type="BooleanType" description="No world node serves accounts, documents, friends and chat"/>
     </sbe:message>
     <!-- Standby instances and moves: the messages of the master -->
-    <sbe:message name="LocateNode" id="755" semanticType="game>master" sinceVersion="5" description="Names the zone of a game node, after its registration">
+    <sbe:message name="LocateNode" id="755" semanticType="game>master" sinceVersion="5" description="Names the zone and the region of a game node, after its registration">
         <field name="zone" id="1" type="Keyword" description="Nodes in one zone may fail together"/>
+        <data name="region" id="2" type="nameString" description="As in the latencies of tickets; or empty"/>
     </sbe:message>
     <sbe:message name="AssignStandby" id="756" semanticType="master>game" sinceVersion="5" description="Replaces the standby of an instance. The earlier standby will never take over, so the primary releases what it holds">
         <field name="instanceId" id="1" type="int64"/>
@@ -4012,6 +4038,7 @@
         <field name="place" id="7" type="uint16" description="In a seed: the seat, or the place of a spectator after the seats. Otherwise the seat of OfferSeat"/>
         <field name="team" id="8" type="uint8"/>
         <field name="guildRank" id="9" type="uint8"/>
+        <field name="arrival" id="62" type="ArrivalKind"/>
         <group name="balances" id="10" dimensionType="groupSizeEncoding">
             <field name="amount" id="11" type="int64"/>
             <data name="asset" id="12" type="keyString"/>
@@ -4048,7 +4075,9 @@
         <field name="supportsTickOutputs" id="19" type="BooleanType"/>
         <field name="leaveReason" id="20" type="SeatReason" description="Set only while the player waits to leave"/>
         <field name="endReason" id="21" type="SeatReason" description="Set only after the game has lost the player"/>
+        <field name="transferId" id="23" type="int64" description="From HandOver, if endReason is TRANSFERRED"/>
         <data name="endText" id="22" type="causeString"/>
+        <data name="endState" id="24" type="joinBytes" description="For SeatHandedOver"/>
     </sbe:message>
     <sbe:message name="StandbyPayload" id="775" semanticType="game>game" sinceVersion="5" description="An output or a state in a seed. Those of a place follow its StandbySeat">
         <field name="seq" id="1" type="int64"/>
@@ -4076,5 +4105,98 @@
             <field name="amount" id="8" type="int64"/>
             <data name="asset" id="9" type="keyString"/>
         </group>
+    </sbe:message>
+    <sbe:message name="DefineArea" id="780" semanticType="master>master" sinceVersion="5" description="Creates, replaces or deletes an area. Sent to the ingress of the cluster; the reply is AreaDefined">
+        <field name="area" id="1" type="Keyword"/>
+        <field name="gameType" id="2" type="GameType"/>
+        <field name="idleMs" id="3" type="int32" description="The time after which an empty layer closes"/>
+        <field name="layersMax" id="4" type="uint16" description="0 deletes the area"/>
+        <field name="capacity" id="5" type="uint8" description="The seats of a layer"/>
+        <field name="reserve" id="6" type="uint8" description="The last seats of a layer, which only the parties of its players get"/>
+        <field name="policy" id="7" type="LayerPolicy"/>
+        <group name="attributes" id="8" dimensionType="attributeGroup" description="The parameters of the game, as in Create">
+            <field name="name" id="9" type="Keyword"/>
+            <field name="value" id="10" type="int64"/>
+            <field name="kind" id="11" type="AttributeKind"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="AreaDefined" id="781" semanticType="master>master" sinceVersion="5" description="Sent to the egress of the cluster: the leader has applied or refused DefineArea">
+        <field name="code" id="1" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="Travel" id="782" semanticType="player>master" sinceVersion="5" description="Requests a seat in an area or an instance. A player that has a seat is transferred. The reply is SeatGranted or Refused">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="area" id="2" type="Keyword" description="0 for the instance"/>
+        <field name="instanceId" id="3" type="int64"/>
+        <data name="joinData" id="4" type="joinBytes" description="As in Join. Ignored in a transfer"/>
+    </sbe:message>
+    <sbe:message name="RequestTransfer" id="783" semanticType="game>master" sinceVersion="5" description="A game sends its player elsewhere. The reply is HandOver">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" description="From OfferSeat"/>
+        <field name="toArea" id="4" type="Keyword" description="0 for the instance"/>
+        <field name="toInstanceId" id="5" type="int64"/>
+    </sbe:message>
+    <sbe:message name="HandOver" id="784" semanticType="master>game" sinceVersion="5" description="A seat is reserved for a player of this instance; the reply is SeatHandedOver. With a code it refuses RequestTransfer, and has no reply">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="transferId" id="3" type="int64"/>
+        <field name="toArea" id="4" type="Keyword" description="The area of the target, or 0"/>
+        <field name="toInstanceId" id="5" type="int64"/>
+        <field name="code" id="6" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="SeatHandedOver" id="785" semanticType="game>master" sinceVersion="5" description="The game has let a player go, who has acknowledged its events; or the game keeps the player">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" description="From OfferSeat"/>
+        <field name="transferId" id="4" type="int64" description="From HandOver"/>
+        <field name="isKept" id="5" type="BooleanType"/>
+        <data name="state" id="6" type="joinBytes" description="The join data for the next game"/>
+    </sbe:message>
+    <sbe:message name="GameHandOver" id="786" semanticType="game>game" sinceVersion="5" description="A call in a journal: handOver, or with a code transferRefused">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="toArea" id="4" type="Keyword"/>
+        <field name="toInstanceId" id="5" type="int64"/>
+        <field name="code" id="6" type="RefusalCode"/>
+        <field name="seat" id="7" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="GameTransferred" id="787" semanticType="game>game" sinceVersion="5" description="An action in a journal: the game has asked for a transfer, or without a target it has handed a player over">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="toArea" id="4" type="Keyword"/>
+        <field name="toInstanceId" id="5" type="int64"/>
+        <field name="seat" id="6" type="uint8"/>
+        <data name="state" id="7" type="joinBytes"/>
+    </sbe:message>
+    <sbe:message name="AreaRecord" id="790" semanticType="master>master" sinceVersion="5" description="An area, with the fields of DefineArea">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="area" id="2" type="Keyword"/>
+        <field name="layerKey" id="3" type="int64" description="A hash of name, game, capacity and parameters"/>
+        <field name="gameType" id="4" type="GameType"/>
+        <field name="definition" id="5" type="AreaBytes" description="The whole DefineArea"/>
+        <field name="idleMs" id="6" type="int32"/>
+        <field name="layersMax" id="7" type="int16"/>
+        <field name="capacity" id="8" type="uint8"/>
+        <field name="reserve" id="9" type="uint8"/>
+        <field name="policy" id="10" type="LayerPolicy"/>
+    </sbe:message>
+    <sbe:message name="LayerRecord" id="791" semanticType="master>master" sinceVersion="5" description="An instance that an area has opened">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="area" id="2" type="Keyword"/>
+        <field name="layerKey" id="3" type="int64" description="That of the area when the layer opened"/>
+        <field name="dueMs" id="4" type="int64" description="The time at which the layer closes if it is empty, or 0"/>
+    </sbe:message>
+    <sbe:message name="TransferRecord" id="792" semanticType="master>master" sinceVersion="5" description="A user on its way to another instance">
+        <field name="userId" id="1" type="int64"/>
+        <field name="transferId" id="2" type="int64"/>
+        <field name="keptInstanceId" id="3" type="int64" description="The instance with a seat that is kept for the user: the target in phase 1, the source in phase 2; or 0"/>
+        <field name="dueMs" id="4" type="int64" description="The time of the next offer in phase 3, or 0"/>
+        <field name="state" id="5" type="HandedBytes"/>
+        <field name="stateBytes" id="6" type="int16"/>
+        <field name="keptSeat" id="7" type="uint8"/>
+        <field name="phase" id="8" type="uint8" description="1 leaving, 2 arriving, 3 returning"/>
+        <field name="attempts" id="9" type="uint8" description="The offers of phase 3"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -142,10 +142,12 @@ public final class MasterNode implements Node
             settings.memory.require(settings.engine, level);
             settings.memory.require(inForce, level);
         });
+        final OperatorCommands commands = new OperatorCommands(log);
         return page.command("/settings/change", changes::change)
             .command("/settings/feature-level", changes::raiseFeatureLevel)
             .command("/settings/memory", changes::checkMemory)
-            .command("/revoke-keys", new OperatorCommands(log)::revokeKeys)
+            .command("/revoke-keys", commands::revokeKeys)
+            .command("/areas", commands::defineArea)
             .command("/operations", operations::begin)
             .command("/operations/update", operations::update)
             .command("/operations/cancel", operations::cancel);

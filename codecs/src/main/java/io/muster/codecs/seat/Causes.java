@@ -19,7 +19,7 @@ public final class Causes
         return switch (reason)
         {
             case GAME_FAILED, CLOSED_BY_OPERATOR, NODE_DRAINED, ABANDONED -> SeatReason.INSTANCE_ENDED;
-            case OUTPUTS_OVERRUN -> SeatReason.REMOVED_BY_GAME;
+            case OUTPUTS_OVERRUN, TRANSFERRED -> SeatReason.REMOVED_BY_GAME;
             default -> reason;
         };
     }

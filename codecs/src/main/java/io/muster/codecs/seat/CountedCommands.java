@@ -5,6 +5,8 @@ import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
+import io.muster.codecs.RequestTransferDecoder;
+import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import org.agrona.DirectBuffer;
@@ -32,6 +34,8 @@ public final class CountedCommands
             case InstanceEndedDecoder.TEMPLATE_ID -> InstanceEndedDecoder.instanceIdEncodingOffset();
             case ReportResultDecoder.TEMPLATE_ID -> ReportResultDecoder.instanceIdEncodingOffset();
             case ReportScoreDecoder.TEMPLATE_ID -> ReportScoreDecoder.instanceIdEncodingOffset();
+            case RequestTransferDecoder.TEMPLATE_ID -> RequestTransferDecoder.instanceIdEncodingOffset();
+            case SeatHandedOverDecoder.TEMPLATE_ID -> SeatHandedOverDecoder.instanceIdEncodingOffset();
             default -> -1;
         };
         return fieldOffset < 0 ? 0 :

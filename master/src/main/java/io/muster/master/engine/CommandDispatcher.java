@@ -37,10 +37,12 @@ import io.muster.codecs.ReportFriendChangeDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
+import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
+import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.StandbyFailedDecoder;
 import io.muster.codecs.StandbyReadyDecoder;
@@ -53,6 +55,7 @@ import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.seat.CountedCommands;
+import io.muster.master.engine.area.Areas;
 import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.NodeCommands;
@@ -122,6 +125,8 @@ final class CommandDispatcher
     private final StandbyReadyDecoder standbyReady = new StandbyReadyDecoder();
     private final StandbyFailedDecoder standbyFailed = new StandbyFailedDecoder();
     private final PrimarySilentDecoder primarySilent = new PrimarySilentDecoder();
+    private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
+    private final SeatHandedOverDecoder seatHandedOver = new SeatHandedOverDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
     private final RequestDispatcher requests;
@@ -137,6 +142,7 @@ final class CommandDispatcher
     private final StreamEvents stream;
     private final Guilds guilds;
     private final Standbys standbys;
+    private final Areas areas;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -153,8 +159,10 @@ final class CommandDispatcher
         final StreamEvents stream,
         final World world,
         final Guilds guilds,
-        final Standbys standbys)
+        final Standbys standbys,
+        final Areas areas)
     {
+        this.areas = areas;
         this.standbys = standbys;
         this.guilds = guilds;
         this.nodes = nodes;
@@ -282,6 +290,10 @@ final class CommandDispatcher
                 standbys.on(from, standbyFailed.wrapAndApplyHeader(buffer, offset, header));
             case PrimarySilentDecoder.TEMPLATE_ID ->
                 standbys.on(from, primarySilent.wrapAndApplyHeader(buffer, offset, header));
+            case RequestTransferDecoder.TEMPLATE_ID ->
+                on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));
+            case SeatHandedOverDecoder.TEMPLATE_ID ->
+                on(from, seatHandedOver.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // The schema may have commands that this build does not apply. An exception would crash every replica.
@@ -293,6 +305,16 @@ final class CommandDispatcher
     {
         games.on(from, command);
         standbys.on(from, command);
+    }
+
+    private void on(final Node from, final RequestTransferDecoder command)
+    {
+        areas.on(games.userOf(from, command.instanceId(), command.userId(), command.eventSeq()), command);
+    }
+
+    private void on(final Node from, final SeatHandedOverDecoder command)
+    {
+        areas.on(games.userOf(from, command.instanceId(), command.userId(), command.eventSeq()), command);
     }
 
     private void on(final Node from, final OfferStoreDecoder offer)

@@ -4,6 +4,7 @@ import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.CancelOperationDecoder;
 import io.muster.codecs.ChangeSettingsDecoder;
 import io.muster.codecs.CommandBatchDecoder;
+import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.ProbeDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
@@ -12,6 +13,7 @@ import io.muster.codecs.RevokeKeysDecoder;
 import io.muster.codecs.UpdateOperationDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.area.Areas;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.command.Deadlines;
 import io.muster.master.engine.command.DescriptionCommands;
@@ -97,6 +99,7 @@ public final class Engine
     private final ChangeSettingsDecoder changeSettings = new ChangeSettingsDecoder();
     private final RevokeKeysDecoder revokeKeys = new RevokeKeysDecoder();
     private final RaiseFeatureLevelDecoder raiseFeatureLevel = new RaiseFeatureLevelDecoder();
+    private final DefineAreaDecoder defineArea = new DefineAreaDecoder();
     private final Features features = new Features();
     private final LogClock clock;
     private final Directories directories;
@@ -112,6 +115,7 @@ public final class Engine
     private final QueryHandler answers;
     private final NodeView nodes;
     private final Parties parties;
+    private final Areas areas;
     private final StoreDirectory store;
     private final Schema1Log schema1;
     private SnapshotReader snapshot;
@@ -169,11 +173,12 @@ public final class Engine
         final SeatRequests seatRequests = new SeatRequests(directories, events, placement, seats, codes, clock);
         parties = new Parties(directories, events, matchmaking, seatRequests, blocks, presences, clock);
 
+        areas = new Areas(directories, events, placement, seatRequests, seats, parties, clock);
         final RequestDispatcher requests = new RequestDispatcher(
-            directories, events, parties, friends, seatRequests, guilds);
+            directories, events, parties, friends, seatRequests, guilds, areas);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
-            new Crashes(directories, clock), friends, feed, stream, world, guilds, standbys);
+            new Crashes(directories, clock), friends, feed, stream, world, guilds, standbys, areas);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -207,8 +212,7 @@ public final class Engine
             presenceChanges,
             feed,
             stream,
-            suspensions,
-            standbys);
+            suspensions, standbys, areas);
     }
 
     /**
@@ -235,8 +239,8 @@ public final class Engine
 
     /**
      * Applies one message from the log, header first: a CommandBatch, or an operator's ChangeSettings, RevokeKeys,
-     * RaiseFeatureLevel, BeginOperation, UpdateOperation, CancelOperation or Probe. Malformed bytes change nothing and
-     * never throw.
+     * RaiseFeatureLevel, DefineArea, BeginOperation, UpdateOperation, CancelOperation or Probe. Malformed bytes change
+     * nothing and never throw.
      *
      * @param timestampMs of the log entry.
      * @param position    of the log after this entry.
@@ -280,6 +284,8 @@ public final class Engine
                 on(timestampMs, position, raiseFeatureLevel.wrapAndApplyHeader(buffer, offset, header));
             case BeginOperationDecoder.TEMPLATE_ID, UpdateOperationDecoder.TEMPLATE_ID,
                 CancelOperationDecoder.TEMPLATE_ID -> applyOperation(timestampMs, position, buffer, offset);
+            case DefineAreaDecoder.TEMPLATE_ID ->
+                on(timestampMs, position, defineArea.wrapAndApplyHeader(buffer, offset, header));
             case ProbeDecoder.TEMPLATE_ID -> ApplyResult.APPLIED;
             default -> ApplyResult.MALFORMED;
         };
@@ -345,6 +351,18 @@ public final class Engine
             settingsCommands.enforce();
             notifyIfRaised(levelBefore);
         }
+        return outcome;
+    }
+
+    private ApplyResult on(final long timestampMs, final long position, final DefineAreaDecoder command)
+    {
+        final ApplyResult outcome = areas.refusalOf(command);
+        if (!outcome.isRefused())
+        {
+            beginEntry(timestampMs, position);
+            areas.apply(command);
+        }
+
         return outcome;
     }
 

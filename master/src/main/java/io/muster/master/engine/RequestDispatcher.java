@@ -22,8 +22,10 @@ import io.muster.codecs.SetStatusDecoder;
 import io.muster.codecs.ShareWithPartyDecoder;
 import io.muster.codecs.SubmitPartyTicketDecoder;
 import io.muster.codecs.TransferGuildAssetDecoder;
+import io.muster.codecs.TravelDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.Flow;
+import io.muster.master.engine.area.Areas;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
@@ -71,6 +73,7 @@ final class RequestDispatcher
     private final ShareWithPartyDecoder shareWithParty = new ShareWithPartyDecoder();
     private final SubmitPartyTicketDecoder submitPartyTicket = new SubmitPartyTicketDecoder();
     private final JoinRoomByFilterDecoder joinRoomByFilter = new JoinRoomByFilterDecoder();
+    private final TravelDecoder travel = new TravelDecoder();
     private final LeaveDecoder leave = new LeaveDecoder();
     private final SetStatusDecoder setStatus = new SetStatusDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
@@ -82,6 +85,7 @@ final class RequestDispatcher
     private final Friends friends;
     private final SeatRequests seats;
     private final Guilds guilds;
+    private final Areas areas;
 
     RequestDispatcher(
         final Directories directories,
@@ -89,8 +93,10 @@ final class RequestDispatcher
         final Parties parties,
         final Friends friends,
         final SeatRequests seats,
-        final Guilds guilds)
+        final Guilds guilds,
+        final Areas areas)
     {
+        this.areas = areas;
         this.guilds = guilds;
         users = directories.users();
         userEvents = events.users();
@@ -186,6 +192,7 @@ final class RequestDispatcher
                 guilds.on(user, changeGuild.wrapAndApplyHeader(message, 0, header));
             case TransferGuildAssetDecoder.TEMPLATE_ID ->
                 guilds.on(user, transferGuildAsset.wrapAndApplyHeader(message, 0, header));
+            case TravelDecoder.TEMPLATE_ID -> areas.on(user, travel.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
             default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
         }

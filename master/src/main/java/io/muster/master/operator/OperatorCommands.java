@@ -1,12 +1,15 @@
 package io.muster.master.operator;
 
+import io.muster.codecs.AreaDefinedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.KeysRevokedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeKeysEncoder;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import org.agrona.DirectBuffer;
@@ -49,37 +52,56 @@ public final class OperatorCommands
         }
         final long userId = user.equals(ALL_USERS) ? 0 : Long.parseLong(user);
         final boolean isClientIdRevoked = Boolean.parseBoolean(request.parameters().get("clientId"));
-        final RefusalCode code = permits.tryAcquire() ? revokeKeys(userId, isClientIdRevoked) : null;
-        return code == null ?
-            PageReply.of(503, "no reply from the leader; retry, which is harmless\n") :
-            PageReply.of(200, code + "\n");
+        final UnsafeBuffer message =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RevokeKeysEncoder.BLOCK_LENGTH]);
+        new RevokeKeysEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+            .userId(userId).isClientIdRevoked(isClientIdRevoked ? BooleanType.TRUE : BooleanType.FALSE);
+        return send(message);
     }
 
-    private RefusalCode revokeKeys(final long userId, final boolean isClientIdRevoked)
+    /** Applies the DefineArea that is the body of a request. Replies as {@link #revokeKeys} does. */
+    public PageReply defineArea(final PageRequest request)
     {
-        try
+        final UnsafeBuffer message = new UnsafeBuffer(request.body());
+        return FRAMES.check(RECEIVED, message, 0, message.capacity()) == RefusalCode.NONE &&
+            FrameSchema.templateId(message, 0) == DefineAreaDecoder.TEMPLATE_ID ?
+            send(message) : PageReply.of(400, "the body must be a DefineArea\n");
+    }
+
+    private PageReply send(final DirectBuffer message)
+    {
+        final AtomicReference<RefusalCode> reply = new AtomicReference<>();
+        if (permits.tryAcquire())
         {
-            final UnsafeBuffer message =
-                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RevokeKeysEncoder.BLOCK_LENGTH]);
-            new RevokeKeysEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-                .userId(userId).isClientIdRevoked(isClientIdRevoked ? BooleanType.TRUE : BooleanType.FALSE);
-            final AtomicReference<RefusalCode> reply = new AtomicReference<>();
-            log.send(message, message.capacity(), (session, timestamp, buffer, offset, length, header) ->
-                reply.compareAndSet(null, codeOf(buffer, offset, length)), () -> reply.get() != null);
-            return reply.get();
+            try
+            {
+                log.send(message, message.capacity(),
+                    (session, timestamp, buffer, offset, length, header) ->
+                        reply.compareAndSet(null, codeOf(buffer, offset, length)),
+                    () -> reply.get() != null);
+            }
+            finally
+            {
+                permits.release();
+            }
         }
-        finally
-        {
-            permits.release();
-        }
+
+        return reply.get() == null ? PageReply.of(503, "no reply from the leader; retry, which is harmless\n") :
+            PageReply.of(200, reply.get() + "\n");
     }
 
     /** Returns null for any other message. */
     private static RefusalCode codeOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        return FRAMES.check(RECEIVED, buffer, offset, length) == RefusalCode.NONE &&
-            header.wrap(buffer, offset).templateId() == KeysRevokedDecoder.TEMPLATE_ID ?
-            new KeysRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).code() : null;
+        final boolean isValid = FRAMES.check(RECEIVED, buffer, offset, length) == RefusalCode.NONE;
+        return switch (isValid ? header.wrap(buffer, offset).templateId() : 0)
+        {
+            case KeysRevokedDecoder.TEMPLATE_ID ->
+                new KeysRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).code();
+            case AreaDefinedDecoder.TEMPLATE_ID ->
+                new AreaDefinedDecoder().wrapAndApplyHeader(buffer, offset, header).code();
+            default -> null;
+        };
     }
 }

@@ -1,10 +1,12 @@
 package io.muster.master.operator;
 
 import io.aeron.cluster.service.ClientSession;
+import io.muster.codecs.AreaDefinedEncoder;
 import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CancelOperationDecoder;
 import io.muster.codecs.ChangeSettingsDecoder;
+import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.KeysRevokedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -39,6 +41,7 @@ public final class OperatorReplySender
     private final KeysRevokedEncoder keysRevoked = new KeysRevokedEncoder();
     private final OperationChangedEncoder operationChanged = new OperationChangedEncoder();
     private final SettingsChangedEncoder settingsChanged = new SettingsChangedEncoder();
+    private final AreaDefinedEncoder areaDefined = new AreaDefinedEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[REPLY_BYTES_MAX]);
     private final OperationReply operation;
 
@@ -49,10 +52,10 @@ public final class OperatorReplySender
     }
 
     /**
-     * Replies to a RevokeKeys, a Probe, to changes of settings and to messages about operations; ignores all others.
+     * Replies to the messages of operators, and ignores all others.
      *
      * @param session that has sent the message, or null if it is closed.
-     * @return true if the message is a RevokeKeys or a Probe.
+     * @return true if the message is a RevokeKeys, a DefineArea or a Probe.
      */
     public boolean reply(
         final ClientSession session,
@@ -71,6 +74,8 @@ public final class OperatorReplySender
             case RevokeKeysDecoder.TEMPLATE_ID ->
                 length < COMMAND_LENGTH ? 0 : encodeKeysRevoked(outcome, message, offset);
             case ProbeDecoder.TEMPLATE_ID -> length < PROBE_LENGTH ? 0 : encodeProbe(message, offset);
+            case DefineAreaDecoder.TEMPLATE_ID ->
+                areaDefined.wrapAndApplyHeader(buffer, 0, replyHeader).code(outcome.code()).limit();
             case ChangeSettingsDecoder.TEMPLATE_ID, RaiseFeatureLevelDecoder.TEMPLATE_ID ->
                 MessageHeaderEncoder.ENCODED_LENGTH + settingsChanged.wrapAndApplyHeader(buffer, 0, replyHeader)
                     .code(outcome.code()).encodedLength();
@@ -82,7 +87,8 @@ public final class OperatorReplySender
         {
             send(session, replyLength);
         }
-        return templateId == RevokeKeysDecoder.TEMPLATE_ID || templateId == ProbeDecoder.TEMPLATE_ID;
+        return templateId == RevokeKeysDecoder.TEMPLATE_ID || templateId == ProbeDecoder.TEMPLATE_ID ||
+            templateId == DefineAreaDecoder.TEMPLATE_ID;
     }
 
     private void send(final ClientSession session, final int replyLength)

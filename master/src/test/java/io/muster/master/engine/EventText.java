@@ -1,10 +1,12 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.AccountRevokedDecoder;
+import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
+import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MutesAppliedDecoder;
@@ -88,6 +90,7 @@ public final class EventText
                 of(new OfferSeatDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case VacateSeatDecoder.TEMPLATE_ID ->
                 of(new VacateSeatDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
+            case HandOverDecoder.TEMPLATE_ID -> of(new HandOverDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case SlotsChangedDecoder.TEMPLATE_ID ->
                 of(new SlotsChangedDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->
@@ -248,7 +251,15 @@ public final class EventText
     {
         return "OfferSeat " + event.instanceId() + " user " + event.userId() + " seat " + event.seat() +
             " " + event.name() +
-            (event.accountId() > 0 ? " account " + event.accountId() + " fence " + event.fence() : "");
+            (event.accountId() > 0 ? " account " + event.accountId() + " fence " + event.fence() : "") +
+            (event.arrival() == ArrivalKind.TRANSFERRED || event.arrival() == ArrivalKind.RETURNED ?
+            " " + event.arrival() + " with " + event.joinDataLength() + " bytes" : "");
+    }
+
+    private static String of(final HandOverDecoder event)
+    {
+        return "HandOver " + event.instanceId() + " user " + event.userId() + " " +
+            (event.code() == RefusalCode.NONE ? "to " + event.toInstanceId() : event.code());
     }
 
     private static String of(final VacateSeatDecoder event)

@@ -354,6 +354,8 @@ public enum ErrorCode
         "make the game deterministic and its snapshot complete; ./muster replay instance names the fields"),
     MOVE_REFUSED(1101, ErrorCode.REFUSED, "an instance cannot move; it continues on its node",
         "the message names the cause; ./muster nodes lists the other game nodes"),
+    AREA_REFUSED(1102, ErrorCode.REFUSED, "the master has refused the definition of an area; nothing was changed",
+        "the message names the cause; ./muster area lists the areas"),
     FILE_LOST(880, ErrorCode.SYSTEM,
         "a file that the process has open was deleted or replaced, so writes to it would be lost",
         "find what removes the files, such as a cleaner of /tmp or RemoveIPC of systemd; then restart the process"),

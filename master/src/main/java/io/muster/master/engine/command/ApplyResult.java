@@ -41,6 +41,18 @@ public enum ApplyResult
     /** A RevokeKeys named a user that does not exist. Nothing changed. */
     USER_UNKNOWN(RefusalCode.USER_UNKNOWN),
 
+    /** A DefineArea deletes an area that does not exist. Nothing changed, as for the next three. */
+    AREA_UNKNOWN(RefusalCode.AREA_UNKNOWN),
+
+    /** A DefineArea adds an area beyond the limit. */
+    AREAS_FULL(RefusalCode.AREAS_FULL),
+
+    /** A DefineArea names a game that no game node has. */
+    GAME_TYPE_UNKNOWN(RefusalCode.GAME_TYPE_UNKNOWN),
+
+    /** A DefineArea has a capacity that its game does not allow. */
+    SEATS_OUT_OF_RANGE(RefusalCode.SEATS_OUT_OF_RANGE),
+
     /** The entry is no valid batch, or the node may not send one of its commands. Nothing changed. */
     MALFORMED(RefusalCode.FRAME_MALFORMED);
 

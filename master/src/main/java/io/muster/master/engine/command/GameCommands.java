@@ -142,7 +142,8 @@ public final class GameCommands
             instance : InstanceDirectory.NONE;
     }
 
-    private int userOf(final Node from, final long instanceId, final long userId, final long offerSeq)
+    /** Returns the user of the seat that a command is about, or NONE if the command is out of date. */
+    public int userOf(final Node from, final long instanceId, final long userId, final long offerSeq)
     {
         final int instance = instanceOf(from, instanceId);
         final int user = instance == InstanceDirectory.NONE ? UserDirectory.NONE : users.byId(userId);

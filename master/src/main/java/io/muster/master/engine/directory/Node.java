@@ -4,6 +4,7 @@ import io.muster.codecs.NodeKind;
 import io.muster.master.engine.log.Digest;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.table.Table;
 import org.agrona.DirectBuffer;
 
@@ -44,6 +45,7 @@ public final class Node
         table.put(slot, NodeFields.KIND, newRegistration.role().kind().value());
         put(NodeFields.UP, 1);
         put(NodeFields.ZONE, 0);
+        put(NodeFields.REGION, 0);
         put(NodeFields.LAST_CONTACT_MS, nowMs);
         put(NodeFields.COMMAND_SEQ, 0);
     }
@@ -336,6 +338,24 @@ public final class Node
     public void setZone(final long zone)
     {
         put(NodeFields.ZONE, zone);
+    }
+
+    /** Sets the region of a game node. @param name the whole buffer; empty for none. */
+    public void setRegion(final DirectBuffer name)
+    {
+        put(NodeFields.REGION, hashOfRegion(name));
+    }
+
+    /** Returns the {@link #hashOfRegion hash} of the region. */
+    public long region()
+    {
+        return get(NodeFields.REGION);
+    }
+
+    /** Returns the number by which regions are compared; 0 for an empty name. */
+    public static long hashOfRegion(final DirectBuffer name)
+    {
+        return name.capacity() == 0 ? 0 : Hash64.of(0, name, 0, name.capacity()) | 1;
     }
 
     /** Returns the zone as a keyword, or 0. */

@@ -72,6 +72,7 @@ public final class NodeFields
     static final Field MOVES_INSTANCES =
         NODES.internal("moves-instances", NodeRecordDecoder.movesInstancesEncodingOffset(), Byte.BYTES);
     static final Field ZONE = NODES.internal("zone", NodeRecordDecoder.zoneEncodingOffset(), Long.BYTES);
+    static final Field REGION = NODES.internal("region", NodeRecordDecoder.regionHashEncodingOffset(), Long.BYTES);
     static final Field LOCATION = NODES.internal("location", NodeRecordDecoder.locationIdEncodingOffset(), Long.BYTES);
 
     private NodeFields()

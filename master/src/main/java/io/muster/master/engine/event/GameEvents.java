@@ -1,8 +1,10 @@
 package io.muster.master.engine.event;
 
+import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.GameTypes;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OfferSeatEncoder;
 import io.muster.codecs.SeatReason;
@@ -45,10 +47,11 @@ public final class GameEvents
         this.outboxes = outboxes;
     }
 
-    /** Starts the instance that a player has requested. */
-    public void startInstance(final int instance, final long seed, final InstanceRequest request)
+    /** Starts the instance that a player has requested, or a layer. @param area a keyword, or 0. */
+    public void startInstance(final int instance, final long seed, final InstanceRequest request, final long area)
     {
         writeStart(instance, seed, 0);
+        startInstance.area(area);
         request.putInto(startInstance);
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
@@ -70,6 +73,7 @@ public final class GameEvents
             .seatsMax((short)instances.seatsMax(instance))
             .matchId(instances.matchId(instance))
             .queue(queue)
+            .area(Keyword.NONE)
             .code(instances.rooms().code(instance))
             .isUnlisted(instances.rooms().isUnlisted(instance) ? BooleanType.TRUE : BooleanType.FALSE);
         GameTypes.put(
@@ -101,13 +105,14 @@ public final class GameEvents
      */
     public void offerSeat(
         final int user,
-        final int instance,
         final DirectBuffer joinData,
         final DirectBuffer ticket,
         final short team,
         final long partyId,
-        final long fence)
+        final long fence,
+        final ArrivalKind arrival)
     {
+        final int instance = instances.byId(users.instanceId(user));
         final int member = members.byAccount(users.accountId(user));
         offerSeat.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .instanceId(instances.id(instance))
@@ -118,6 +123,7 @@ public final class GameEvents
             .eventSeq(users.eventSeq(user))
             .accountId(users.accountId(user))
             .fence(fence)
+            .arrival(arrival)
             .guildId(member == GuildMembers.NONE ? 0 : members.guildId(member))
             .guildRank((short)(member == GuildMembers.NONE ? 0 : members.rank(member)))
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))

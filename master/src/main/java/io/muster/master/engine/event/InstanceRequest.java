@@ -3,6 +3,7 @@ package io.muster.master.engine.event;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
+import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -12,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The part that Create and CreateRoom have in common, from the check of the request to StartInstance. One object is
+ * The part that Create, CreateRoom and DefineArea have in common, from its check to StartInstance. One object is
  * reused; it is valid as long as the buffer of the request.
  */
 public final class InstanceRequest
@@ -51,6 +52,20 @@ public final class InstanceRequest
         }
         request.wrapParameters(parameters);
         request.wrapJoinData(joinData);
+    }
+
+    /** Reads the definition of an area, which has neither opaque parameters nor join data. */
+    public void read(final DefineAreaDecoder command)
+    {
+        begin(command.buffer(), command.offset() + DefineAreaDecoder.gameTypeEncodingOffset(), command.capacity());
+        final DefineAreaDecoder.AttributesDecoder attribute = command.attributes();
+        while (attribute.hasNext())
+        {
+            add(attribute.next().name(), attribute.value(), attribute.kind());
+        }
+
+        parameters.wrap(0, 0);
+        joinData.wrap(0, 0);
     }
 
     private void begin(final DirectBuffer buffer, final int typeIndex, final int seatsAsked)

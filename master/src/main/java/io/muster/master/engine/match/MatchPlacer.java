@@ -136,7 +136,7 @@ final class MatchPlacer
         }
         final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
         return command.instanceId() != 0 ? refusalOfBackfill(command) : placement.find(GameTypes.head(command.buffer(),
-            typeIndex), GameTypes.tail(command.buffer(), typeIndex), command.seatsMax());
+            typeIndex), GameTypes.tail(command.buffer(), typeIndex), command.seatsMax(), Node.hashOfRegion(region));
     }
 
     private RefusalCode refusalOfBackfill(final PlaceMatchDecoder command)

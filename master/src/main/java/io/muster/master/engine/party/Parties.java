@@ -23,6 +23,7 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.slab.Slab;
+import org.agrona.collections.IntArrayList;
 
 /**
  * The master's part of parties. It handles the requests of players, and follows their connections and seats. A party
@@ -146,6 +147,26 @@ public final class Parties implements SeatFeature
     public void skipIds(final long count)
     {
         parties.skipIds(count);
+    }
+
+    /** Returns the party of a user, or 0. */
+    public long partyIdOf(final int user)
+    {
+        return parties.of(user) == Slab.NONE ? 0 : parties.id(parties.of(user));
+    }
+
+    /** Replaces the contents of a list with the other users of a user's party. */
+    public void listOthers(final int user, final IntArrayList others)
+    {
+        others.clear();
+        final int party = parties.of(user);
+        for (int it = party == Slab.NONE ? party : parties.firstMember(party); it != Slab.NONE; it = members.next(it))
+        {
+            if (members.user(it) != user)
+            {
+                others.addInt(members.user(it));
+            }
+        }
     }
 
     @Override

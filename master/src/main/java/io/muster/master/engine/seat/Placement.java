@@ -22,6 +22,7 @@ public final class Placement
     private final GameTypeDirectory gameTypes;
     private final OperationDirectory operations;
     private final SortedCursor byLoad = new SortedCursor();
+    private long region;
     private Node node;
     private int type;
     private int seats;
@@ -42,13 +43,27 @@ public final class Placement
      */
     public RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked)
     {
-        final long rollBeganMs = operations.rollBeganMs();
-        final boolean isFound =
-            rollBeganMs != 0 && find(typeHead, typeTail, seatsAsked, rollBeganMs) == RefusalCode.NONE;
-        return isFound ? RefusalCode.NONE : find(typeHead, typeTail, seatsAsked, 0);
+        return findIn(0, typeHead, typeTail, seatsAsked);
     }
 
-    private RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked, final long startedSinceMs)
+    /** Selects a node of a region; any node if none of that region runs the game. @param regionHash 0 for any. */
+    public RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked, final long regionHash)
+    {
+        final RefusalCode refusal = findIn(regionHash, typeHead, typeTail, seatsAsked);
+        return refusal == RefusalCode.GAME_TYPE_UNKNOWN ? findIn(0, typeHead, typeTail, seatsAsked) : refusal;
+    }
+
+    private RefusalCode findIn(final long regionHash, final long typeHead, final long typeTail, final int seatsAsked)
+    {
+        region = regionHash;
+        final long rollBeganMs = operations.rollBeganMs();
+        final boolean isFound =
+            rollBeganMs != 0 && search(typeHead, typeTail, seatsAsked, rollBeganMs) == RefusalCode.NONE;
+        return isFound ? RefusalCode.NONE : search(typeHead, typeTail, seatsAsked, 0);
+    }
+
+    private RefusalCode search(
+        final long typeHead, final long typeTail, final int seatsAsked, final long startedSinceMs)
     {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
         nodes.seekLeastLoaded(byLoad);
@@ -56,7 +71,8 @@ public final class Placement
         {
             final Node candidate = nodes.at(byLoad.slot());
             final GameOffer offer = offerOf(candidate, typeHead, typeTail);
-            if (offer != null && candidate.hasStartedSince(startedSinceMs))
+            if (offer != null && candidate.hasStartedSince(startedSinceMs) &&
+                (region == 0 || candidate.region() == region))
             {
                 refusal = nearer(refusal, consider(candidate, offer.seatsFor(seatsAsked)));
             }

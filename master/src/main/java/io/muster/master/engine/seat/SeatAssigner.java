@@ -1,5 +1,6 @@
 package io.muster.master.engine.seat;
 
+import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.Causes;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Assigns and frees seats. Users and instances change together here, so that they always agree on who has which seat.
- * An instance without users is stopped.
+ * An instance without users is stopped, unless it is the layer of an area.
  * <p>
  * A game with users ends in two steps, so that no closed seat overtakes its last outputs. First the game is over, and
  * the instance takes nobody. Then the game node releases each seat when its player has acknowledged the outputs. If the
@@ -53,6 +54,7 @@ public final class SeatAssigner implements Feature
     private final Features features;
     private final LongSupplier fences;
     private final SeatGroups groups;
+    private SeatKeeper keeper;
 
     /** @param fences returns the fence for the next seat of an account. */
     public SeatAssigner(
@@ -74,6 +76,12 @@ public final class SeatAssigner implements Feature
         gameEvents = events.games();
         this.features = features;
         groups = new SeatGroups(directories);
+    }
+
+    /** Sets the feature that keeps seats and empty instances. It is created later, since it uses this class. */
+    public void serve(final SeatKeeper newKeeper)
+    {
+        keeper = newKeeper;
     }
 
     /** Returns the users that wait for their seats together. */
@@ -118,9 +126,38 @@ public final class SeatAssigner implements Feature
         final long partyId)
     {
         users.seat(user, instances.id(instance), instances.takeSeat(instance));
-        final long fence = users.accountId(user) == 0 ? 0 : fences.getAsLong();
         tagOffer(user);
-        gameEvents.offerSeat(user, instance, joinData, ticket, team, partyId, fence);
+        gameEvents.offerSeat(user, joinData, ticket, team, partyId, fenceFor(user), ArrivalKind.JOINED);
+    }
+
+    /** Offers the game a user that has been given its seat in the directory. */
+    public void offerTaken(final int user, final DirectBuffer joinData, final long partyId, final ArrivalKind arrival)
+    {
+        tagOffer(user);
+        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, partyId, fenceFor(user), arrival);
+    }
+
+    private long fenceFor(final int user)
+    {
+        return users.accountId(user) == 0 ? 0 : fences.getAsLong();
+    }
+
+    /** Takes a user out of its instance for a transfer, and notifies the user. Its seat stays taken. */
+    public void handOver(final int user, final int instance)
+    {
+        userEvents.userLostSeat(user, instances.id(instance), SeatReason.TRANSFERRED, CauseText.NONE);
+        features.onUnseated(user, instance);
+        users.unseat(user);
+    }
+
+    /** Frees a seat that has no user, in a layer or a running instance. The instance is not removed during the call. */
+    public void freeKept(final int instance, final int seat)
+    {
+        instances.freeSeat(instance, seat);
+        if (instances.isEmpty(instance) && !keeper.keepsEmpty(instance))
+        {
+            end(instance, SeatReason.ABANDONED, 0);
+        }
     }
 
     /** Offers a user to the game as a spectator, which takes no seat and gets no fence. */
@@ -129,7 +166,7 @@ public final class SeatAssigner implements Feature
         users.seat(user, instances.id(instance), RoomLimits.SPECTATOR_SEAT);
         rooms.addSpectators(instance, 1);
         tagOffer(user);
-        gameEvents.offerSeat(user, instance, joinData, NO_TICKET, (short)0, 0, 0);
+        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, 0, 0, ArrivalKind.JOINED);
     }
 
     private void tagOffer(final int user)
@@ -204,16 +241,30 @@ public final class SeatAssigner implements Feature
         refuseCompanions(user, instance, reason, RefusalCode.PARTY_CHANGED, CauseText.NONE);
         gameEvents.vacateSeat(user, instance, reason);
         free(user, instance);
+        keeper.onSeatLost(user, false);
     }
 
     /** Frees a seat that the game has withdrawn, and notifies the user. @param text from the game, or empty. */
     public void revoke(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
+        if (keeper.repeatsOffer(user, code))
+        {
+            return;
+        }
+
         final DirectBuffer cause = text.capacity() > 0 ? text : operatorText(instance, reason);
         refuseCompanions(user, instance, reason, code, cause);
         notifyLost(user, instance, reason, code, cause);
         free(user, instance);
+        keeper.onSeatLost(user, true);
+    }
+
+    /** Handles an instance that has another node, which may lack the latest offers. */
+    public void onTakenOver(final int instance)
+    {
+        keeper.onTakenOver(instance);
+        withdrawOffers(instance);
     }
 
     /** Withdraws the offers whose reply may never come. That closes an instance without other users. */
@@ -236,7 +287,7 @@ public final class SeatAssigner implements Feature
     private int firstPendingIn(final long instanceId)
     {
         int user = users.firstIn(instanceId);
-        while (user != UserDirectory.NONE && !users.isPending(user))
+        while (user != UserDirectory.NONE && (!users.isPending(user) || keeper.isReturning(user)))
         {
             user = users.nextIn(user);
         }
@@ -269,12 +320,17 @@ public final class SeatAssigner implements Feature
     private void free(final int user, final int instance)
     {
         leave(user, instance);
-        if (instances.isEmpty(instance) && rooms.spectators(instance) == 0)
+        if (!instances.isEmpty(instance) || keeper.keepsEmpty(instance))
+        {
+            return;
+        }
+
+        if (rooms.spectators(instance) == 0)
         {
             gameEvents.stopInstance(instance);
             remove(instance);
         }
-        else if (instances.isEmpty(instance))
+        else
         {
             end(instance, SeatReason.ABANDONED, 0);
         }
@@ -366,6 +422,7 @@ public final class SeatAssigner implements Feature
             }
             notifyLost(user, instance, reason, code, operatorText(instance, reason));
             leave(user, instance);
+            keeper.onSeatLost(user, true);
             user = next;
         }
         remove(instance);

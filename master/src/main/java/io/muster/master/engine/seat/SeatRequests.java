@@ -168,7 +168,7 @@ public final class SeatRequests
             final long code = hasCode ? codes.draw(user, instances.id(instance)) : Keyword.NONE;
             rooms.setOptions(instance, wanted.key(placement.seats()), code, isUnlisted);
         }
-        gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted);
+        gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted, Keyword.NONE);
         offer(user, instance, wanted.joinData());
     }
 
@@ -240,26 +240,39 @@ public final class SeatRequests
         return isJoined;
     }
 
+    /** Returns the reason for which one player cannot take a seat in the instance with an id, or NONE. */
+    public RefusalCode refusalOfJoin(final long instanceId)
+    {
+        companions = Companions.NONE;
+        final RefusalCode refusal = refusalOfId(instanceId);
+        final int instance = instances.byId(instanceId);
+        return refusal != RefusalCode.NONE ? refusal :
+            rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) : refusalOfPlayer(instance);
+    }
+
     /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
-    private void joinById(final int user, final long instanceId, final boolean isSpectator)
+    private RefusalCode refusalOfId(final long instanceId)
     {
         final int instance = instances.byId(instanceId);
-        if (users.instanceId(user) != 0)
+        if (instance == InstanceDirectory.NONE)
         {
-            players.refuse(user, refusalOfSeat(user));
+            return instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
         }
-        else if (instance == InstanceDirectory.NONE)
+
+        return rooms.isUnlisted(instance) && rooms.code(instance) != Keyword.NONE ?
+            RefusalCode.INSTANCE_UNKNOWN : RefusalCode.NONE;
+    }
+
+    private void joinById(final int user, final long instanceId, final boolean isSpectator)
+    {
+        final RefusalCode refusal = users.instanceId(user) != 0 ? refusalOfSeat(user) : refusalOfId(instanceId);
+        if (refusal == RefusalCode.NONE)
         {
-            players.refuse(
-                user, instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN);
-        }
-        else if (rooms.isUnlisted(instance) && rooms.code(instance) != Keyword.NONE)
-        {
-            players.refuse(user, RefusalCode.INSTANCE_UNKNOWN);
+            join(user, instances.byId(instanceId), isSpectator);
         }
         else
         {
-            join(user, instance, isSpectator);
+            players.refuse(user, refusal);
         }
     }
 

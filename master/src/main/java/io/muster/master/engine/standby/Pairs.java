@@ -112,7 +112,7 @@ final class Pairs
         events.drop(former, instanceId, true);
         events.takeOver(standby, instanceId, standbys.get(record, COMMANDS));
         standbys.removeIfIdle(record);
-        seats.withdrawOffers(instance);
+        seats.onTakenOver(instance);
     }
 
     /**

@@ -10,9 +10,12 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.log.LogClock;
 
-/** Selects the node of a standby: another zone than that of the primary comes first, then the lowest load. */
+/** Selects the node of a standby: the primary's region comes first, then another zone, then the lowest load. */
 final class StandbyPlacement
 {
+    private static final long SAME_ZONE_COST = 1L << 32;
+    private static final long OTHER_REGION_COST = 1L << 33;
+
     private final Directories directories;
     private final InstanceDirectory instances;
     private final StandbyDirectory standbys;
@@ -30,12 +33,13 @@ final class StandbyPlacement
     Node find(final int instance, final long toNodeId)
     {
         final NodeDirectory nodes = directories.nodes();
-        final long zone = nodes.byId(instances.nodeId(instance)).zone();
+        final Node primary = nodes.byId(instances.nodeId(instance));
         Node best = null;
         long bestCost = Long.MAX_VALUE;
         for (Node node = nodes.first(); node != null; node = nodes.next(node))
         {
-            final long cost = loadOf(node) + (zone != 0 && node.zone() == zone ? Integer.MAX_VALUE : 0L);
+            final long cost = loadOf(node) + (node.region() == primary.region() ? 0 : OTHER_REGION_COST) +
+                (primary.zone() != 0 && node.zone() == primary.zone() ? SAME_ZONE_COST : 0);
             if (cost < bestCost && (toNodeId == 0 || toNodeId == node.nodeId()) &&
                 refusalOf(instance, node) == RefusalCode.NONE && isAnswering(node))
             {

@@ -21,6 +21,7 @@ import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.suspension.Suspensions;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.master.engine.standby.StandbyDirectory.ALONE;
 import static io.muster.master.engine.standby.StandbyDirectory.ATTEMPTS;
@@ -50,6 +51,7 @@ public final class Standbys implements Feature
     /** A standby keeps the commands of its primary until it learns that they are applied. */
     private static final int COMMANDS_PER_REPORT = 64;
 
+    private final UnsafeBuffer region = new UnsafeBuffer(0, 0);
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final StandbyDirectory standbys;
@@ -94,6 +96,8 @@ public final class Standbys implements Feature
     public void on(final Node from, final LocateNodeDecoder command)
     {
         from.setZone(Keyword.isKeyword(command.zone()) ? command.zone() : Keyword.NONE);
+        command.wrapRegion(region);
+        from.setRegion(region);
     }
 
     public void on(final Node from, final InstanceStartedDecoder command)

@@ -1,0 +1,26 @@
+package io.muster.master.engine.seat;
+
+import io.muster.codecs.RefusalCode;
+
+/** The decisions that {@link SeatAssigner} leaves to areas and transfers. Users and instances are given by slots. */
+public interface SeatKeeper
+{
+    /** Handles an instance whose last seat has become free. Returns true if the instance stays open. */
+    boolean keepsEmpty(int instance);
+
+    /** True if a user waits for the seat that it had before a transfer. Such an offer is never withdrawn. */
+    boolean isReturning(int user);
+
+    /** Handles a refusal by a game node. Returns true if the user keeps waiting, and its offer will be repeated. */
+    boolean repeatsOffer(int user, RefusalCode code);
+
+    /**
+     * Handles a user that has lost a seat or an offer. The user may get another offer at once.
+     *
+     * @param isRefused false if the user itself has given up.
+     */
+    void onSeatLost(int user, boolean isRefused);
+
+    /** Repeats what the former node of an instance may have missed. */
+    void onTakenOver(int instance);
+}
