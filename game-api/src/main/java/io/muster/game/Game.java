@@ -75,6 +75,32 @@ public interface Game extends LegacyGame
     }
 
     /**
+     * Decides if a player may go to another instance, in which a seat is reserved. The game itself has asked for that
+     * with {@link Stage#transfer}, or the player has. If the game lets the player go, {@link #leave} follows at once.
+     * <p>
+     * The next game gets the state as {@link Player#joinData}, and the documents with all writes up to the end of
+     * {@code leave}. If that game declines or fails, the player joins this seat again as {@link Arrival#RETURNED}. A
+     * lock and the result of {@link #joinAttempt} do not count then.
+     *
+     * @return the state as a whole buffer of at most {@link Player#JOIN_BYTES_MAX} bytes, which are copied; or null to
+     *     keep the player.
+     */
+    default DirectBuffer handOver(final int seat, final Destination destination)
+    {
+        return null;
+    }
+
+    /**
+     * Handles a {@link Stage#transfer} for which there is no seat. The player stays. Not called if the game node fails
+     * meanwhile.
+     *
+     * @param code the name of a refusal code of the protocol, such as {@code AREA_FULL}.
+     */
+    default void transferRefused(final int seat, final Destination destination, final String code)
+    {
+    }
+
+    /**
      * Handles a lost connection. The player keeps its seat for the grace time, and outputs to it are buffered.
      * {@link #reconnect} or {@link #leave} follows.
      */

@@ -13,10 +13,12 @@ import java.util.Objects;
  * @param partyId  the party with which the player joined; 0 for none.
  * @param team     the player's team, from 1; 0 for none.
  * @param joinData opaque bytes from the player's request to join, at most {@link #JOIN_BYTES_MAX}. The host does not
- *                 check them, so the game must validate them.
+ *                 check them, so the game must validate them. After a transfer they are the state that was handed
+ *                 over.
  * @param account  the permanent account with its balances and documents; {@link Account#NONE} for a visitor.
  * @param ticket   the attributes from the player's matchmaking ticket; {@link TicketAttributes#NONE} without a ticket.
  * @param guild    the guild and the rank with which the player joined; {@link Guild#NONE} without a guild.
+ * @param arrival  tells if the join data is from the player, or from a game that has handed the player over.
  */
 public record Player(
     long userId,
@@ -26,7 +28,8 @@ public record Player(
     DirectBuffer joinData,
     Account account,
     TicketAttributes ticket,
-    Guild guild)
+    Guild guild,
+    Arrival arrival)
 {
     /** Maximum length of {@link #joinData}. */
     public static final int JOIN_BYTES_MAX = 256;
@@ -38,6 +41,7 @@ public record Player(
         Objects.requireNonNull(account, "account");
         Objects.requireNonNull(ticket, "ticket");
         Objects.requireNonNull(guild, "guild");
+        Objects.requireNonNull(arrival, "arrival");
     }
 
     /** Creates a player without a ticket and a guild. */
@@ -49,7 +53,7 @@ public record Player(
         final DirectBuffer joinData,
         final Account account)
     {
-        this(userId, name, partyId, team, joinData, account, TicketAttributes.NONE, Guild.NONE);
+        this(userId, name, partyId, team, joinData, account, TicketAttributes.NONE, Guild.NONE, Arrival.JOINED);
     }
 
     /** Creates a visitor. */
@@ -79,18 +83,24 @@ public record Player(
     /** Returns this player with another account. */
     public Player withAccount(final Account newAccount)
     {
-        return new Player(userId, name, partyId, team, joinData, newAccount, ticket, guild);
+        return new Player(userId, name, partyId, team, joinData, newAccount, ticket, guild, arrival);
     }
 
     /** Returns this player with other ticket attributes. */
     public Player withTicket(final TicketAttributes newTicket)
     {
-        return new Player(userId, name, partyId, team, joinData, account, newTicket, guild);
+        return new Player(userId, name, partyId, team, joinData, account, newTicket, guild, arrival);
     }
 
     /** Returns this player with another guild. */
     public Player withGuild(final Guild newGuild)
     {
-        return new Player(userId, name, partyId, team, joinData, account, ticket, newGuild);
+        return new Player(userId, name, partyId, team, joinData, account, ticket, newGuild, arrival);
+    }
+
+    /** Returns this player with another arrival. */
+    public Player withArrival(final Arrival newArrival)
+    {
+        return new Player(userId, name, partyId, team, joinData, account, ticket, guild, newArrival);
     }
 }

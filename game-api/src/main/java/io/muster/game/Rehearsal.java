@@ -65,6 +65,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final Map<Long, Long> fences = new HashMap<>();
     private final List<Input> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
+    private final Map<Integer, Destination> transfers = new HashMap<>();
     private final List<Score> scores = new ArrayList<>();
     private final DirectBuffer[][] states;
     private final DirectBuffer[] broadcastStates = new DirectBuffer[Stage.STATE_KEYS_MAX];
@@ -164,7 +165,8 @@ public final class Rehearsal extends LegacyRehearsal
     public boolean join(final int seat, final Player player)
     {
         check(!isOver() && !isTaken(seat), "the game is over, or the seat is taken");
-        return admit(seat, player.hasAccount() && !room().isLocked() ? load(player) : player);
+        return admit(seat, player.hasAccount() && (!room().isLocked() || player.arrival() == Arrival.RETURNED) ?
+            load(player) : player);
     }
 
     /** Requests a spectator's number for a visitor, who watches if the game agrees. Returns the game's decision. */
@@ -500,10 +502,47 @@ public final class Rehearsal extends LegacyRehearsal
         rethrow(runner.failure());
     }
 
+    /** Returns the destination of the last {@link Stage#transfer} for the player of a seat, or null. */
+    public Destination transferOf(final int seat)
+    {
+        return transfers.get(seat);
+    }
+
+    /**
+     * Asks the game to let a player go.
+     *
+     * @return the player as the next game gets it, to {@link #join(int, Player)} another rehearsal with the same
+     *     store; null if the game keeps the player.
+     */
+    public Player handOver(final int seat, final Destination destination)
+    {
+        check(isTaken(seat), "the seat is free");
+        final Player player = runner.stage().player(seat);
+        final DirectBuffer state = runner.handOver(seat, destination);
+        if (state == null)
+        {
+            applyEffects();
+            return null;
+        }
+
+        leave(seat);
+        return new Player(player.userId(), player.name(), player.partyId(), 0, state, new Account(player.accountId()))
+            .withGuild(player.guild()).withArrival(Arrival.TRANSFERRED);
+    }
+
+    /** Refuses the {@link #transferOf transfer} that the game has asked for, with a code such as AREA_FULL. */
+    public void refuseTransfer(final int seat, final String code)
+    {
+        check(transfers.containsKey(seat), "the game has asked for no transfer");
+        runner.transferRefused(seat, transfers.remove(seat), code);
+        applyEffects();
+    }
+
     private void vacate(final int seat)
     {
         inputs.removeIf((input) -> input.seat == seat);
         Arrays.fill(states[seat], null);
+        transfers.remove(seat);
     }
 
     private static void rethrow(final Throwable failure)
@@ -565,6 +604,12 @@ public final class Rehearsal extends LegacyRehearsal
         public void onScore(final String board, final long accountId, final long value, final int subValue)
         {
             scores.add(new Score(currentTick(), board, accountId, value, subValue));
+        }
+
+        @Override
+        public void onTransferAsked(final int seat, final Destination destination)
+        {
+            transfers.put(seat, destination);
         }
 
         @Override

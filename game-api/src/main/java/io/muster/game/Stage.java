@@ -29,6 +29,9 @@ public interface Stage extends LegacyStage
     /** Maximum number of {@link #score scores} of one tick. */
     int SCORES_PER_TICK_MAX = 4_096;
 
+    /** Maximum number of calls of {@link #transfer} in one tick. */
+    int TRANSFERS_PER_TICK_MAX = 1_024;
+
     /** Maximum length of all documents and reasons of one {@link #write} together, in bytes. */
     int WRITE_BYTES_MAX = 116 * 1024;
 
@@ -71,6 +74,24 @@ public interface Stage extends LegacyStage
     default String queue()
     {
         return "";
+    }
+
+    /** Returns the area of which this instance is a layer; otherwise empty. */
+    default String area()
+    {
+        return "";
+    }
+
+    /**
+     * Asks for the transfer of a player; does nothing when the seat is free. The player plays on until
+     * {@link Game#handOver} or {@link Game#transferRefused} is called. Before feature level 5 nothing happens.
+     *
+     * @throws IllegalArgumentException when there is no such seat.
+     * @throws IllegalStateException    beyond {@link #TRANSFERS_PER_TICK_MAX}.
+     */
+    default void transfer(final int seat, final Destination destination)
+    {
+        throw new IllegalStateException("this stage takes no transfers");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
@@ -30,6 +31,16 @@ public interface GameListener
 
     /** The game has given a reason for declining a player or a spectator. */
     default void onDeclined(final String text)
+    {
+    }
+
+    /** The game has asked for the transfer of a player. */
+    default void onTransferAsked(final int seat, final Destination destination)
+    {
+    }
+
+    /** The game has let a player go, with a state that is a whole buffer. */
+    default void onHandedOver(final int seat, final DirectBuffer state)
     {
     }
 

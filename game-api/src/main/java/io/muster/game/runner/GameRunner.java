@@ -1,5 +1,7 @@
 package io.muster.game.runner;
 
+import io.muster.game.Arrival;
+import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
@@ -7,6 +9,7 @@ import io.muster.game.Stage;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.ObjLongConsumer;
 
@@ -64,17 +67,18 @@ public final class GameRunner
 
     /**
      * Returns the game's decision if a player may take a free place. A locked room declines a seat without asking the
-     * game.
+     * game. A player that returns from a transfer is never declined.
      */
     public boolean joinAttempt(final int seat, final Player player)
     {
+        final boolean isBack = player.arrival() == Arrival.RETURNED;
         stage.declineText = "";
         stage.isDeciding = true;
         final ClassLoader outer = ContextLoaders.swap(loader);
         try
         {
             return isRunning() && (isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
-                !stage.room.isLocked() && game.joinAttempt(seat, player));
+                (isBack || !stage.room.isLocked()) && (game.joinAttempt(seat, player) || isBack));
         }
         catch (final Throwable thrown)
         {
@@ -109,6 +113,55 @@ public final class GameRunner
         stage.setSeat(seat, null, false);
         call(isSpectator(seat) ?
             () -> game.spectatorLeft(seat - setup.seatsMax(), player) : () -> game.leave(seat, player, reason));
+    }
+
+    /**
+     * Asks the game to let a player go. If it does, the host continues with {@link #leave}.
+     *
+     * @return a copy of the state, or null if the player stays or loses its seat anyway.
+     */
+    public DirectBuffer handOver(final int seat, final Destination destination)
+    {
+        final DirectBuffer[] state = new DirectBuffer[1];
+        if (isPlaying() && stage.canReceive(seat))
+        {
+            call(() -> state[0] = copyOfState(game.handOver(seat, destination)));
+        }
+
+        if (state[0] == null || !stage.canReceive(seat))
+        {
+            return null;
+        }
+
+        listener.onHandedOver(seat, state[0]);
+        return state[0];
+    }
+
+    private static DirectBuffer copyOfState(final DirectBuffer state)
+    {
+        if (state == null)
+        {
+            return null;
+        }
+
+        if (state.capacity() > Player.JOIN_BYTES_MAX)
+        {
+            throw new IllegalArgumentException(
+                "handOver returns at most " + Player.JOIN_BYTES_MAX + " bytes, not " + state.capacity());
+        }
+
+        final byte[] copy = new byte[state.capacity()];
+        state.getBytes(0, copy);
+        return new UnsafeBuffer(copy);
+    }
+
+    /** Tells the game that there is no seat for a transfer that it has asked for. */
+    public void transferRefused(final int seat, final Destination destination, final String code)
+    {
+        if (isPlaying() && stage.canReceive(seat))
+        {
+            call(() -> game.transferRefused(seat, destination, code));
+        }
     }
 
     /** Handles a lost connection. Does nothing for a spectator, or if the player is already disconnected. */

@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.AttributeSchema;
 import io.muster.game.Change;
+import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.GameParameters;
 import io.muster.game.GameRandom;
@@ -51,6 +52,7 @@ final class GameStage implements Stage
     private boolean hasRemovals;
     private boolean isEnding;
     private int scoresOfTick;
+    private int transfersOfTick;
     private long tick;
 
     GameStage(final GameSetup setup, final GameListener listener)
@@ -70,6 +72,7 @@ final class GameStage implements Stage
     void advance(final long newTick)
     {
         scoresOfTick = 0;
+        transfersOfTick = 0;
         tick = newTick;
     }
 
@@ -172,6 +175,28 @@ final class GameStage implements Stage
     public String queue()
     {
         return setup.origin().queue();
+    }
+
+    @Override
+    public String area()
+    {
+        return setup.origin().area();
+    }
+
+    @Override
+    public void transfer(final int seat, final Destination destination)
+    {
+        checkSeat(seat);
+        Objects.requireNonNull(destination, "destination");
+        if (++transfersOfTick > TRANSFERS_PER_TICK_MAX)
+        {
+            throw new IllegalStateException("a tick has at most " + TRANSFERS_PER_TICK_MAX + " transfers");
+        }
+
+        if (canReceive(seat))
+        {
+            listener.onTransferAsked(seat, destination);
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
+import io.muster.game.journal.MessageConverter;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -35,6 +36,7 @@ final class AgentCommands
     private final LeaderboardDeclarations leaderboards;
     private final int registeredCapacity;
     private final long zone;
+    private final String region;
     private boolean isZoneSent;
     private int level;
     private int capacity;
@@ -43,16 +45,15 @@ final class AgentCommands
     private boolean isDraining;
     private int reportedLeft;
 
-    /** @param registeredCapacity maximum number of instances in the node's registration. */
-    AgentCommands(
-        final List<GameType> types, final int registeredCapacity, final String zone, final CrashSender crashes)
+    AgentCommands(final List<GameType> types, final GameSettings settings, final CrashSender crashes)
     {
-        this.zone = zone.isEmpty() ? Keyword.NONE : Keyword.of(zone);
+        zone = MessageConverter.keywordOf(settings.zone);
+        region = settings.region;
         this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
         collections = new CollectionDeclarations(types);
         leaderboards = new LeaderboardDeclarations(types);
-        this.registeredCapacity = registeredCapacity;
+        registeredCapacity = settings.instancesMax;
         capacity = registeredCapacity;
         sentCapacity = registeredCapacity;
     }
@@ -62,7 +63,7 @@ final class AgentCommands
     {
         declarations.markUnsent();
         sentCapacity = registeredCapacity;
-        isZoneSent = zone == Keyword.NONE;
+        isZoneSent = zone == Keyword.NONE && region.isEmpty();
         level = 0;
         isLinkUp = true;
     }
@@ -137,8 +138,8 @@ final class AgentCommands
     {
         if (isLinkUp && !isZoneSent && level >= ZONES_LEVEL)
         {
-            isZoneSent = master.send(
-                buffer, 0, new LocateNodeEncoder().wrapAndApplyHeader(buffer, 0, header).zone(zone).limit());
+            isZoneSent = master.send(buffer, 0,
+                new LocateNodeEncoder().wrapAndApplyHeader(buffer, 0, header).zone(zone).region(region).limit());
             return isZoneSent;
         }
         return true;

@@ -6,6 +6,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsCountedDecoder;
 import io.muster.codecs.DropInstanceDecoder;
 import io.muster.codecs.EndInstanceDecoder;
+import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
@@ -118,7 +119,7 @@ final class EventRouter implements LinkListener
                 sendToInstance(buffer, offset, length);
             }
             case CommandsCountedDecoder.TEMPLATE_ID, KeepSeatsDecoder.TEMPLATE_ID, TakeOverDecoder.TEMPLATE_ID,
-                DropInstanceDecoder.TEMPLATE_ID, AnnounceStopDecoder.TEMPLATE_ID ->
+                DropInstanceDecoder.TEMPLATE_ID, AnnounceStopDecoder.TEMPLATE_ID, HandOverDecoder.TEMPLATE_ID ->
                 sendToInstance(buffer, offset, length);
             case NodeUpDecoder.TEMPLATE_ID -> on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
             case NodeDrainingDecoder.TEMPLATE_ID -> onDraining(buffer, offset, length);

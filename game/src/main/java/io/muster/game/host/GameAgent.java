@@ -64,7 +64,7 @@ public final class GameAgent implements Agent
         this.counters = counters;
         workers = new WorkerPool(channels);
         commands = new AgentCommands(
-            types, settings.instancesMax, settings.zone, new CrashSender(environment.reports()::nextCrash));
+            types, settings, new CrashSender(environment.reports()::nextCrash));
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         store = environment.store();
         events = environment.events();

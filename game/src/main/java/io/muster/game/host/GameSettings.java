@@ -6,6 +6,7 @@ import io.muster.game.output.OutputLimits;
 import io.muster.node.settings.Settings;
 import org.agrona.SystemUtil;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +19,7 @@ public final class GameSettings
     public final String types;
     public final String jars;
     public final String zone;
+    public final String region;
     public final int workers;
     public final int instancesMax;
     public final int controlRingBytes;
@@ -61,6 +63,9 @@ public final class GameSettings
         zone = settings.text("game.zone", "",
             "name of the nodes that may fail together; a standby is placed in another zone if possible");
         settings.require(zone.isEmpty() || AttributeSchema.isWord(zone), "game.zone has 1 to 12 of a-z 0-9 - _ .");
+        region = settings.text("game.region", "",
+            "region as in the latencies of tickets; matches and standbys of this region are placed here");
+        settings.require(region.getBytes(StandardCharsets.UTF_8).length <= 32, "game.region has at most 32 bytes");
         controlRingBytes = (int)settings.bytes("game.controlRing", "1m", "64k", "64m",
             "each worker's ring buffers to and from the master; a power of two");
         packetRingBytes = (int)settings.bytes("game.packetRing", "4m", "64k", "256m",

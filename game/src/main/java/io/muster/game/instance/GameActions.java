@@ -1,10 +1,12 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.Keyword;
+import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
+import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
@@ -62,6 +64,19 @@ final class GameActions implements GameListener
     {
         endAccount(seat);
         runner.leave(seat.number, reason);
+    }
+
+    /** Asks the game to let a player go, and closes the seat if it does. Returns false if the player stays. */
+    boolean handOver(final Seat seat, final long transferId, final Destination destination, final long timeNs)
+    {
+        final DirectBuffer state = runner.handOver(seat.number, destination);
+        if (state != null)
+        {
+            leave(seat, LeaveReason.LEFT);
+            closing.closeTransferred(seat, transferId, state, timeNs);
+        }
+
+        return state != null;
     }
 
     /** Tells the game if a player is connected, unless the game knows. */
@@ -163,6 +178,29 @@ final class GameActions implements GameListener
     public void onSeatReleased(final int seat, final String text)
     {
         game.recordRelease(seat, text);
+    }
+
+    @Override
+    public void onTransferAsked(final int seat, final Destination destination)
+    {
+        game.recordTransfer(seat, destination);
+        final long area = MessageConverter.keywordOf(destination.area());
+        if (hash != null)
+        {
+            hash.add(seat).add(area).add(destination.instanceId());
+        }
+
+        host.master().requestTransfer(id, seats.at(seat), area, destination.instanceId());
+    }
+
+    @Override
+    public void onHandedOver(final int seat, final DirectBuffer state)
+    {
+        game.recordHandOver(seat, state);
+        if (hash != null)
+        {
+            hash.add(seat).add(state, 0, state.capacity());
+        }
     }
 
     @Override

@@ -1,10 +1,14 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.CrashKind;
+import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StepKind;
 import io.muster.codecs.seat.Causes;
+import io.muster.game.Arrival;
+import io.muster.game.Destination;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
@@ -156,7 +160,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             decline(offer, RefusalCode.ACCOUNT_REQUIRED);
         }
         else if (accounts == null || !offer.player().hasAccount() || offer.isSpectator() ||
-            placeFor(offer) == Seats.NO_PLACE || runner.room().isLocked())
+            placeFor(offer) == Seats.NO_PLACE || isLockedFor(offer))
         {
             joinAsOffered(offer, nowNs);
         }
@@ -213,7 +217,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             decline(offer, offer.isSpectator() && runner.isRunning() ? RefusalCode.SPECTATORS_FULL : RefusalCode.NONE);
             return false;
         }
-        if (!offer.isSpectator() && runner.room().isLocked())
+        if (isLockedFor(offer))
         {
             decline(offer, host.master().atLevel(RefusalCode.INSTANCE_LOCKED, RefusalCode.NONE));
             return false;
@@ -227,6 +231,11 @@ public final class Instance implements InstanceAccounts.JoinListener
         host.master().seatAccepted(id, offer.player().userId(), offer.eventSeq());
         runner.join(place, offer.player());
         return true;
+    }
+
+    private boolean isLockedFor(final SeatOffer offer)
+    {
+        return runner.room().isLocked() && !offer.isSpectator() && offer.player().arrival() != Arrival.RETURNED;
     }
 
     private int placeFor(final SeatOffer offer)
@@ -271,6 +280,35 @@ public final class Instance implements InstanceAccounts.JoinListener
         {
             accounts.cancel(userId);
         }
+        applyEffects(nowNs);
+    }
+
+    /** Handles the reply to a request for a transfer. The game gets the queued inputs before it lets a player go. */
+    public void on(final HandOverDecoder event, final long nowNs)
+    {
+        steps.onTime(nowNs);
+        steps.onPacket(event.buffer(), event.offset() - MessageHeaderDecoder.ENCODED_LENGTH,
+            MessageHeaderDecoder.ENCODED_LENGTH + event.encodedLength());
+        final Destination destination = MessageConverter.destination(event.toArea(), event.toInstanceId());
+        final Seat seat = seats.of(event.userId());
+        if (seat != null && seat.isPlaying() && seat.inputsQueued() > 0 && event.code() == RefusalCode.NONE)
+        {
+            applyQueuedInputs(nowNs);
+        }
+
+        // The master ends the transfer of a seat that is closing when it learns of that end.
+        if (seat != null && seat.isPlaying() && !seat.isSpectator && seat.end.leaveReason == null)
+        {
+            if (event.code() != RefusalCode.NONE)
+            {
+                runner.transferRefused(seat.number, destination, event.code().name());
+            }
+            else if (!actions.handOver(seat, event.transferId(), destination, nowNs))
+            {
+                host.master().seatHandedOver(id, seat, event.transferId(), null);
+            }
+        }
+
         applyEffects(nowNs);
     }
 

@@ -11,8 +11,10 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ReportScoreEncoder;
+import io.muster.codecs.RequestTransferEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
+import io.muster.codecs.SeatHandedOverEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
 import io.muster.codecs.seat.Causes;
@@ -57,6 +59,8 @@ public final class MasterPublisher
     private final SeatAcceptedEncoder seatAccepted = new SeatAcceptedEncoder();
     private final SeatDeclinedEncoder seatDeclined = new SeatDeclinedEncoder();
     private final SeatReleasedEncoder seatReleased = new SeatReleasedEncoder();
+    private final RequestTransferEncoder requestTransfer = new RequestTransferEncoder();
+    private final SeatHandedOverEncoder seatHandedOver = new SeatHandedOverEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
     private final InstanceOverEncoder instanceOver = new InstanceOverEncoder();
     private final ReportScoreEncoder reportScore = new ReportScoreEncoder();
@@ -179,6 +183,26 @@ public final class MasterPublisher
         seatReleased.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId)
             .eventSeq(eventSeq).reason(reason).text(text);
         send(seatReleased.encodedLength());
+    }
+
+    /** Does nothing below the feature level of areas. */
+    void requestTransfer(final long instanceId, final Seat seat, final long toArea, final long toInstanceId)
+    {
+        if (knowsRooms())
+        {
+            send(requestTransfer.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+                .userId(seat.userId).eventSeq(seat.offeredEventSeq).toArea(toArea).toInstanceId(toInstanceId)
+                .encodedLength());
+        }
+    }
+
+    /** @param state a whole buffer; null if the game keeps the player. */
+    void seatHandedOver(final long instanceId, final Seat seat, final long transferId, final DirectBuffer state)
+    {
+        send(seatHandedOver.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+            .userId(seat.userId).eventSeq(seat.offeredEventSeq).transferId(transferId)
+            .isKept(state == null ? BooleanType.TRUE : BooleanType.FALSE)
+            .putState(state == null ? message : state, 0, state == null ? 0 : state.capacity()).encodedLength());
     }
 
     void instanceOver(final long instanceId, final SeatReason reason)

@@ -3,11 +3,13 @@ package io.muster.game.instance;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import org.agrona.DirectBuffer;
 
 import java.util.concurrent.TimeUnit;
 
 import static io.muster.codecs.SeatReason.LEFT;
 import static io.muster.codecs.SeatReason.REMOVED_BY_GAME;
+import static io.muster.codecs.SeatReason.TRANSFERRED;
 
 /**
  * Ends the seats of one instance, so that what was sent before arrives first. The master's SeatClosed takes another way
@@ -119,6 +121,16 @@ final class SeatClosing
         }
     }
 
+    /** Closes a seat whose player the game has handed over. The transfer waits for its events, but not for states. */
+    void closeTransferred(final Seat seat, final long transferId, final DirectBuffer state, final long nowNs)
+    {
+        close(seat, TRANSFERRED, "", nowNs);
+        seat.end.transferId = transferId;
+        seat.end.state = state;
+        seat.currentStates.freeze();
+        seat.flushAll(instanceId, nowNs, host);
+    }
+
     /** Closes all seats of a game that is over. */
     void closeAll(final SeatReason reason, final String text, final long nowNs)
     {
@@ -192,13 +204,23 @@ final class SeatClosing
             return false;
         }
         final boolean isAbsentTooLong =
-            end.reason == REMOVED_BY_GAME && !seat.isAttached() && nowNs - end.sinceNs >= ABSENT_WAIT_NS;
-        return end.isOverdue(nowNs) || isAbsentTooLong || end.reason != LEFT && seat.isFullyAcked();
+            (end.reason == REMOVED_BY_GAME || end.reason == TRANSFERRED) &&
+            !seat.isAttached() && nowNs - end.sinceNs >= ABSENT_WAIT_NS;
+        return end.isOverdue(nowNs) || isAbsentTooLong ||
+            (end.reason == TRANSFERRED ? seat.outputs.isEmpty() : end.reason != LEFT && seat.isFullyAcked());
     }
 
     private void release(final Seat seat, final long nowNs)
     {
-        host.master().seatReleased(instanceId, seat.userId, seat.offeredEventSeq, seat.end.reason, seat.end.text);
+        if (seat.end.reason == TRANSFERRED)
+        {
+            host.master().seatHandedOver(instanceId, seat, seat.end.transferId, seat.end.state);
+        }
+        else
+        {
+            host.master().seatReleased(instanceId, seat.userId, seat.offeredEventSeq, seat.end.reason, seat.end.text);
+        }
+
         free(seat, nowNs);
     }
 

@@ -1,10 +1,14 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.SeatReason;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The progress of the end of one seat. {@link SeatClosing} decides the steps. */
 final class SeatEnd
 {
+    private static final DirectBuffer NO_STATE = new UnsafeBuffer(new byte[0]);
+
     /** The reason for the game while the player waits to leave; otherwise null. */
     SeatReason leaveReason;
     /** The last input of a player that leaves. */
@@ -16,6 +20,10 @@ final class SeatEnd
     /** The reason for the master, once the game no longer has the player; otherwise null. */
     SeatReason reason;
     String text = "";
+
+    /** The transfer and the game's state for it, if the reason is TRANSFERRED. */
+    long transferId;
+    DirectBuffer state = NO_STATE;
     /** The time at which the present step began. */
     long sinceNs;
     /** The longest duration of the present step. */
@@ -38,5 +46,6 @@ final class SeatEnd
         flushNodeId = 0;
         reason = null;
         text = "";
+        state = NO_STATE;
     }
 }

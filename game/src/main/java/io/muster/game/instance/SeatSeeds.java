@@ -47,7 +47,8 @@ public final class SeatSeeds
             .leaveReason(end.leaveReason == null ? SeatReason.NULL_VAL : end.leaveReason)
             .endReason(end.reason == null ? SeatReason.NULL_VAL : end.reason)
             .lastInputSeq(end.lastInputSeq).flushNodeId(end.flushNodeId).flushEventSeq(end.flushEventSeq)
-            .endSinceNs(end.sinceNs).endWaitNs(end.waitNs).endText(end.text).limit());
+            .endSinceNs(end.sinceNs).endWaitNs(end.waitNs).transferId(end.transferId).endText(end.text)
+            .putEndState(end.state, 0, end.state.capacity()).limit());
     }
 
     private static PayloadVisitor payloadWriter(final StepBuffer out, final int place, final PayloadKind kind)
@@ -83,6 +84,10 @@ public final class SeatSeeds
         end.flushEventSeq = message.flushEventSeq();
         end.await(message.endSinceNs(), message.endWaitNs());
         end.text = message.endText();
+        end.transferId = message.transferId();
+        final byte[] state = new byte[message.endStateLength()];
+        message.getEndState(state, 0, state.length);
+        end.state = new UnsafeBuffer(state);
     }
 
     /** Restores an output or a state. Returns false if this node has no memory for it. */

@@ -5,6 +5,7 @@ import io.muster.codecs.GameAwayDecoder;
 import io.muster.codecs.GameBackDecoder;
 import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameDrainingDecoder;
+import io.muster.codecs.GameHandOverDecoder;
 import io.muster.codecs.GameInputDecoder;
 import io.muster.codecs.GameJoinedDecoder;
 import io.muster.codecs.GameLeftDecoder;
@@ -13,8 +14,10 @@ import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.GameTimerDecoder;
 import io.muster.codecs.GameWrittenDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
+import io.muster.game.Destination;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
 import io.muster.game.Player;
@@ -90,6 +93,8 @@ final class CallReplayer
             case GameAskedDecoder.TEMPLATE_ID -> on(joinAttempt.wrapAndApplyHeader(buffer, offset, header));
             case GameJoinedDecoder.TEMPLATE_ID -> on(joined.wrapAndApplyHeader(buffer, offset, header));
             case GameLeftDecoder.TEMPLATE_ID -> on(left.wrapAndApplyHeader(buffer, offset, header));
+            case GameHandOverDecoder.TEMPLATE_ID ->
+                on(new GameHandOverDecoder().wrapAndApplyHeader(buffer, offset, header));
             case GameAwayDecoder.TEMPLATE_ID -> on(away.wrapAndApplyHeader(buffer, offset, header));
             case GameBackDecoder.TEMPLATE_ID -> on(back.wrapAndApplyHeader(buffer, offset, header));
             case GameInputDecoder.TEMPLATE_ID -> on(input.wrapAndApplyHeader(buffer, offset, header));
@@ -154,7 +159,8 @@ final class CallReplayer
         message.wrapParameters(bytes);
         final GameSetup setup = new GameSetup(type, new AttributeSchema(type), message.seatsMax(), message.seed(),
             parameters.withBytes(bytes, 0, bytes.capacity()),
-            MessageConverter.origin(message.matchId(), message.queue(), message.code(), message.isUnlisted()));
+            MessageConverter.origin(
+                message.matchId(), message.queue(), message.code(), message.isUnlisted(), message.area()));
 
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
@@ -178,6 +184,7 @@ final class CallReplayer
         final Player player = MessageConverter.player(
             hasUser ? message.userId() : 0, name, message.partyId(), message.team(), bytes)
             .withAccount(accounts.account(seat, message.accountId(), message.loadId()))
+            .withArrival(MessageConverter.arrival(message.arrival()))
             .withGuild(MessageConverter.guild(message.guildId(), message.guildRank()))
             .withTicket(TicketConverter.fromJournal(ticket));
         if (player.hasAccount() && type.usesStore() && !runner.isSpectator(seat))
@@ -200,6 +207,7 @@ final class CallReplayer
         final Player player = MessageConverter.player(
             message.userId(), name, message.partyId(), message.team(), bytes)
             .withAccount(accounts.account(seat, message.accountId(), message.loadId()))
+            .withArrival(MessageConverter.arrival(message.arrival()))
             .withGuild(MessageConverter.guild(message.guildId(), message.guildRank()))
             .withTicket(TicketConverter.fromJournal(ticket));
         return call(runner.isSpectator(seat) ? "spectatorJoined of " + name : "join of " + name + " in seat " + seat,
@@ -230,6 +238,15 @@ final class CallReplayer
                 "of the game " + type.name() + " allows " + type.spectatorsMax() + " spectators");
         }
         return runner.setup().seatsMax() + spectator;
+    }
+
+    private String on(final GameHandOverDecoder message)
+    {
+        final Destination to = MessageConverter.destination(message.toArea(), message.toInstanceId());
+        return message.code() == RefusalCode.NONE ?
+            call("handOver of seat " + message.seat(), () -> runner.handOver(message.seat(), to)) :
+            call("transferRefused of seat " + message.seat(),
+                () -> runner.transferRefused(message.seat(), to, message.code().name()));
     }
 
     private String on(final GameAwayDecoder message)

@@ -62,7 +62,8 @@ final class CapturedState
         writeCount = message.actingVersion() >= GameStateDecoder.writeCountSinceVersion() ? message.writeCount() : 0;
         version = message.actingVersion();
         hasRoom = version >= GameStateDecoder.labelSinceVersion();
-        origin = MessageConverter.origin(message.matchId(), message.queue(), message.code(), message.isUnlisted());
+        origin = MessageConverter.origin(
+            message.matchId(), message.queue(), message.code(), message.isUnlisted(), message.area());
         isLocked = message.isLocked() == BooleanType.TRUE;
         hasResult = message.hasResult() == BooleanType.TRUE;
         players = new Player[message.seatsMax()];
@@ -102,6 +103,7 @@ final class CapturedState
         it.wrapTicket(ticket);
         final Player player = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData)
             .withAccount(accounts.account(seat, it.accountId(), it.loadId()))
+            .withArrival(MessageConverter.arrival(it.arrival()))
             .withGuild(MessageConverter.guild(it.guildId(), it.guildRank()))
             .withTicket(TicketConverter.fromJournal(ticket));
         if (seat == RoomLimits.SPECTATOR_SEAT)

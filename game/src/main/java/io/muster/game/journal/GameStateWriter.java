@@ -89,7 +89,7 @@ final class GameStateWriter
             .seatsMax((short)cursor.seatsMax)
             .loadedChecksum(cursor.loadedChecksum)
             .writeCount(runner.writeCount())
-            .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code)
+            .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)
             .isLocked(MessageConverter.flag(runner.room().isLocked()))
             .isUnlisted(MessageConverter.flag(runner.room().isUnlisted()))
             .hasResult(MessageConverter.flag(runner.hasResult()));
@@ -157,6 +157,7 @@ final class GameStateWriter
                     .seat(cursor.seatOf(place)).isAway((short)(isAway ? 1 : 0))
                     .accountId(player.accountId()).loadId(cursor.loadId(place)).spectator(cursor.spectatorOf(place))
                     .guildId(player.guild().id()).guildRank((short)player.guild().rank())
+                    .arrival(MessageConverter.arrivalOf(player))
                     .putName(cursor.names[place], 0, cursor.names[place].length)
                     .putJoinData(player.joinData(), 0, player.joinData().capacity())
                     .putTicket(cursor.tickets[place], 0, cursor.tickets[place].length);

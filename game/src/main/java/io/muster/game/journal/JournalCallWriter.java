@@ -5,6 +5,7 @@ import io.muster.codecs.GameAwayEncoder;
 import io.muster.codecs.GameBackEncoder;
 import io.muster.codecs.GameBegunEncoder;
 import io.muster.codecs.GameDrainingEncoder;
+import io.muster.codecs.GameHandOverEncoder;
 import io.muster.codecs.GameInputEncoder;
 import io.muster.codecs.GameJoinedEncoder;
 import io.muster.codecs.GameLeftEncoder;
@@ -13,6 +14,8 @@ import io.muster.codecs.GameTickedEncoder;
 import io.muster.codecs.GameTimerEncoder;
 import io.muster.codecs.GameWrittenEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.game.Destination;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.Stage;
@@ -30,6 +33,7 @@ final class JournalCallWriter
     private final GameAskedEncoder joinAttempt = new GameAskedEncoder();
     private final GameJoinedEncoder joined = new GameJoinedEncoder();
     private final GameLeftEncoder left = new GameLeftEncoder();
+    private final GameHandOverEncoder handOver = new GameHandOverEncoder();
     private final GameAwayEncoder away = new GameAwayEncoder();
     private final GameBackEncoder back = new GameBackEncoder();
     private final GameInputEncoder input = new GameInputEncoder();
@@ -62,7 +66,7 @@ final class JournalCallWriter
                     .putGameType(cursor.gameType, 0)
                     .seatsMax((short)cursor.seatsMax)
                     .loadedChecksum(cursor.loadedChecksum)
-                    .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code)
+                    .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)
                     .isUnlisted(MessageConverter.flag(cursor.origin.isUnlisted()))
                     .parameterAttributesCount(cursor.parameterNames.length);
             for (int i = 0; i < cursor.parameterNames.length; i++)
@@ -92,6 +96,7 @@ final class JournalCallWriter
                 .seat(cursor.seatOf(seat)).team((short)player.team()).partyId(player.partyId()).userId(player.userId())
                 .accountId(player.accountId()).loadId(cursor.loadId(seat)).spectator(cursor.spectatorOf(seat))
                 .guildId(player.guild().id()).guildRank((short)player.guild().rank())
+                .arrival(MessageConverter.arrivalOf(player))
                 .putName(name, 0, name.length)
                 .putJoinData(joinData, 0, joinData.capacity())
                 .putTicket(ticket, 0, ticket.length);
@@ -117,6 +122,7 @@ final class JournalCallWriter
                 .userId(player.userId()).seat(cursor.seatOf(seat)).team((short)player.team()).partyId(player.partyId())
                 .accountId(player.accountId()).loadId(cursor.loadId(seat)).spectator(cursor.spectatorOf(seat))
                 .guildId(player.guild().id()).guildRank((short)player.guild().rank())
+                .arrival(MessageConverter.arrivalOf(player))
                 .putName(name, 0, name.length)
                 .putJoinData(joinData, 0, joinData.capacity())
                 .putTicket(ticket, 0, ticket.length);
@@ -134,6 +140,20 @@ final class JournalCallWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .seat(cursor.seatOf(seat)).spectator(cursor.spectatorOf(seat))
                 .reason(MessageConverter.reason(reason));
+            capture.commit();
+        }
+    }
+
+    /** @param code NONE for handOver, and otherwise the code of transferRefused. */
+    void handOver(final JournalCursor cursor, final int seat, final Destination destination, final RefusalCode code)
+    {
+        capture.beginBatch();
+        final int index = cursor.claim(capture, GameHandOverEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            handOver.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat).code(code)
+                .toArea(MessageConverter.keywordOf(destination.area())).toInstanceId(destination.instanceId());
             capture.commit();
         }
     }

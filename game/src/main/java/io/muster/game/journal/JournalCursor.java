@@ -31,6 +31,7 @@ public final class JournalCursor
     final Origin origin;
     final long queue;
     final long code;
+    final long area;
     /** The names of players and spectators by place, in UTF-8. Those of users who have left are stale. */
     final byte[][] names;
     /** The GameTicket of each place, like the names. */
@@ -57,6 +58,7 @@ public final class JournalCursor
         origin = setup.origin();
         queue = MessageConverter.keywordOf(origin.queue());
         code = MessageConverter.keywordOf(origin.code());
+        area = MessageConverter.keywordOf(origin.area());
         names = new byte[setup.placesMax()][];
         tickets = new byte[names.length][];
         final Map<String, Object> attributes = setup.parameters().attributes();

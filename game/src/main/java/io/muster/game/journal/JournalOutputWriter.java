@@ -9,8 +9,10 @@ import io.muster.codecs.GameSaidEncoder;
 import io.muster.codecs.GameScoredEncoder;
 import io.muster.codecs.GameStateSentEncoder;
 import io.muster.codecs.GameThrewEncoder;
+import io.muster.codecs.GameTransferredEncoder;
 import io.muster.codecs.GameWroteEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameWrite;
@@ -31,6 +33,7 @@ final class JournalOutputWriter
     private final GameScoredEncoder scored = new GameScoredEncoder();
     private final GameWroteEncoder wrote = new GameWroteEncoder();
     private final GameReleasedEncoder released = new GameReleasedEncoder();
+    private final GameTransferredEncoder transferred = new GameTransferredEncoder();
     private final GameDeclinedEncoder declined = new GameDeclinedEncoder();
     private final GameRankedEncoder ranked = new GameRankedEncoder();
     private final GameRecordedEncoder eventRecorded = new GameRecordedEncoder();
@@ -111,6 +114,21 @@ final class JournalOutputWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .seat((short)seat)
                 .putText(bytes, 0, bytes.length);
+            capture.commit();
+        }
+    }
+
+    void transferred(
+        final JournalCursor cursor, final int seat, final Destination destination, final DirectBuffer state)
+    {
+        final int index = cursor.claim(capture,
+            GameTransferredEncoder.BLOCK_LENGTH + GameTransferredEncoder.stateHeaderLength() + state.capacity());
+        if (index > 0)
+        {
+            transferred.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat)
+                .toArea(MessageConverter.keywordOf(destination.area())).toInstanceId(destination.instanceId())
+                .putState(state, 0, state.capacity());
             capture.commit();
         }
     }

@@ -15,6 +15,7 @@ import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameStateSentDecoder;
 import io.muster.codecs.GameThrewDecoder;
 import io.muster.codecs.GameTickedDecoder;
+import io.muster.codecs.GameTransferredDecoder;
 import io.muster.codecs.GameWroteDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.Game;
@@ -158,7 +159,7 @@ public final class JournalReplay
             templateId == GameReleasedDecoder.TEMPLATE_ID || templateId == GameEndedDecoder.TEMPLATE_ID ||
             templateId == GameScoredDecoder.TEMPLATE_ID ||
             templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID ||
-            templateId == GameRecordedDecoder.TEMPLATE_ID ||
+            templateId == GameRecordedDecoder.TEMPLATE_ID || templateId == GameTransferredDecoder.TEMPLATE_ID ||
             templateId == GameDeclinedDecoder.TEMPLATE_ID || templateId == GameRankedDecoder.TEMPLATE_ID;
     }
 
@@ -192,6 +193,8 @@ public final class JournalReplay
                 output(outputs.compareResult(ranked.wrapAndApplyHeader(buffer, offset, header)));
             case GameRecordedDecoder.TEMPLATE_ID ->
                 output(outputs.compareRecorded(recorded.wrapAndApplyHeader(buffer, offset, header)));
+            case GameTransferredDecoder.TEMPLATE_ID -> output(
+                outputs.compareTransfer(new GameTransferredDecoder().wrapAndApplyHeader(buffer, offset, header)));
             case GameEndedDecoder.TEMPLATE_ID -> output(outputs.compareEnded());
             case GameThrewDecoder.TEMPLATE_ID -> on(threw.wrapAndApplyHeader(buffer, offset, header));
             case GameStateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(buffer, offset, header));

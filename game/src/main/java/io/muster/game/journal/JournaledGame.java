@@ -1,5 +1,7 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.RefusalCode;
+import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
@@ -86,6 +88,18 @@ public final class JournaledGame implements WrappingGame
     public void recordRelease(final int place, final String text)
     {
         journal.outputs.released(cursor, place, text);
+    }
+
+    /** Records that the game has asked for a transfer. */
+    public void recordTransfer(final int seat, final Destination destination)
+    {
+        journal.outputs.transferred(cursor, seat, destination, OutputVerifier.EMPTY);
+    }
+
+    /** Records the state with which the game has let a player go. */
+    public void recordHandOver(final int seat, final DirectBuffer state)
+    {
+        journal.outputs.transferred(cursor, seat, OutputVerifier.NOWHERE, state);
     }
 
     /** Records the game's reason for declining a player or a spectator. */
@@ -181,6 +195,20 @@ public final class JournaledGame implements WrappingGame
     {
         journal.calls.leave(cursor.forUser(player.userId()), seat, reason);
         game.leave(seat, player, reason);
+    }
+
+    @Override
+    public DirectBuffer handOver(final int seat, final Destination destination)
+    {
+        journal.calls.handOver(cursorFor(seat), seat, destination, RefusalCode.NONE);
+        return game.handOver(seat, destination);
+    }
+
+    @Override
+    public void transferRefused(final int seat, final Destination destination, final String code)
+    {
+        journal.calls.handOver(cursorFor(seat), seat, destination, RefusalCode.valueOf(code));
+        game.transferRefused(seat, destination, code);
     }
 
     @Override

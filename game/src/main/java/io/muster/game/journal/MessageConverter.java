@@ -1,5 +1,6 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.ArrivalKind;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeKind;
@@ -9,7 +10,9 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.game.Arrival;
 import io.muster.game.Change;
+import io.muster.game.Destination;
 import io.muster.game.GameParameters;
 import io.muster.game.Guild;
 import io.muster.game.InstanceDescription;
@@ -59,10 +62,35 @@ public final class MessageConverter
     }
 
     /** Returns the origin of an instance. The null values of a message before schema version 5 stand for none. */
-    public static Origin origin(final long matchId, final long queue, final long code, final BooleanType isUnlisted)
+    public static Origin origin(
+        final long matchId, final long queue, final long code, final BooleanType isUnlisted, final long area)
     {
         return matchId == GameBegunDecoder.matchIdNullValue() ? Origin.NONE :
-            new Origin(matchId, wordOf(queue), wordOf(code), isUnlisted == BooleanType.TRUE);
+            new Origin(matchId, wordOf(queue), wordOf(code), isUnlisted == BooleanType.TRUE, wordOf(area));
+    }
+
+    /** Returns the target of a transfer. @param area a keyword, or 0. */
+    public static Destination destination(final long area, final long instanceId)
+    {
+        return new Destination(wordOf(area), instanceId);
+    }
+
+    /** Returns the arrival of a message. The null value of a message before schema version 5 stands for a join. */
+    public static Arrival arrival(final ArrivalKind kind)
+    {
+        return switch (kind)
+        {
+            case TRANSFERRED -> Arrival.TRANSFERRED;
+            case RETURNED -> Arrival.RETURNED;
+            default -> Arrival.JOINED;
+        };
+    }
+
+    /** Returns the message value of the arrival of a player. Allocates nothing. */
+    public static ArrivalKind arrivalOf(final Player player)
+    {
+        return player.arrival() == Arrival.JOINED ? ArrivalKind.JOINED :
+            player.arrival() == Arrival.TRANSFERRED ? ArrivalKind.TRANSFERRED : ArrivalKind.RETURNED;
     }
 
     private static String wordOf(final long keyword)
@@ -70,7 +98,8 @@ public final class MessageConverter
         return Keyword.isKeyword(keyword) ? Keyword.text(keyword) : "";
     }
 
-    static long keywordOf(final String word)
+    /** Returns the keyword of a word; 0 for an empty text. */
+    public static long keywordOf(final String word)
     {
         return word.isEmpty() ? Keyword.NONE : Keyword.of(word);
     }

@@ -4,7 +4,9 @@ import io.muster.codecs.GameRankedDecoder;
 import io.muster.codecs.GameRecordedDecoder;
 import io.muster.codecs.GameScoredDecoder;
 import io.muster.codecs.GameStateDecoder;
+import io.muster.codecs.GameTransferredDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameListener;
@@ -27,7 +29,7 @@ final class OutputVerifier implements GameListener
 {
     private enum Kind
     {
-        EVENT, STATE, RELEASED, DECLINED, RECORDED, RESULT, SCORE, ENDED, WRITE
+        EVENT, STATE, RELEASED, DECLINED, RECORDED, RESULT, SCORE, ENDED, WRITE, TRANSFER
     }
 
     /** @param detail compared as a whole: a write, the text of a release or a refusal, or the ranks of a result. */
@@ -69,11 +71,17 @@ final class OutputVerifier implements GameListener
                 case SCORE -> "the score " + detail;
                 case ENDED -> "the end of the game";
                 case WRITE -> detail.toString();
+                case TRANSFER -> NOWHERE.equals(detail) ?
+                    "the hand-over of " + to + " with " + payload.capacity() + " bytes" :
+                    "the transfer of " + to + " to " + detail;
             };
         }
     }
 
-    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+    static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+
+    /** Stands for the destination of a hand-over, which the game does not choose. */
+    static final Destination NOWHERE = Destination.instance(0);
 
     private final Deque<Output> outputs = new ArrayDeque<>();
     private Throwable thrown;
@@ -134,6 +142,14 @@ final class OutputVerifier implements GameListener
     String compareReleased(final int seat, final String text)
     {
         return compare(new Output(Kind.RELEASED, seat, text));
+    }
+
+    String compareTransfer(final GameTransferredDecoder message)
+    {
+        final UnsafeBuffer state = new UnsafeBuffer(0, 0);
+        message.wrapState(state);
+        return compare(new Output(Kind.TRANSFER, message.seat(), 0, state,
+            MessageConverter.destination(message.toArea(), message.toInstanceId())));
     }
 
     String compareDeclined(final String text)
@@ -244,6 +260,18 @@ final class OutputVerifier implements GameListener
     public void onSeatReleased(final int seat, final String text)
     {
         outputs.add(new Output(Kind.RELEASED, seat, text));
+    }
+
+    @Override
+    public void onTransferAsked(final int seat, final Destination destination)
+    {
+        outputs.add(new Output(Kind.TRANSFER, seat, 0, EMPTY, destination));
+    }
+
+    @Override
+    public void onHandedOver(final int seat, final DirectBuffer state)
+    {
+        outputs.add(new Output(Kind.TRANSFER, seat, 0, state, NOWHERE));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.muster.game.standby;
 
 import io.muster.codecs.GameStateDecoder;
+import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -29,7 +30,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 /** Builds the copy of an instance from a seed, and applies the steps of the primary to that copy. */
 final class Follower
 {
-    private static final Flow STEPS = Flow.of("game,session>game");
+    private static final Flow STEPS = Flow.of("game,session,master>game");
 
     /** Null until the seed has restored the game. */
     Replica replica;
@@ -99,6 +100,8 @@ final class Follower
                 on(StepReader.offerOf(new StandbyPlayerDecoder().wrapAndApplyHeader(buffer, index, header)));
             case StandbyOutcomeDecoder.TEMPLATE_ID ->
                 on(new StandbyOutcomeDecoder().wrapAndApplyHeader(buffer, index, header));
+            case HandOverDecoder.TEMPLATE_ID ->
+                replica.instance.on(new HandOverDecoder().wrapAndApplyHeader(buffer, index, header), stepNs);
             default -> context.packets.apply(replica.instance, 0, buffer, index, length, stepNs);
         }
         return RefusalCode.NONE;

@@ -40,6 +40,7 @@ final class StepReader
         message.wrapJoinData(bytes);
         final Player player = MessageConverter.player(message.userId(), name, message.partyId(), message.team(), bytes)
             .withAccount(new Account(message.accountId(), balances, documents))
+            .withArrival(MessageConverter.arrival(message.arrival()))
             .withGuild(MessageConverter.guild(message.guildId(), message.guildRank()));
         message.wrapTicket(bytes);
         return new SeatOffer(message.place(), player.withTicket(TicketConverter.fromJournal(bytes)),

@@ -68,6 +68,7 @@ final class StepWriter
             .wrapAndApplyHeader(out.buffer(), out.next(), out.header())
             .userId(player.userId()).partyId(player.partyId()).team((short)player.team()).accountId(account.id())
             .guildId(player.guild().id()).guildRank((short)player.guild().rank())
+            .arrival(MessageConverter.arrivalOf(player))
             .eventSeq(offer.eventSeq()).fence(isLoaded ? offer.fence() : 0).place(offer.seat());
         final StandbyPlayerEncoder.BalancesEncoder balances = message.balancesCount(account.balances().size());
         account.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));

@@ -75,7 +75,8 @@ final class InstanceStarter
         {
             prepare(instanceId, wheel, new GameSetup(
                 wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event),
-                MessageConverter.origin(event.matchId(), event.queue(), event.code(), event.isUnlisted())));
+                MessageConverter.origin(
+                    event.matchId(), event.queue(), event.code(), event.isUnlisted(), event.area())));
         }
     }
 

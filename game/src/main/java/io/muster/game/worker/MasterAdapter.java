@@ -6,6 +6,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsCountedDecoder;
 import io.muster.codecs.DropInstanceDecoder;
 import io.muster.codecs.EndInstanceDecoder;
+import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
@@ -43,6 +44,7 @@ final class MasterAdapter implements MessageHandler
     private final EndInstanceDecoder endInstance = new EndInstanceDecoder();
     private final OfferSeatDecoder offerSeat = new OfferSeatDecoder();
     private final VacateSeatDecoder vacateSeat = new VacateSeatDecoder();
+    private final HandOverDecoder handOver = new HandOverDecoder();
     private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
@@ -177,6 +179,7 @@ final class MasterAdapter implements MessageHandler
                 }
             }
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, index, header));
+            case HandOverDecoder.TEMPLATE_ID -> on(handOver.wrapAndApplyHeader(buffer, index, header));
             default -> onStandbyEvent(buffer, index);
         }
     }
@@ -261,6 +264,7 @@ final class MasterAdapter implements MessageHandler
             final String name = event.name();
             event.wrapJoinData(bytes);
             final Player named = MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes)
+                .withArrival(MessageConverter.arrival(event.arrival()))
                 .withGuild(MessageConverter.guild(event.guildId(), event.guildRank()));
             event.wrapTicket(bytes);
             final Player visitor = MessageConverter.withTicket(named, bytes);
@@ -278,6 +282,16 @@ final class MasterAdapter implements MessageHandler
         if (instance != null)
         {
             instance.vacate(event.userId(), MessageConverter.reason(event.reasonRaw()), nowNs);
+            removeIfGone(instance);
+        }
+    }
+
+    private void on(final HandOverDecoder event)
+    {
+        final Instance instance = instances.byId(event.instanceId());
+        if (instance != null)
+        {
+            instance.on(event, nowNs);
             removeIfGone(instance);
         }
     }
