@@ -544,6 +544,57 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/areas:
+    get:
+      operationId: listAreas
+      summary: The areas that players enter by name. The table layers has their instances.
+      x-role: viewer
+      x-table: areas
+      parameters: *query
+      responses: *records
+  /v1/areas/{area}/define:
+    post:
+      operationId: putArea
+      summary: Creates an area, or replaces its definition.
+      x-role: admin
+      parameters: &area
+        - name: area
+          in: path
+          required: true
+          description: The name of the area.
+          schema: {type: string, maxLength: 12}
+          example: town
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [game, capacity]
+              properties:
+                game: {type: string, maxLength: 16}
+                capacity: {type: integer, minimum: 1, maximum: 200, description: The seats of a layer.}
+                reserve: {type: integer, minimum: 0, description: Seats for parties; by default a tenth.}
+                policy: {type: string, enum: [fill, spread]}
+                layersMax: {type: integer, minimum: 1, maximum: 4096}
+                idleMs: {type: integer, minimum: 0, description: The time after which an empty layer closes.}
+                parameters: {type: object, maxProperties: 8, description: Numbers and words for the game.}
+            examples:
+              town: {value: {game: realm, capacity: 50}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/areas/{area}/delete:
+    post:
+      operationId: deleteArea
+      summary: Deletes an area. Its layers close when they are empty.
+      x-role: admin
+      parameters: *area
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/backups:
     get:
       operationId: listBackups

@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import io.muster.client.account.PlayerAccount;
+import io.muster.client.area.PlayerAreas;
 import io.muster.client.chat.PlayerChat;
 import io.muster.client.friend.PlayerFriends;
 import io.muster.client.guild.PlayerGuild;
@@ -197,6 +198,12 @@ public final class Player
     public PlayerRooms rooms()
     {
         return facets.rooms;
+    }
+
+    /** Returns the areas as this player enters them. */
+    public PlayerAreas areas()
+    {
+        return facets.areas;
     }
 
     /** Returns the party of this player, and its invitations. */

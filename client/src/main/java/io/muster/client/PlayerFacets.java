@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import io.muster.client.account.AccountCalls;
+import io.muster.client.area.PlayerAreas;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.chat.ChatSession;
 import io.muster.client.facet.Facet;
@@ -30,6 +31,7 @@ final class PlayerFacets
     final ProfileCalls profiles;
     final RoomSession rooms;
     final GuildSession guild;
+    final PlayerAreas areas;
 
     private final Facet[] inOrder;
 
@@ -47,6 +49,7 @@ final class PlayerFacets
         reports = new PlayerReports(calls);
         rooms = new RoomSession(channel);
         guild = new GuildSession(channel, calls, writer);
+        areas = new PlayerAreas(channel);
         inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat };
     }
 

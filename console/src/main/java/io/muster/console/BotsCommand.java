@@ -195,7 +195,7 @@ public final class BotsCommand implements MusterCommand
                 ": the cluster runs " + String.join(", ", running) + ", not " + String.join(", ", wanted));
         }
         return !wanted.isEmpty() ? wanted :
-            running.stream().filter((game) -> !game.equals(PlayerSimulation.UNPLAYED_SAMPLE)).toList();
+            running.stream().filter((game) -> !PlayerSimulation.UNPLAYED_SAMPLES.contains(game)).toList();
     }
 
     private List<SessionNode> sessionNodes(final LocalCluster cluster)

@@ -39,7 +39,7 @@ class MusterTest
     @ValueSource(strings = {
         "demo", "up", "down", "status", "find", "bots", "node", "bench", "promote", "demote", "drain", "leave",
         "operations", "operation", "snapshot", "settings", "upgrade", "start", "stop", "restart", "replace", "roll",
-        "host", "top", "audit", "kick", "close-instance", "move",
+        "host", "top", "audit", "kick", "close-instance", "move", "area", "realm",
         "token", "users", "nodes", "instances", "account", "store",
         "crashes", "events"})
     void shouldDescribeEachCommandWithExamples(final String name)

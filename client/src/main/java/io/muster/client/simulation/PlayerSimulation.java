@@ -45,8 +45,8 @@ public final class PlayerSimulation implements AutoCloseable
     /** Games whose rules the players know. */
     public static final List<String> KNOWN_GAMES = List.of("connect-four", "arena");
 
-    /** The sample that needs a character, which simulated players do not have. */
-    public static final String UNPLAYED_SAMPLE = "hero-hall";
+    /** The samples that need a character, which these players do not have. */
+    public static final List<String> UNPLAYED_SAMPLES = List.of("hero-hall", "realm");
 
     /** Each check visits all players, which costs more than their messages if it is done at each call. */
     private static final long PLAY_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);

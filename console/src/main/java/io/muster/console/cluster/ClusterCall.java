@@ -19,7 +19,9 @@ public enum ClusterCall
     UPGRADE("getUpgrade", "GET /v1/upgrade"),
     CHECK_UPGRADE("checkUpgrade", "GET /v1/upgrade/{version}"),
     REVOKE_KEYS("revokeKeys", "POST /v1/users/{user}/revoke-keys"),
-    REVOKE_ALL_KEYS("revokeAllKeys", "POST /v1/keys/revoke");
+    REVOKE_ALL_KEYS("revokeAllKeys", "POST /v1/keys/revoke"),
+    PUT_AREA("putArea", "POST /v1/areas/{area}/define"),
+    DELETE_AREA("deleteArea", "POST /v1/areas/{area}/delete");
 
     private final String operationId;
     private final String route;

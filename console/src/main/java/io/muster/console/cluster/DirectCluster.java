@@ -135,6 +135,8 @@ public final class DirectCluster implements Cluster
             case REVOKE_KEYS -> revokeKeys(String.valueOf(targets().userId(arguments.path("user").asText())),
                 arguments.path("clientId").asBoolean());
             case REVOKE_ALL_KEYS -> revokeKeys("all", false);
+            case PUT_AREA -> new AreaChanges(cluster).put(arguments);
+            case DELETE_AREA -> new AreaChanges(cluster).delete(arguments.path("area").asText());
         };
     }
 

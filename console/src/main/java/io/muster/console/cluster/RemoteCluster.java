@@ -24,7 +24,7 @@ record RemoteCluster(AdminClient api, WaitNotice notice) implements Cluster
     private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
     /** The tables with an endpoint of their own, most of which a viewer may read. */
     private static final Set<String> ENDPOINTS =
-        Set.of("nodes", "users", "instances", "crashes", "mailboxes", "operations", RecordSearch.AUDIT);
+        Set.of("nodes", "users", "instances", "crashes", "mailboxes", "operations", "areas", RecordSearch.AUDIT);
 
     @Override
     public RecordPage search(final RecordSearch search)

@@ -246,7 +246,7 @@ final class Demo
         settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",
             "arena", "connect-four", "arena", "arena", "arena"));
         cluster.gameTypes().stream().filter((name) -> !PlayerSimulation.KNOWN_GAMES.contains(name))
-            .filter((name) -> !name.equals(PlayerSimulation.UNPLAYED_SAMPLE)).forEach(settings.games::add);
+            .filter((name) -> !PlayerSimulation.UNPLAYED_SAMPLES.contains(name)).forEach(settings.games::add);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
         return settings;

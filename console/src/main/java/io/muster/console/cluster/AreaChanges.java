@@ -1,0 +1,126 @@
+package io.muster.console.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.codecs.AttributeKind;
+import io.muster.codecs.DefineAreaEncoder;
+import io.muster.codecs.GameTypes;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LayerPolicy;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.error.ErrorCode;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+
+/** Encodes the definitions of areas, and has a master put them into the log. */
+final class AreaChanges
+{
+    private static final int LAYERS = 100;
+    private static final int LAYERS_MAX = 4_096;
+    private static final int CAPACITY_MAX = 200;
+    private static final int IDLE_MS = 60_000;
+
+    /** One in so many seats of a layer is kept for parties, unless the operator names a number. */
+    private static final int SEATS_PER_RESERVE = 10;
+
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final DefineAreaEncoder message = new DefineAreaEncoder();
+    private final LocalCluster cluster;
+
+    AreaChanges(final LocalCluster cluster)
+    {
+        this.cluster = cluster;
+        message.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+    }
+
+    /** @param area the arguments of putArea in the admin API. */
+    JsonNode put(final JsonNode area)
+    {
+        final int capacity = number(area, "capacity", 0, 1, CAPACITY_MAX);
+        final String policy = area.path("policy").asText("fill");
+        final JsonNode parameters = area.path("parameters");
+        require(policy.matches("fill|spread"), "the policy is fill or spread, not " + policy);
+        require(parameters.size() <= DefineAreaEncoder.AttributesEncoder.countMaxValue(),
+            "an area has at most " + DefineAreaEncoder.AttributesEncoder.countMaxValue() + " parameters");
+        message.putGameType(gameOf(area.path("game").asText()), 0).capacity((short)capacity)
+            .reserve((short)number(area, "reserve", capacity / SEATS_PER_RESERVE, 0, capacity - 1))
+            .layersMax(number(area, "layersMax", LAYERS, 1, LAYERS_MAX))
+            .idleMs(number(area, "idleMs", IDLE_MS, 0, Integer.MAX_VALUE))
+            .policy(LayerPolicy.valueOf(policy.toUpperCase(Locale.ROOT)));
+        final DefineAreaEncoder.AttributesEncoder group = message.attributesCount(parameters.size());
+        for (final Map.Entry<String, JsonNode> it : parameters.properties())
+        {
+            final boolean isNumber = it.getValue().isIntegralNumber() && it.getValue().canConvertToLong();
+            group.next().name(wordOf("the name of a parameter", it.getKey()))
+                .kind(isNumber ? AttributeKind.INTEGER : AttributeKind.KEYWORD)
+                .value(isNumber ? it.getValue().asLong() : wordOf("a value", it.getValue().asText()));
+        }
+
+        return send(area.path("area").asText(), "defined");
+    }
+
+    JsonNode delete(final String name)
+    {
+        message.attributesCount(0);
+        return send(name, "deleted");
+    }
+
+    private JsonNode send(final String name, final String outcome)
+    {
+        final byte[] body = Arrays.copyOf(buffer.byteArray(), message.area(wordOf("an area", name)).limit());
+        final RefusalCode code = cluster.nodes(ProcessKind.MASTER).stream()
+            .flatMap((node) -> cluster.command(node, "/areas", body).stream()).findFirst().map(RefusalCode::valueOf)
+            .orElseThrow(() -> ErrorCode.RESULT_UNKNOWN.exception(
+                "no master has confirmed the command; repeat it, which is harmless"));
+        return switch (code)
+        {
+            case NONE -> Cluster.arguments().put("area", name).put("outcome", outcome);
+            case AREA_UNKNOWN -> throw ErrorCode.TARGET_UNKNOWN.exception("there is no area " + name);
+            default -> throw ErrorCode.AREA_REFUSED.exception(code + ": " + switch (code)
+            {
+                case GAME_TYPE_UNKNOWN -> "no game node runs this game";
+                case SEATS_OUT_OF_RANGE -> "the game does not allow this capacity";
+                case AREAS_FULL -> "the cluster has the maximum number of areas";
+                default -> "areas need feature level 5";
+            });
+        };
+    }
+
+    private static byte[] gameOf(final String name)
+    {
+        try
+        {
+            return GameTypes.bytesOf(name);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw ErrorCode.OPTION_INVALID.exception(ex.getMessage());
+        }
+    }
+
+    private static long wordOf(final String what, final String text)
+    {
+        require(Keyword.isKeyword(text), what + " has 1 to 12 of a-z 0-9 - _ . unlike '" + text + "'");
+        return Keyword.of(text);
+    }
+
+    private static int number(final JsonNode area, final String field, final int standard, final int min, final int max)
+    {
+        final long value = area.path(field).asLong(standard);
+        require(value >= min && value <= max, field + " must be " + min + " to " + max + ", not " + value);
+        return (int)value;
+    }
+
+    private static void require(final boolean isValid, final String sentence)
+    {
+        if (!isValid)
+        {
+            throw ErrorCode.OPTION_INVALID.exception(sentence);
+        }
+    }
+}
