@@ -16,6 +16,7 @@ import io.muster.failover.fault.edge.SlowLookups;
 import io.muster.failover.fault.edge.SmallPackets;
 import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
+import io.muster.failover.fault.game.KillsDuringTransfers;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.SuspendGameNode;
 import io.muster.failover.fault.hostile.Churn;
@@ -71,6 +72,7 @@ final class FaultCatalog
         SuspendGameNode.paused(),
         SuspendGameNode.cutFromMasters(7),
         SuspendGameNode.cutFromMasters(25),
+        new KillsDuringTransfers(),
         new RollingRestart(),
         new BackupUnderLoad(),
         new RestoreMasters(),

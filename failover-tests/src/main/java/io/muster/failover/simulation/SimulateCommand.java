@@ -75,6 +75,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--party", description = "simulate mostly parties; with --seed, --minutes or --mutants")
     private boolean isParty;
 
+    @Option(names = "--areas", description = "simulate mostly transfers; with --seed, --minutes or --mutants")
+    private boolean isAreas;
+
     @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
@@ -94,12 +97,14 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (Stream.of(isMatch, isStore, isParty, isSocial).filter((isGiven) -> isGiven).count() > 1)
+        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas).filter((isGiven) -> isGiven).count() > 1)
         {
-            throw new ParameterException(spec.commandLine(), "give only one of --match, --store, --party and --social");
+            throw new ParameterException(
+                spec.commandLine(), "give only one of --match, --store, --party, --social and --areas");
         }
         final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
-            isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL : SimulationFocus.ALL;
+            isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL :
+            isAreas ? SimulationFocus.AREAS : SimulationFocus.ALL;
         if (isMutants)
         {
             return new MutantReport(System.out).run(json, focus.mutantPrefix());

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation;
 
+import io.muster.failover.simulation.area.AreaFeature;
 import io.muster.failover.simulation.chat.ChatFeature;
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.friend.FriendFeature;
@@ -31,7 +32,10 @@ public enum SimulationFocus
     /** Worlds in which players mostly form parties, which enter rooms and queues. */
     PARTY(" --party", 1_200),
     /** Worlds in which players with accounts also have friends, scores and guilds, and chat. */
-    SOCIAL(" --social", 4_000);
+    SOCIAL(" --social", 4_000),
+
+    /** Worlds in which players mostly travel between areas. */
+    AREAS(" --areas", 1_200);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -66,6 +70,7 @@ public enum SimulationFocus
         FEATURES.stream().map(Supplier::get).flatMap(SimulationFocus::withSocial)
             .forEach((feature) -> names.addAll(feature.invariantNames()));
 
+        names.addAll(new AreaFeature().invariantNames());
         return names;
     }
 
@@ -85,6 +90,7 @@ public enum SimulationFocus
             case MATCH -> List.of(new MatchFeature());
             case STORE -> List.of(new StoreFeature());
             case PARTY -> List.of(new MatchFeature(), new PartyFeature());
+            case AREAS -> List.of(new AreaFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }

@@ -111,6 +111,12 @@ public final class TestPlayer implements PlayerListener
     }
 
     /** Starts a search, which must not overlap with another. */
+    /** Returns the code of the last refused request, or null. */
+    public RefusalCode requestRefused()
+    {
+        return requestRefused;
+    }
+
     public void find(final String gameType, final InstanceFilter filter)
     {
         found = null;

@@ -1,9 +1,10 @@
 package io.muster.failover.simulation.game;
 
 import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.game.Destination;
 import io.muster.game.Game;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -83,6 +84,18 @@ final class LedgerGame implements Game
             type.arrivals().onLeaveCalled(players[seat], stays[seat], inputs[seat]);
         }
         players[seat] = NOBODY;
+    }
+
+    /** Keeps the player, unless a game around this one decides. */
+    @Override
+    public DirectBuffer handOver(final int seat, final Destination destination)
+    {
+        if (inputs[seat] > 0)
+        {
+            type.arrivals().onHandOver(players[seat], stays[seat], outputs[seat]);
+        }
+
+        return null;
     }
 
     @Override

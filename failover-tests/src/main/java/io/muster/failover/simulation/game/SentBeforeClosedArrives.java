@@ -25,7 +25,8 @@ public final class SentBeforeClosedArrives
     private static final long INPUTS_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     /** The reasons for which only the game node closes a seat. The master uses others when it stops waiting. */
     private static final Set<SeatReason> BY_GAME =
-        EnumSet.of(SeatReason.INSTANCE_ENDED, SeatReason.GAME_FAILED, SeatReason.REMOVED_BY_GAME);
+        EnumSet.of(SeatReason.INSTANCE_ENDED, SeatReason.GAME_FAILED, SeatReason.REMOVED_BY_GAME,
+            SeatReason.TRANSFERRED);
 
     private final Map<Long, StayTraffic> stays = new HashMap<>();
     private final SimulationScheduler schedule;
@@ -34,6 +35,9 @@ public final class SentBeforeClosedArrives
     private static final class StayTraffic
     {
         int outputsSent;
+
+        /** The fewest outputs at a hand-over, or 0. A former primary may have played on without sending. */
+        int outputsAtHandOver;
         long lastOutputNs;
         /** The inputs that the game had when the player left; -1 until then. */
         int inputsAtLeave = -1;
@@ -78,6 +82,13 @@ public final class SentBeforeClosedArrives
         }
     }
 
+    void onHandOver(final int player, final int stay, final int outputs)
+    {
+        final StayTraffic traffic = trafficOf(player, stay);
+        traffic.outputsAtHandOver =
+            traffic.outputsAtHandOver == 0 ? outputs : Math.min(traffic.outputsAtHandOver, outputs);
+    }
+
     private void checkInputs(final int player, final int stay)
     {
         final StayTraffic traffic = trafficOf(player, stay);
@@ -92,11 +103,12 @@ public final class SentBeforeClosedArrives
     public void onSeatClosed(final int player, final int stay, final SeatReason reason, final int outputsReceived)
     {
         final StayTraffic traffic = trafficOf(player, stay);
-        if (BY_GAME.contains(reason) && outputsReceived < traffic.outputsSent &&
+        final int outputsDue = reason == SeatReason.TRANSFERRED ? traffic.outputsAtHandOver : traffic.outputsSent;
+        if (BY_GAME.contains(reason) && outputsReceived < outputsDue &&
             schedule.nowNs() - traffic.lastOutputNs < TimeUnit.MILLISECONDS.toNanos(OUTPUTS_WAIT_MS))
         {
             throw violation("the seat of player " + player + " closes with " + reason + " after " + outputsReceived +
-                " of " + traffic.outputsSent + " outputs");
+                " of " + outputsDue + " outputs");
         }
     }
 

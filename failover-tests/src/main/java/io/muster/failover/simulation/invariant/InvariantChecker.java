@@ -43,7 +43,8 @@ public final class InvariantChecker implements LogObserver, NodeObserver
         new RestoredEngineEqual(),
         new MonotonicReads(),
         new OnlyDivergedReplicasStop(),
-        new OnePrimaryPerEpoch()));
+        new OnePrimaryPerEpoch(),
+        new SuspendedIsResumedOrGivenUp()));
     private final OperationChecks operations = new OperationChecks();
     private SimulatedCluster cluster;
     private List<SimulatedNode> nodes;

@@ -5,13 +5,14 @@ import io.muster.failover.simulation.log.SimulatedReplica;
 import io.muster.failover.simulation.scan.EngineScan;
 import io.muster.failover.simulation.scan.EngineScan.InstanceRow;
 import io.muster.failover.simulation.scan.EngineScan.UserRow;
+import io.muster.failover.simulation.scan.TableScan;
 
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** No two users have the same seat, and an instance has as many taken seats as users. */
+/** No two users have the same seat. An instance has a taken seat for each user, and for each that a transfer keeps. */
 final class OneUserPerSeat implements Invariant
 {
     private static final int SEATS_MAX = 200;
@@ -34,10 +35,15 @@ final class OneUserPerSeat implements Invariant
                 }
             }
         }
+        final TableScan transfers = new TableScan(replica.engine(), "transfers");
+        transfers.ids().forEach((userId) -> usersIn.merge(transfers.get(userId, "kept-in"), 1, Integer::sum));
+        final TableScan layers = new TableScan(replica.engine(), "layers");
+        final TableScan rooms = new TableScan(replica.engine(), "rooms");
         for (final InstanceRow instance : scan.instances())
         {
             final int users = usersIn.getOrDefault(instance.id(), 0);
-            if (users != instance.seatsTaken() || users > instance.seatsMax() || users == 0)
+            if (users != instance.seatsTaken() || users > instance.seatsMax() ||
+                users == 0 && layers.get(instance.id(), "id") == 0 && rooms.get(instance.id(), "phase") == 0)
             {
                 throw violation("after %s instance %d has %d of %d seats taken, and %d users",
                     entry, instance.id(), instance.seatsTaken(), instance.seatsMax(), users);

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RefusalCode;
@@ -40,6 +41,7 @@ public final class MasterModel
     final ModelOperations operations;
     final ModelWorld world;
     final ModelKicks kicks;
+    final ModelTransfers transfers;
     long nextUserId = 1;
     long nextInstanceId = 1;
     int featureLevel = FeatureLevel.FIRST;
@@ -48,6 +50,7 @@ public final class MasterModel
     long timestampMs;
     long commands;
     int overflows;
+    private final ModelNodes modelNodes;
     private final ModelBatches batches;
     private final ModelDeadlines deadlines;
 
@@ -62,8 +65,9 @@ public final class MasterModel
         events = new ModelEventSender(settings.outboxBytesMax(), foreign, () -> featureLevel);
         final ModelUsers modelUsers = new ModelUsers(this);
         kicks = new ModelKicks(this, modelUsers);
+        transfers = new ModelTransfers(this, modelUsers);
         operations = new ModelOperations(this, modelUsers);
-        final ModelNodes modelNodes = new ModelNodes(this, modelUsers, operations.drains());
+        modelNodes = new ModelNodes(this, modelUsers, operations.drains());
         world = new ModelWorld(this, modelNodes, modelUsers);
         batches = new ModelBatches(this, modelNodes, modelUsers);
         deadlines = new ModelDeadlines(this, modelNodes, modelUsers);
@@ -90,6 +94,8 @@ public final class MasterModel
         enter(entry);
         deadlines.enforce();
         world.tick();
+        modelNodes.followTakeovers();
+        transfers.tick();
         batches.finishEntry();
         recordFacts(position);
     }
@@ -122,6 +128,16 @@ public final class MasterModel
         if (FrameSchema.templateId(payload, 0) == RaiseFeatureLevelDecoder.TEMPLATE_ID)
         {
             return raise(entry, payload.getShort(MessageHeaderDecoder.ENCODED_LENGTH));
+        }
+        if (FrameSchema.templateId(payload, 0) == DefineAreaDecoder.TEMPLATE_ID)
+        {
+            final ApplyResult outcome =
+                transfers.on(new DefineAreaDecoder().wrapAndApplyHeader(payload, 0, new MessageHeaderDecoder()));
+            if (!outcome.isRefused())
+            {
+                enter(entry);
+            }
+            return outcome;
         }
         if (ModelOperations.isOne(payload))
         {
@@ -229,6 +245,12 @@ public final class MasterModel
     public void observe(final EventObserver observer)
     {
         foreign.observe(observer);
+    }
+
+    /** Returns the time by the log's clock for which a node has been silent. */
+    public long silentMs(final ModelNode node)
+    {
+        return nowMs - node.lastContactMs;
     }
 
     /** The settings of all replicas. */

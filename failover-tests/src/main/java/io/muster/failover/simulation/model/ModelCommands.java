@@ -20,10 +20,13 @@ import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
+import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
+import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.TravelDecoder;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
@@ -86,6 +89,9 @@ final class ModelCommands
                 requests.on(from, new SeatDeclinedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeatReleasedDecoder.TEMPLATE_ID ->
                 requests.on(from, new SeatReleasedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case RequestTransferDecoder.TEMPLATE_ID -> model.transfers.begin(model.users.get(second(buffer, at)));
+            case SeatHandedOverDecoder.TEMPLATE_ID ->
+                model.transfers.on(from, new SeatHandedOverDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->
                 describe(from, describe.wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
@@ -180,6 +186,8 @@ final class ModelCommands
                 rooms.on(user, new JoinRoomDecoder().wrapAndApplyHeader(message, 0, header));
             case JoinRoomByFilterDecoder.TEMPLATE_ID ->
                 rooms.on(user, new JoinRoomByFilterDecoder().wrapAndApplyHeader(message, 0, header));
+            case TravelDecoder.TEMPLATE_ID ->
+                model.transfers.on(user, new TravelDecoder().wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> requests.leave(user, message.getLong(instanceId));
             default -> model.foreign.passOver();
         }

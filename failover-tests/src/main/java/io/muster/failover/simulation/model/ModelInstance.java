@@ -4,9 +4,11 @@ import io.muster.codecs.SeatReason;
 
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** An instance in the model. */
 public final class ModelInstance
@@ -73,7 +75,7 @@ public final class ModelInstance
 
     public int seatsTaken()
     {
-        return (int)users.stream().filter((user) -> !user.isSpectator()).count();
+        return (int)Stream.of(seats).filter(Objects::nonNull).count();
     }
 
     public int seatsMax()

@@ -124,13 +124,18 @@ final class ModelNodes
     /** Ends a command or an entry: adds its last foreign messages, and declares nodes with full outboxes down. */
     void finish()
     {
+        followTakeovers();
+        declareOverflowedDown();
+    }
+
+    void followTakeovers()
+    {
         model.foreign.catchUp();
         while (!model.foreign.takeovers.isEmpty())
         {
             followTakeover();
             model.foreign.catchUp();
         }
-        declareOverflowedDown();
     }
 
     /** Suspends the former primary's node, if the command has led to a takeover. */
@@ -156,6 +161,7 @@ final class ModelNodes
         instance.node.instances.remove(instance.id);
         instance.node = model.nodes.get(takeover.nodeId());
         instance.node.instances.put(instance.id, instance);
+        model.transfers.onTakenOver(instance);
         users.withdrawOffers(instance);
     }
 

@@ -174,7 +174,7 @@ final class ModelRequests
         return instance != null && instance.node == from ? instance : null;
     }
 
-    private ModelUser offered(final ModelNode from, final long instanceId, final long userId, final long offerSeq)
+    ModelUser offered(final ModelNode from, final long instanceId, final long userId, final long offerSeq)
     {
         final ModelInstance instance = hosted(from, instanceId);
         final ModelUser user = instance == null ? null : model.users.get(userId);
@@ -209,6 +209,7 @@ final class ModelRequests
         user.mailbox.granted(user.seatRequestSeq);
         user.seatRequestSeq = 0;
         model.touched.add(user);
+        model.transfers.end(user, RefusalCode.NONE);
     }
 
     void notStarted(final ModelNode from, final long instanceId, final RefusalCode code)

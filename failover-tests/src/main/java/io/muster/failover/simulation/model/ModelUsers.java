@@ -205,9 +205,10 @@ final class ModelUsers
         refuseCompanions(user, reason, RefusalCode.PARTY_CHANGED, 0);
         sendVacate(user, reason);
         free(user);
+        model.transfers.onSeatLost(user, false);
     }
 
-    private void sendVacate(final ModelUser user, final SeatReason reason)
+    void sendVacate(final ModelUser user, final SeatReason reason)
     {
         final ModelInstance instance = user.instance;
         model.events.sendRequired(
@@ -220,6 +221,7 @@ final class ModelUsers
         refuseCompanions(user, reason, code, gameTextBytes);
         closeSeat(user, reason, code, gameTextBytes);
         free(user);
+        model.transfers.onSeatLost(user, true);
     }
 
     /** Withdraws the offers of an instance whose game node may never reply. */
@@ -227,7 +229,7 @@ final class ModelUsers
     {
         for (final ModelUser user : instance.users.toArray(new ModelUser[0]))
         {
-            if (user.isPending())
+            if (user.isPending() && !model.transfers.isReturning(user))
             {
                 sendVacate(user, SeatReason.LEFT);
                 revoke(user, SeatReason.GAME_NODE_LOST, RefusalCode.INSTANCE_UNAVAILABLE, 0);
@@ -253,12 +255,17 @@ final class ModelUsers
     {
         final ModelInstance instance = user.instance;
         unseat(user);
+        if (instance.seatsTaken() > 0 || model.transfers.keepsEmpty(instance))
+        {
+            return;
+        }
+
         if (instance.users.isEmpty())
         {
             model.events.sendRequired(instance.node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
             remove(instance);
         }
-        else if (instance.seatsTaken() == 0)
+        else
         {
             end(instance, SeatReason.ABANDONED, 0);
         }
@@ -310,6 +317,7 @@ final class ModelUsers
     {
         model.instances.remove(instance.id);
         model.endingSinceMs.remove(instance);
+        model.transfers.onClosed(instance);
         instance.node.instances.remove(instance.id);
     }
 
@@ -319,6 +327,7 @@ final class ModelUsers
         {
             closeSeat(user, reason, code, 0);
             unseat(user);
+            model.transfers.onSeatLost(user, true);
         }
         remove(instance);
     }
@@ -340,7 +349,7 @@ final class ModelUsers
     }
 
     /** Refuses the request that waits for a game node. A seat of a match has no request. */
-    private void refuseSeat(final ModelUser user, final RefusalCode code, final int textBytes)
+    void refuseSeat(final ModelUser user, final RefusalCode code, final int textBytes)
     {
         if (user.seatRequestSeq != 0)
         {

@@ -1,0 +1,2 @@
+/** Areas and transfers in the simulated world. The thread of the simulation owns everything. */
+package io.muster.failover.simulation.area;
