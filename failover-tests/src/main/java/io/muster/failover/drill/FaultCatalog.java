@@ -18,6 +18,7 @@ import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
 import io.muster.failover.fault.game.KillsDuringTransfers;
 import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.MoveInstances;
 import io.muster.failover.fault.game.SuspendGameNode;
 import io.muster.failover.fault.hostile.Churn;
 import io.muster.failover.fault.hostile.FrameFloods;
@@ -72,6 +73,7 @@ final class FaultCatalog
         SuspendGameNode.paused(),
         SuspendGameNode.cutFromMasters(7),
         SuspendGameNode.cutFromMasters(25),
+        new MoveInstances(),
         new KillsDuringTransfers(),
         new RollingRestart(),
         new BackupUnderLoad(),

@@ -64,6 +64,12 @@ public interface Invariant
         // Nothing to check.
     }
 
+    /** A game node sends a packet to another node. */
+    default void onPlayPacket(final int nodeId, final DirectBuffer buffer, final int offset)
+    {
+        // Nothing to check.
+    }
+
     /** A replica has sent the result of a query about a user, which had a minimum position. */
     default void onQueryResult(
         final long userId, final long queryPosition, final DirectBuffer result, final LogEntry secured)

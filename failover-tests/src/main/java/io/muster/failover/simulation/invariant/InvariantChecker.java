@@ -44,6 +44,7 @@ public final class InvariantChecker implements LogObserver, NodeObserver
         new MonotonicReads(),
         new OnlyDivergedReplicasStop(),
         new OnePrimaryPerEpoch(),
+        new NoInputLostWithStandby(),
         new SuspendedIsResumedOrGivenUp()));
     private final OperationChecks operations = new OperationChecks();
     private SimulatedCluster cluster;
@@ -185,6 +186,12 @@ public final class InvariantChecker implements LogObserver, NodeObserver
             counters.check();
             invariant.onDelivered(nodeId, incarnation, buffer, offset);
         }
+    }
+
+    @Override
+    public void onPlayPacket(final int nodeId, final DirectBuffer buffer, final int offset)
+    {
+        invariants.forEach((invariant) -> invariant.onPlayPacket(nodeId, buffer, offset));
     }
 
     @Override

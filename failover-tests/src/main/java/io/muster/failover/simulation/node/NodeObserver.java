@@ -14,4 +14,7 @@ public interface NodeObserver
      * @param queryPosition minimum position in the query.
      */
     void onQueryResult(long userId, long queryPosition, DirectBuffer result);
+
+    /** A game node sends a packet to another node. */
+    void onPlayPacket(int nodeId, DirectBuffer buffer, int offset);
 }

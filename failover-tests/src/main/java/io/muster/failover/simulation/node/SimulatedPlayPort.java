@@ -57,6 +57,7 @@ final class SimulatedPlayPort implements PlayPort
     @Override
     public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
+        node.context().observer().onPlayPacket(node.nodeId(), buffer, offset);
         return sessionNodes.contains(nodeId) && node.offer(nodeId, buffer, offset, length);
     }
 
