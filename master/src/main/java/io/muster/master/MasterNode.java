@@ -147,7 +147,7 @@ public final class MasterNode implements Node
             .command("/settings/feature-level", changes::raiseFeatureLevel)
             .command("/settings/memory", changes::checkMemory)
             .command("/revoke-keys", commands::revokeKeys)
-            .command("/areas", commands::defineArea)
+            .command("/areas", OperatorCommands.BODY_BYTES_MAX, commands::defineArea)
             .command("/operations", operations::begin)
             .command("/operations/update", operations::update)
             .command("/operations/cancel", operations::cancel);

@@ -16,7 +16,8 @@ import org.agrona.ExpandableArrayBuffer;
  * <p>
  * A player that has a seat is transferred, if its game agrees. The listener then first gets {@code onSeatClosed} with
  * the reason {@code TRANSFERRED}. If the other game declines after that, the refusal is followed by
- * {@code onSeatGranted} for the former seat, with the request 0.
+ * {@code onSeatGranted} for the former seat, with the request 0; or by a second {@code onSeatClosed} if the former
+ * game has ended.
  */
 public final class PlayerAreas
 {

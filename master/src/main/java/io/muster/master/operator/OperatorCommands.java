@@ -26,6 +26,9 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  */
 public final class OperatorCommands
 {
+    /** Maximum length of the body of a command. */
+    public static final int BODY_BYTES_MAX = 512;
+
     private static final Flow RECEIVED = Flow.of("master>master");
     private static final String ALL_USERS = "all";
 

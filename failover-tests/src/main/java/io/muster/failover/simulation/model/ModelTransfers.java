@@ -171,10 +171,10 @@ final class ModelTransfers
         requests.offerAt(user, instance, seat, user.seatRequestSeq, transfers.get(user).stateBytes);
     }
 
-    void onSeatLost(final ModelUser user, final boolean isRefused)
+    void onSeatLost(final ModelUser user, final long instanceId, final SeatReason reason)
     {
         final Transfer transfer = transfers.get(user);
-        if (isRefused && transfer != null && transfer.phase == Phase.ARRIVING && transfer.kept != null)
+        if (reason != null && transfer != null && transfer.phase == Phase.ARRIVING && transfer.kept != null)
         {
             final ModelInstance source = transfer.kept;
             transfer.kept = null;
@@ -182,6 +182,11 @@ final class ModelTransfers
         }
         else
         {
+            if (reason != null && transfer != null && transfer.phase != Phase.LEAVING)
+            {
+                users.sendClosed(user, instanceId, reason, 0);
+            }
+
             end(user, RefusalCode.NOT_SEATED);
         }
     }
@@ -252,7 +257,8 @@ final class ModelTransfers
 
     void tick()
     {
-        final List<Long> due = dueMs.entrySet().stream().filter((it) -> it.getValue() <= model.nowMs)
+        final List<Long> due = dueMs.entrySet().stream()
+            .filter((it) -> it.getValue() <= model.nowMs || !model.instances.get(it.getKey()).node.isOpen())
             .sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
         for (final long id : due)
         {

@@ -205,7 +205,7 @@ final class ModelUsers
         refuseCompanions(user, reason, RefusalCode.PARTY_CHANGED, 0);
         sendVacate(user, reason);
         free(user);
-        model.transfers.onSeatLost(user, false);
+        model.transfers.onSeatLost(user, 0, null);
     }
 
     void sendVacate(final ModelUser user, final SeatReason reason)
@@ -220,8 +220,9 @@ final class ModelUsers
     {
         refuseCompanions(user, reason, code, gameTextBytes);
         closeSeat(user, reason, code, gameTextBytes);
+        final long instanceId = user.instance.id;
         free(user);
-        model.transfers.onSeatLost(user, true);
+        model.transfers.onSeatLost(user, instanceId, reason);
     }
 
     /** Withdraws the offers of an instance whose game node may never reply. */
@@ -327,7 +328,7 @@ final class ModelUsers
         {
             closeSeat(user, reason, code, 0);
             unseat(user);
-            model.transfers.onSeatLost(user, true);
+            model.transfers.onSeatLost(user, instance.id, reason);
         }
         remove(instance);
     }
@@ -342,9 +343,14 @@ final class ModelUsers
             refuseSeat(user, code, textBytes);
             return;
         }
-        send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
-            user.id, 0, user.mailbox.nextEventSeq(), user.instance.id, reason.value()));
-        user.mailbox.closed(0, user.instance.id, reason, textBytes);
+        sendClosed(user, user.instance.id, reason, textBytes);
+    }
+
+    void sendClosed(final ModelUser user, final long instanceId, final SeatReason reason, final int textBytes)
+    {
+        send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID, user.id, 0, user.mailbox.nextEventSeq(),
+            instanceId, reason.value()));
+        user.mailbox.closed(0, instanceId, reason, textBytes);
         model.touched.add(user);
     }
 

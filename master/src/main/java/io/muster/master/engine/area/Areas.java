@@ -206,9 +206,10 @@ public final class Areas implements SeatFeature
     public void tick()
     {
         transfers.tick();
-        for (int idle = layers.takeIdle(); idle != NONE; idle = layers.takeIdle())
+        final IntArrayList idle = layers.takeIdle();
+        for (int i = 0; i < idle.size(); i++)
         {
-            seats.end(idle, SeatReason.ABANDONED, 0);
+            seats.end(idle.getInt(i), SeatReason.ABANDONED, 0);
         }
     }
 }

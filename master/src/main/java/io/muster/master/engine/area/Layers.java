@@ -6,6 +6,7 @@ import io.muster.codecs.LayerRecordDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.InstanceRequest;
 import io.muster.master.engine.index.GroupIndex;
@@ -20,6 +21,7 @@ import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 import static io.muster.master.engine.area.AreaDirectory.CAPACITY;
@@ -50,6 +52,8 @@ final class Layers
         LAYERS.internal("due-ms", LayerRecordDecoder.dueMsEncodingOffset(), Long.BYTES, SORTED_NONZERO);
 
     private final SortedCursor cursor = new SortedCursor();
+    private final IntArrayList idle = new IntArrayList();
+    private final NodeDirectory nodes;
     private final Table table;
     private final GroupIndex byKey;
     private final SortedIndex byDue;
@@ -73,6 +77,7 @@ final class Layers
         byKey = (GroupIndex)table.index(GROUP, KEY);
         byDue = (SortedIndex)table.index(SORTED_NONZERO, DUE_MS);
         instances = directories.instances();
+        nodes = directories.nodes();
         this.areas = areas;
         this.placement = placement;
         this.requests = requests;
@@ -197,33 +202,48 @@ final class Layers
         if (layer != NONE)
         {
             final int area = areas.byName(get(layer, AREA));
-            table.put(layer, DUE_MS, 1 + clock.nowMs() +
-                (area != NONE && isOf(area, get(layer, ID)) ? areas.get(area, AreaDirectory.IDLE_MS) : 0));
+            table.put(layer, DUE_MS, 1 + clock.nowMs() + (area == NONE ? 0 : areas.get(area, AreaDirectory.IDLE_MS)));
         }
 
         return layer != NONE;
     }
 
-    /** Returns the next instance that has been empty for its idle time, or NONE. */
-    int takeIdle()
+    /** Returns the empty instances that have reached their idle time, or that their area can no longer use. */
+    IntArrayList takeIdle()
     {
-        while (table.slab().count() > 0)
+        idle.clear();
+        if (table.slab().count() > 0)
         {
-            cursor.seek(byDue.tree(), 1, 0);
-            final int layer = cursor.slot();
-            if (layer == NONE || cursor.value() > clock.nowMs())
+            for (cursor.seek(byDue.tree(), 1, 0); cursor.slot() != NONE; cursor.advance())
             {
-                break;
-            }
-
-            table.put(layer, DUE_MS, 0);
-            if (instances.isEmpty(instanceOf(layer)))
-            {
-                return instanceOf(layer);
+                if (cursor.value() <= clock.nowMs() || !isUsable(cursor.slot()))
+                {
+                    idle.addInt(cursor.slot());
+                }
             }
         }
 
-        return NONE;
+        int count = 0;
+        for (int i = 0; i < idle.size(); i++)
+        {
+            final int instance = instanceOf(idle.getInt(i));
+            table.put(idle.getInt(i), DUE_MS, 0);
+            idle.setInt(count, instance);
+            count += instances.isEmpty(instance) ? 1 : 0;
+        }
+
+        while (idle.size() > count)
+        {
+            idle.popInt();
+        }
+
+        return idle;
+    }
+
+    private boolean isUsable(final int layer)
+    {
+        final int area = areas.byName(get(layer, AREA));
+        return area != NONE && isOf(area, get(layer, ID)) && nodes.byId(instances.nodeId(instanceOf(layer))).isOpen();
     }
 
     void onClosed(final long instanceId)

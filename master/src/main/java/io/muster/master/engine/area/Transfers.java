@@ -200,10 +200,10 @@ final class Transfers implements SeatKeeper
     }
 
     @Override
-    public void onSeatLost(final int user, final boolean isRefused)
+    public void onSeatLost(final int user, final long instanceId, final SeatReason reason)
     {
         final int record = recordOf(user);
-        if (isRefused && transfers.isIn(record, ARRIVING) && transfers.get(record, KEPT_IN) != 0)
+        if (reason != null && transfers.isIn(record, ARRIVING) && transfers.get(record, KEPT_IN) != 0)
         {
             final long sourceId = transfers.get(record, KEPT_IN);
             transfers.put(record, KEPT_IN, 0);
@@ -211,6 +211,12 @@ final class Transfers implements SeatKeeper
         }
         else if (record != NONE)
         {
+            if (reason != null && !transfers.isIn(record, LEAVING))
+            {
+                // The player has been told that a seat would follow.
+                events.users().userLostSeat(user, instanceId, reason, CauseText.NONE);
+            }
+
             cancel(user, transfers.isIn(record, LEAVING) ? RefusalCode.NOT_SEATED : RefusalCode.NONE);
         }
     }

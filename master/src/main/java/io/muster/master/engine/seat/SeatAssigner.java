@@ -153,7 +153,13 @@ public final class SeatAssigner implements Feature
     /** Frees a seat that has no user, in a layer or a running instance. The instance is not removed during the call. */
     public void freeKept(final int instance, final int seat)
     {
+        final boolean wasFull = instances.isFull(instance);
         instances.freeSeat(instance, seat);
+        if (wasFull)
+        {
+            features.onAdmissionChanged(instance);
+        }
+
         if (instances.isEmpty(instance) && !keeper.keepsEmpty(instance))
         {
             end(instance, SeatReason.ABANDONED, 0);
@@ -241,7 +247,7 @@ public final class SeatAssigner implements Feature
         refuseCompanions(user, instance, reason, RefusalCode.PARTY_CHANGED, CauseText.NONE);
         gameEvents.vacateSeat(user, instance, reason);
         free(user, instance);
-        keeper.onSeatLost(user, false);
+        keeper.onSeatLost(user, 0, null);
     }
 
     /** Frees a seat that the game has withdrawn, and notifies the user. @param text from the game, or empty. */
@@ -256,8 +262,9 @@ public final class SeatAssigner implements Feature
         final DirectBuffer cause = text.capacity() > 0 ? text : operatorText(instance, reason);
         refuseCompanions(user, instance, reason, code, cause);
         notifyLost(user, instance, reason, code, cause);
+        final long instanceId = instances.id(instance);
         free(user, instance);
-        keeper.onSeatLost(user, true);
+        keeper.onSeatLost(user, instanceId, reason);
     }
 
     /** Handles an instance that has another node, which may lack the latest offers. */
@@ -422,7 +429,7 @@ public final class SeatAssigner implements Feature
             }
             notifyLost(user, instance, reason, code, operatorText(instance, reason));
             leave(user, instance);
-            keeper.onSeatLost(user, true);
+            keeper.onSeatLost(user, instances.id(instance), reason);
             user = next;
         }
         remove(instance);

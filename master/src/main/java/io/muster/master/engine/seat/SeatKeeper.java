@@ -1,6 +1,7 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
 
 /** The decisions that {@link SeatAssigner} leaves to areas and transfers. Users and instances are given by slots. */
 public interface SeatKeeper
@@ -17,9 +18,9 @@ public interface SeatKeeper
     /**
      * Handles a user that has lost a seat or an offer. The user may get another offer at once.
      *
-     * @param isRefused false if the user itself has given up.
+     * @param reason null if the user itself has given up.
      */
-    void onSeatLost(int user, boolean isRefused);
+    void onSeatLost(int user, long instanceId, SeatReason reason);
 
     /** Repeats what the former node of an instance may have missed. */
     void onTakenOver(int instance);

@@ -12,6 +12,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RequestTransferEncoder;
 import io.muster.codecs.SeatHandedOverEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.TravelEncoder;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.TestLog;
@@ -194,6 +195,32 @@ class AreasTest
         exchange((it) -> it.started(2).ended(2));
 
         assertEquals(List.of("OfferSeat 1 user 1 seat 0 u1 RETURNED with 5 bytes"), handOver(1, false));
+    }
+
+    @Test
+    void shouldTellAPlayerThatHasLostBothSeats()
+    {
+        enter("town", 1);
+        travel(1, "cave");
+        exchange((it) -> it.started(2));
+        handOver(1, false);
+        game.send((it) -> it.ended(1).ended(2, SeatReason.GAME_FAILED));
+
+        assertEquals(List.of(
+            "SeatClosed 1 request 0 event 2 in 1 TRANSFERRED",
+            "Refused 1 request 2 event 3 GAME_FAILED",
+            "SeatClosed 1 request 0 event 4 in 2 GAME_FAILED"), told());
+    }
+
+    @Test
+    void shouldEndTheEmptyLayersOfADeletedAreaAtOnce()
+    {
+        enter("town", 1);
+        leave(1, 1);
+        define("town", "", 0, 0, 0, LayerPolicy.FILL);
+        advance(100);
+
+        assertEquals(List.of("EndInstance 1 ABANDONED"), ordered());
     }
 
     @Test
