@@ -28,6 +28,7 @@ final class WebSocketDecoder extends WebSocket13FrameDecoder
     /** False while Netty has a part of a frame, and after a close frame or a corrupt frame. */
     private boolean isBetweenFrames = true;
     private boolean isFragmented;
+    private boolean isCorrupt;
 
     WebSocketDecoder(final WebSocketDecoderConfig config, final GatewayEventLoop loop, final Connection connection)
     {
@@ -73,8 +74,16 @@ final class WebSocketDecoder extends WebSocket13FrameDecoder
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
         throws Exception
     {
+        if (isCorrupt)
+        {
+            in.skipBytes(in.readableBytes()); // Netty would discard one byte in each call.
+            return;
+        }
+
         isBetweenFrames = false;
+        isCorrupt = true; // Remains set if Netty throws.
         super.decode(context, in, out);
+        isCorrupt = false;
         if (!out.isEmpty())
         {
             final WebSocketFrame frame = (WebSocketFrame)out.get(out.size() - 1);
