@@ -29,6 +29,24 @@
     <build>
         <plugins>
             <plugin>
+                <!-- The processor of typed games is compiled here, so only the tests can use it. -->
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <proc>none</proc>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <annotationProcessors>${typed.processor}</annotationProcessors>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <artifactId>maven-source-plugin</artifactId>
                 <executions>
                     <execution>
@@ -46,7 +64,7 @@
                             <goal>jar</goal>
                         </goals>
                         <configuration>
-                            <excludePackageNames>io.muster.game.runner</excludePackageNames>
+                            <excludePackageNames>io.muster.game.runner,io.muster.game.typed.processor</excludePackageNames>
                             <doclint>none</doclint>
                             <detectOfflineLinks>false</detectOfflineLinks>
                             <locale>en</locale>

@@ -489,6 +489,12 @@ public final class Rehearsal extends LegacyRehearsal
         description().restore(stage.description());
     }
 
+    /** Returns the game. */
+    public Game game()
+    {
+        return runner.game();
+    }
+
     @Override
     GameRunner runner()
     {

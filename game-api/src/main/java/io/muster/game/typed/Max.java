@@ -1,0 +1,14 @@
+package io.muster.game.typed;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Limits a list, an array or {@link Entities}, which all need it; or a string, in bytes of UTF-8 (by default 32). */
+@Retention(RetentionPolicy.SOURCE)
+@Target({ ElementType.FIELD, ElementType.PARAMETER })
+public @interface Max
+{
+    int value();
+}

@@ -1,0 +1,27 @@
+package io.muster.game.typed;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Hides a field of the state. Other players and spectators are never sent it, and see zero, false or nothing. */
+@Retention(RetentionPolicy.SOURCE)
+@Target(ElementType.FIELD)
+public @interface SeenBy
+{
+    Audience value();
+
+    /** The players that see a field. */
+    enum Audience
+    {
+        /** The {@link Owner} of the object, or of the nearest object around it that has one. */
+        OWNER,
+
+        /** That owner, and the players of its {@link io.muster.game.Player#team team}. */
+        TEAM,
+
+        /** Only the game, as for a deck of cards. */
+        NOBODY
+    }
+}

@@ -1,0 +1,244 @@
+package io.muster.game.typed;
+
+import io.muster.game.Game;
+import io.muster.game.Stage;
+import io.muster.game.typed.wire.GameShape;
+import io.muster.game.typed.wire.RunReader;
+import io.muster.game.typed.wire.RunWriter;
+import io.muster.game.typed.wire.Shape;
+import io.muster.game.typed.wire.Values;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A game whose state is one object, which the players see. Mark the subclass with {@link Rules}.
+ * <pre>
+ *   &#64;Rules(name = "counter", seatsMax = 8)
+ *   public final class Counter extends TypedGame&lt;Counter.Total&gt;
+ *   {
+ *       static final class Total { int sum; }
+ *
+ *       &#64;Input
+ *       void add(final int seat, &#64;Range(min = 1, max = 9) final int amount) { state.sum += amount; }
+ *   }
+ * </pre>
+ * The game changes its {@link #state} in inputs, in {@link #update}, and in the other methods of {@link Game}. After
+ * each tick the players get the changes. The state is also the snapshot, so the game has no other fields.
+ *
+ * @param <S> a class with a constructor without parameters.
+ */
+public abstract class TypedGame<S> implements Game
+{
+    /** The state of the game. */
+    protected S state;
+
+    /** The access to everything outside the game, from {@link #start} on. */
+    protected Stage stage;
+
+    private final RunReader reader = new RunReader();
+    private final RunWriter writer = new RunWriter();
+    private TypedGameType<?, S> type;
+    private InputCall inputCall;
+    private Publisher publisher;
+    private History history;
+    private S past;
+    private int[] slots;
+
+    /** The slots of an input or an event. */
+    private int[] message;
+
+    /** By seat, the tick that the player saw at its last input. */
+    private int[] seenTicks;
+
+    interface InputCall
+    {
+        void call(int number, int seat, int[] slots);
+    }
+
+    final void bind(final TypedGameType<?, S> newType, final InputCall newInputCall)
+    {
+        type = newType;
+        inputCall = newInputCall;
+        state = type.newState();
+    }
+
+    /** Starts the instance with every seat free. It is also called before a snapshot is restored. */
+    protected void start()
+    {
+    }
+
+    /** Advances the game by one step, after the inputs and timers of the tick. */
+    protected void update(final long tick)
+    {
+    }
+
+    /** Ends the instance. The players still get the changes and the events. */
+    protected void finish()
+    {
+    }
+
+    /** Sends an event to one player, once and in order. Events are not ordered with the changes of the state. */
+    protected final void send(final int seat, final TypedEvent event)
+    {
+        publisher.sendEvent(seat, numberOf(event), message);
+    }
+
+    /** Sends an event to all players and spectators. */
+    protected final void broadcast(final TypedEvent event)
+    {
+        publisher.sendEvent(Publisher.EVERYBODY, numberOf(event), message);
+    }
+
+    private int numberOf(final TypedEvent event)
+    {
+        Arrays.fill(message, 0);
+        final int number = type.writeEvent(event, message);
+        if (number < 0)
+        {
+            throw new IllegalArgumentException(event + " is of no class inside the game");
+        }
+
+        return number;
+    }
+
+    /** Sets the point of view of a player, for {@link Near}. It is 0, 0 at first. */
+    protected final void lookAt(final int seat, final int x, final int y)
+    {
+        publisher.views.lookAt(seat, x, y);
+    }
+
+    /**
+     * Returns the state as it was at the tick that a player saw at its last input, for lag compensation. A player can
+     * claim any tick, so the state is at most {@link Rules#rewindTicks} old. Without those it is the present state.
+     *
+     * @return valid until the next call; not to be changed.
+     */
+    protected final S seenBy(final int seat)
+    {
+        final int[] earlier = history.at(seenTicks[seat]);
+        if (earlier == null)
+        {
+            return state;
+        }
+
+        past = past == null ? type.newState() : past;
+        type.readState(past, earlier);
+        return past;
+    }
+
+    @Override
+    public final void init(final Stage newStage)
+    {
+        if (type == null)
+        {
+            throw new IllegalStateException("create a typed game with its generated type, which has the suffix Type");
+        }
+
+        final GameShape shape = type.shape();
+        stage = newStage;
+        slots = new int[shape.state().slots()];
+        message = new int[Stream.of(shape.inputs(), shape.events()).flatMap((it) -> it.members().stream())
+            .mapToInt((it) -> it.shape().slots()).max().orElse(0)];
+        seenTicks = new int[stage.seatsMax()];
+        history = new History(type.rewindTicks, slots.length);
+        publisher = new Publisher(shape, stage, type.spectatorsMax());
+        start();
+    }
+
+    @Override
+    public final void input(final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        final List<Shape.Member> inputs = type.shape().inputs().members();
+        final int number = reader.wrap(payload, offset, length).getByte();
+        final int tick = reader.getVarint();
+        final int ticksBehind = reader.getVarint();
+        final Shape shape = number == 0 || number > inputs.size() ? null : inputs.get(number - 1).shape();
+        Arrays.fill(message, 0);
+        reader.getRuns(message, shape == null ? 0 : shape.slots());
+        if (reader.isMalformed() || number > inputs.size() || tick < 0 || ticksBehind < 0)
+        {
+            publisher.refuse(seat, "the input is malformed");
+            return;
+        }
+
+        publisher.onAck(seat, tick);
+        final String misfit = shape == null ? null : shape.misfit(message, 0);
+        if (misfit != null)
+        {
+            publisher.refuse(seat, inputs.get(number - 1).name() + "." + misfit + " is outside its limits");
+        }
+        else if (shape != null)
+        {
+            seenTicks[seat] = tick - ticksBehind;
+            inputCall.call(number - 1, seat, message);
+        }
+    }
+
+    @Override
+    public final void tick(final long tick)
+    {
+        update(tick);
+        publish(Math.toIntExact(tick));
+    }
+
+    @Override
+    public final void terminate()
+    {
+        finish();
+        publish(Math.toIntExact(stage.tick() + 1));
+    }
+
+    private void publish(final int tick)
+    {
+        history.add(tick, capture());
+        publisher.publish(tick, slots);
+    }
+
+    private int[] capture()
+    {
+        Arrays.fill(slots, 0);
+        type.writeState(state, slots);
+        return slots;
+    }
+
+    @Override
+    public final int snapshot(final MutableDirectBuffer buffer, final int offset)
+    {
+        writer.wrap(buffer, offset).putVarint(type.shape().text().hashCode()).putEnded(capture()).putEnded(seenTicks);
+        history.write(writer);
+        publisher.write(writer);
+        return writer.end() - offset;
+    }
+
+    @Override
+    public final void restore(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (reader.wrap(buffer, offset, length).getVarint() != type.shape().text().hashCode())
+        {
+            throw new IllegalArgumentException("the snapshot is of a version of the game with other types");
+        }
+
+        reader.getEnded(slots);
+        type.readState(state, slots);
+        reader.getEnded(seenTicks);
+        history.read(reader);
+        publisher.read(reader);
+    }
+
+    /** Returns the whole state, with its hidden fields, as {@link Values} has it. */
+    public final Map<String, Object> fields()
+    {
+        return Values.readRecord(type.shape().state(), capture(), 0);
+    }
+
+    @Override
+    public String toString()
+    {
+        return slots == null ? super.toString() : fields().toString();
+    }
+}

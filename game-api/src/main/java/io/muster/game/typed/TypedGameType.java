@@ -1,0 +1,59 @@
+package io.muster.game.typed;
+
+import io.muster.game.Game;
+import io.muster.game.GameType;
+import io.muster.game.typed.wire.GameShape;
+
+/**
+ * The base of the game types that the compiler generates for {@link Rules}.
+ *
+ * @param <G> the game.
+ * @param <S> its state.
+ */
+public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameType
+{
+    final int rewindTicks;
+
+    private final GameShape shape;
+
+    protected TypedGameType(final String shapeText, final int rewindTicks)
+    {
+        shape = GameShape.parse(shapeText);
+        this.rewindTicks = rewindTicks;
+    }
+
+    /** Returns the declaration of state, inputs and events. */
+    public final GameShape shape()
+    {
+        return shape;
+    }
+
+    @Override
+    public final int inputBytesMax()
+    {
+        return INPUT_BYTES_MAX;
+    }
+
+    @Override
+    public final Game newGame()
+    {
+        final G game = newRules();
+        game.bind(this, (number, seat, slots) -> callInput(game, number, seat, slots));
+        return game;
+    }
+
+    protected abstract G newRules();
+
+    protected abstract S newState();
+
+    /** Writes a state into slots that are zero. */
+    protected abstract void writeState(S state, int[] slots);
+
+    protected abstract void readState(S state, int[] slots);
+
+    /** @param number of the input, from 0. */
+    protected abstract void callInput(G game, int number, int seat, int[] slots);
+
+    /** Writes an event into slots that are zero. Returns its number from 0, or -1 if the game has not declared it. */
+    protected abstract int writeEvent(TypedEvent event, int[] slots);
+}

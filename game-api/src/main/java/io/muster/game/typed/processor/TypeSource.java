@@ -1,0 +1,242 @@
+package io.muster.game.typed.processor;
+
+import io.muster.game.GameType;
+import io.muster.game.Stage;
+import io.muster.game.typed.Input;
+import io.muster.game.typed.Rules;
+import io.muster.game.typed.TypedEvent;
+import io.muster.game.typed.TypedGame;
+import io.muster.game.typed.wire.Shape;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+/** Checks one game with {@link Rules}, and generates the source of its game type. */
+final class TypeSource
+{
+    /** The slots of an input or an event, which must fit into one message. */
+    private static final int MESSAGE_SLOTS_MAX = 600;
+
+    /** The slots of all views and past states, which must fit into the snapshot for a standby. */
+    private static final int SNAPSHOT_SLOTS_MAX = 400_000;
+    private static final int MESSAGES_MAX = 200;
+    private static final Map<String, String> LISTS = new TreeMap<>(Map.of(
+        "attributes", "io.muster.game.Attribute", "collections", "io.muster.game.DocumentCollection",
+        "leaderboards", "io.muster.game.Leaderboard", "tags", "String"));
+
+    final String packageName;
+    final String simpleName;
+
+    private final StringBuilder inputCalls = new StringBuilder();
+    private final StringBuilder eventWrites = new StringBuilder();
+    private final ProcessingEnvironment environment;
+    private final TypeElement game;
+    private final Rules rules;
+    private final Codecs codecs;
+
+    TypeSource(final ProcessingEnvironment environment, final TypeElement game)
+    {
+        this.environment = environment;
+        this.game = game;
+        packageName = environment.getElementUtils().getPackageOf(game).getQualifiedName().toString();
+        simpleName = game.getSimpleName() + "Type";
+        rules = game.getAnnotation(Rules.class);
+        codecs = new Codecs(environment, game);
+    }
+
+    /** @throws Mistake at the first error of the author. */
+    String generate()
+    {
+        final TypeMirror state = checkGame();
+        final Codecs.Codec codec = codecs.of(state, game, Codecs.Use.STATE, false);
+        Mistake.unless(codec.isFilled() && codec.shape().startsWith("record"), game,
+            "the state must be a class, not a record, since the game changes its fields");
+        final String shape = "record 3 state - " + codec.shape() + " inputs - " + inputs() + " events - " + events();
+        Mistake.unless(codec.slots() <= Shape.SLOTS_MAX, game,
+            "the state has " + codec.slots() + " values, and the limit is " + Shape.SLOTS_MAX + "; lower a @Max");
+        final long copies = rules.rewindTicks() + (dependsOnSeat(Shape.parse(codec.shape())) ? rules.seatsMax() : 0);
+        Mistake.unless(copies * codec.slots() <= SNAPSHOT_SLOTS_MAX, game, "the views and past states have more than " +
+            SNAPSHOT_SLOTS_MAX + " values; lower a @Max, seatsMax or rewindTicks");
+        Mistake.unless(shape.getBytes(StandardCharsets.UTF_8).length <= Stage.OUTPUT_BYTES_MAX, game,
+            "the names and types of the game take more than " + Stage.OUTPUT_BYTES_MAX + " bytes");
+        return (packageName.isEmpty() ? "" : "package " + packageName + ";\n\n") + """
+            import io.muster.game.typed.Fields;
+            import io.muster.game.typed.wire.Slots;
+
+            /** The game type of {@link %2$s}. Generated; do not edit. */
+            @SuppressWarnings("all")
+            public final class %1$s extends io.muster.game.typed.TypedGameType<%2$s, %3$s>
+            {
+                public %1$s() { super("%4$s", %5$d); }
+
+            %6$s
+                @Override protected %2$s newRules() { return new %2$s(); }
+                @Override protected %3$s newState() { return new %3$s(); }
+                @Override protected void writeState(%3$s state, int[] s) { Codecs.w%7$d(state, s, 0); }
+                @Override protected void readState(%3$s state, int[] s) { Codecs.r%7$d(state, s, 0); }
+
+                @Override
+                protected void callInput(%2$s game, int number, int seat, int[] s)
+                {
+            %8$s    }
+
+                @Override
+                protected int writeEvent(io.muster.game.typed.TypedEvent event, int[] s)
+                {
+            %9$s        return -1;
+                }
+
+                private static final class Codecs
+                {
+            %10$s    }
+            }
+            """.formatted(simpleName, game, state, shape, rules.rewindTicks(), settings(), codec.number(), inputCalls,
+            eventWrites, codecs.source.toString().indent(4));
+    }
+
+    private static boolean dependsOnSeat(final Shape shape)
+    {
+        return shape.element() != null ? dependsOnSeat(shape.element()) : shape.members().stream()
+            .anyMatch((it) -> it.role().matches("owner|team|[0-9]+") || dependsOnSeat(it.shape()));
+    }
+
+    /** Returns the type of the state. */
+    private TypeMirror checkGame()
+    {
+        final DeclaredType parent = game.getSuperclass() instanceof DeclaredType type ? type : null;
+        Mistake.unless(parent != null && parent.asElement().toString().equals(TypedGame.class.getName()) &&
+            !parent.getTypeArguments().isEmpty(), game, "a class with @Rules extends TypedGame<ItsState>");
+        Mistake.unless(Codecs.isCreatable(game), game, "the game needs a constructor without parameters");
+        codecs.requireVisible(game, game);
+        Mistake.unless(rules.name().matches("[a-z0-9-]{1,16}"), game, "the name has 1 to 16 of a-z 0-9 -");
+        Mistake.unless(rules.seatsMin() >= 1 && rules.seatsMin() <= rules.seatsMax() &&
+            rules.seatsMax() <= GameType.SEATS_MAX, game, "the seats are from 1 to " + GameType.SEATS_MAX);
+        Mistake.unless(rules.ticksPerSecond() >= 1 && rules.ticksPerSecond() <= GameType.TICKS_PER_SECOND_MAX &&
+            rules.rewindTicks() >= 0 && rules.rewindTicks() <= rules.ticksPerSecond(), game,
+            "ticksPerSecond is 1 to " + GameType.TICKS_PER_SECOND_MAX + ", and rewindTicks is at most as many");
+        for (final VariableElement field : ElementFilter.fieldsIn(game.getEnclosedElements()))
+        {
+            Mistake.unless(field.getModifiers().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL)) ||
+                field.getModifiers().contains(Modifier.TRANSIENT), field, "a snapshot would lack " + field +
+                "; move it into the state, with @SeenBy(NOBODY) if it is secret, or mark a mere buffer as transient");
+        }
+
+        return parent.getTypeArguments().get(0);
+    }
+
+    private String settings()
+    {
+        final StringBuilder methods = new StringBuilder();
+        final BiConsumer<String, Object> add = (signature, value) -> methods.append(
+            "    @Override public %s() { return %s; }\n".formatted(signature, value));
+        add.accept("String name", '"' + rules.name() + '"');
+        add.accept("int seatsMin", rules.seatsMin());
+        add.accept("int seatsMax", rules.seatsMax());
+        add.accept("int spectatorsMax", rules.spectatorsMax());
+        add.accept("int ticksPerSecond", rules.ticksPerSecond());
+        add.accept("boolean usesStore", rules.usesStore() + " || !collections().isEmpty()");
+        add.accept("boolean requiresAccount", rules.requiresAccount());
+        add.accept("boolean wantsStandby", rules.wantsStandby());
+        for (final ExecutableElement method : ElementFilter.methodsIn(game.getEnclosedElements()))
+        {
+            final String name = method.getSimpleName().toString();
+            if (LISTS.containsKey(name) && method.getParameters().isEmpty())
+            {
+                final String type = "java.util.List<" + LISTS.get(name) + ">";
+                Mistake.unless(method.getModifiers().contains(Modifier.STATIC) &&
+                    method.getReturnType().toString().replace("java.lang.", "").equals(type), method,
+                    name + " must be static, and return " + type);
+                codecs.requireVisible(method, method);
+                add.accept(type + " " + name, game + "." + name + "()");
+            }
+        }
+
+        return methods.toString();
+    }
+
+    private String inputs()
+    {
+        final Map<String, String> shapes = new LinkedHashMap<>();
+        for (final ExecutableElement method : ElementFilter.methodsIn(game.getEnclosedElements()))
+        {
+            if (method.getAnnotation(Input.class) != null)
+            {
+                add(shapes, method, input(method, shapes.size()));
+            }
+        }
+
+        return recordOf(shapes);
+    }
+
+    private String input(final ExecutableElement method, final int number)
+    {
+        final List<? extends VariableElement> parameters = method.getParameters();
+        Mistake.unless(!parameters.isEmpty() && parameters.get(0).asType().getKind() == TypeKind.INT &&
+            !method.getModifiers().contains(Modifier.STATIC) && method.getThrownTypes().isEmpty(), method,
+            "an input is not static, declares no exception, and has the int seat as its first parameter");
+        codecs.requireVisible(method, method);
+        final Map<String, String> shapes = new LinkedHashMap<>();
+        inputCalls.append("        if (number == %d) game.%s(seat".formatted(number, method.getSimpleName()));
+        int offset = 0;
+        for (final VariableElement parameter : parameters.subList(1, parameters.size()))
+        {
+            final Codecs.Codec codec = codecs.of(parameter, Codecs.Use.INPUT);
+            shapes.put(parameter.getSimpleName().toString(), codec.shape());
+            inputCalls.append(", Codecs.r%d(%s, s, %d)".formatted(codec.number(), codec.zero(), offset));
+            offset += codec.slots();
+        }
+
+        inputCalls.append(");\n");
+        return recordOf(shapes);
+    }
+
+    private String events()
+    {
+        final TypeMirror marker = environment.getElementUtils().getTypeElement(TypedEvent.class.getName()).asType();
+        final Map<String, String> shapes = new LinkedHashMap<>();
+        for (final TypeElement event : ElementFilter.typesIn(game.getEnclosedElements()))
+        {
+            if (environment.getTypeUtils().isSubtype(event.asType(), marker))
+            {
+                final Codecs.Codec codec = codecs.of(event.asType(), event, Codecs.Use.EVENT, false);
+                Mistake.unless(codec.shape().startsWith("record"), event, "an event is a record or a class");
+                eventWrites.append("        if (event instanceof %s it) { Codecs.w%d(it, s, 0); return %d; }\n"
+                    .formatted(event, codec.number(), shapes.size()));
+                add(shapes, event, codec.shape());
+            }
+        }
+
+        return recordOf(shapes);
+    }
+
+    private static void add(final Map<String, String> shapes, final Element message, final String shape)
+    {
+        Mistake.unless(shapes.put(message.getSimpleName().toString(), shape) == null, message,
+            "players call an input by its name, so two inputs cannot share one");
+        Mistake.unless(shapes.size() <= MESSAGES_MAX && Shape.parse(shape).slots() <= MESSAGE_SLOTS_MAX, message,
+            "a game has at most " + MESSAGES_MAX + " inputs and as many events, each of " + MESSAGE_SLOTS_MAX +
+            " values");
+    }
+
+    private static String recordOf(final Map<String, String> shapes)
+    {
+        return "record " + shapes.size() + shapes.entrySet().stream()
+            .map((it) -> " " + it.getKey() + " - " + it.getValue()).collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,43 @@
+package io.muster.game.typed.wire;
+
+import java.util.List;
+
+/**
+ * The declaration of a typed game, and the constants of its messages.
+ *
+ * @param text   as it is sent to players: a record of the three others.
+ * @param inputs a record with a record of parameters for each input.
+ * @param events a record with a record for each event.
+ */
+public record GameShape(String text, Shape state, Shape inputs, Shape events)
+{
+    /** The state key of the text. */
+    public static final int SHAPE_KEY = 63;
+
+    /** The state key of the first part of a delta. A typed game may use the lower keys for bytes of its own. */
+    public static final int FIRST_PART_KEY = 32;
+
+    /** The first byte of each typed event. No text in UTF-8 has it. */
+    public static final int EVENT_MARK = 0xF5;
+
+    /** Marks the last part of a delta in its first byte, whose lower bits have the number of the part. */
+    public static final int LAST_PART = 0x80;
+
+    /** The kinds of event: a part of a delta for a spectator, a refused input, and the first declared event. */
+    public static final int DELTA_EVENT = 0;
+    public static final int REFUSAL_EVENT = 1;
+    public static final int FIRST_DECLARED_EVENT = 2;
+
+    /** @throws IllegalArgumentException if the text is not that of a game. */
+    public static GameShape parse(final String text)
+    {
+        final List<Shape> parts = Shape.parse(text).members().stream().map(Shape.Member::shape).toList();
+        if (parts.size() != 3 || parts.stream().anyMatch((part) -> part.slots() > Shape.SLOTS_MAX))
+        {
+            throw new IllegalArgumentException("a game has a state, inputs and events, each of at most " +
+                Shape.SLOTS_MAX + " slots");
+        }
+
+        return new GameShape(text, parts.get(0), parts.get(1), parts.get(2));
+    }
+}
