@@ -99,7 +99,7 @@ final class Wanderer implements PlayerListener
 
     @Override
     public void onSeatClosed(
-        final Player unseated, final long requestSeq, final long instanceId, final SeatReason reason)
+        final Player unseated, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         run.check(reason == SeatReason.TRANSFERRED || isLoggingOut, this + " has lost its seat: " + reason);
         hasSeat = false;
