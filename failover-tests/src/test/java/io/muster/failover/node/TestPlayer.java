@@ -110,13 +110,13 @@ public final class TestPlayer implements PlayerListener
         return refused;
     }
 
-    /** Starts a search, which must not overlap with another. */
     /** Returns the code of the last refused request, or null. */
     public RefusalCode requestRefused()
     {
         return requestRefused;
     }
 
+    /** Starts a search, which must not overlap with another. */
     public void find(final String gameType, final InstanceFilter filter)
     {
         found = null;

@@ -133,7 +133,7 @@ final class Codecs
                 "return Double.longBitsToDouble(Slots.getLong(s, at));");
             case "float" -> add(type, "float " + bounds, zero, "s[at] = Float.floatToIntBits(v);",
                 "return Float.intBitsToFloat(s[at]);");
-            default -> add(type, "int " + bounds, zero, "s[at] = v;", 
+            default -> add(type, "int " + bounds, zero, "s[at] = v;",
                 "return " + (kind.equals("int") ? "" : "(" + kind + ")") + "s[at];");
         };
     }
