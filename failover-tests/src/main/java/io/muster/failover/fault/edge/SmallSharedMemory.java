@@ -48,7 +48,9 @@ public final class SmallSharedMemory implements Fault
     @Override
     public List<String> expectedLogLines()
     {
-        return List.of("muster: " + ErrorCode.STREAM_REFUSED.code() + " .*");
+        // The driver reports the second line if a node removes a stream before it has learned of the refusal.
+        return List.of("muster: " + ErrorCode.STREAM_REFUSED.code() + " .*",
+            "muster: survived .*ControlProtocolException: ERROR - unknown publication: \\d+");
     }
 
     @Override
