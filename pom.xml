@@ -37,7 +37,7 @@
     </modules>
 
     <properties>
-        <typed.processor>io.muster.game.typed.processor.RulesProcessor</typed.processor>
+        <typed.processor>io.muster.game.typed.processor.RulesCompiler</typed.processor>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>

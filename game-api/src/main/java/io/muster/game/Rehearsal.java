@@ -54,7 +54,7 @@ public final class Rehearsal extends LegacyRehearsal
     {
     }
 
-    private record Input(int seat, DirectBuffer payload)
+    private record QueuedInput(int seat, DirectBuffer payload)
     {
     }
 
@@ -63,7 +63,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final RehearsalStore store;
     /** The fence of the last seat that each account has had here. */
     private final Map<Long, Long> fences = new HashMap<>();
-    private final List<Input> inputs = new ArrayList<>();
+    private final List<QueuedInput> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
     private final Map<Integer, Destination> transfers = new HashMap<>();
     private final List<Score> scores = new ArrayList<>();
@@ -272,7 +272,7 @@ public final class Rehearsal extends LegacyRehearsal
     {
         check(isTaken(seat), "the seat is free");
         check(length <= setup.type().inputBytesMax(), "the input is too long");
-        inputs.add(new Input(seat, BufferCopies.of(payload, offset, length)));
+        inputs.add(new QueuedInput(seat, BufferCopies.of(payload, offset, length)));
     }
 
     /** Queues an input of a player; the game receives it at the next tick. */

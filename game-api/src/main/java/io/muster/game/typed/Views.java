@@ -124,7 +124,7 @@ final class Views
         }
         else
         {
-            for (int i = 0; i < (shape.kind() == Shape.Kind.LIST ? visible[at] : shape.max()); i++)
+            for (int i = 0; i < (shape.kind() == Shape.ValueKind.LIST ? visible[at] : shape.max()); i++)
             {
                 hideElement(part, shape.slotOf(at, i), seat, outerOwner);
             }
@@ -133,7 +133,7 @@ final class Views
 
     private void hideElement(final Rule part, final int at, final int seat, final int owner)
     {
-        if (part.shape.kind() == Shape.Kind.MAP && visible[at - 1] == 0)
+        if (part.shape.kind() == Shape.ValueKind.MAP && visible[at - 1] == 0)
         {
             return;
         }
@@ -153,7 +153,8 @@ final class Views
     {
         final Shape.Member axis = part.shape.element().members().get(member);
         final int bits = visible[at + axis.offset()];
-        final int place = axis.shape().kind() == Shape.Kind.INT ? bits : (int)Math.floor(Float.intBitsToFloat(bits));
+        final int place =
+            axis.shape().kind() == Shape.ValueKind.INT ? bits : (int)Math.floor(Float.intBitsToFloat(bits));
         return Math.abs((long)Math.floorDiv(place, part.cell) - Math.floorDiv(point, part.cell)) <= 1;
     }
 

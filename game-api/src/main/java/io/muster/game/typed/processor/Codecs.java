@@ -149,7 +149,8 @@ final class Codecs
         final List<String> names = type.getEnclosedElements().stream()
             .filter((it) -> it.getKind() == ElementKind.ENUM_CONSTANT).map(Object::toString).toList();
         Mistake.unless(!names.isEmpty(), type, "the enum needs a constant");
-        source.append("    private static final %s[] C%d = %1$s.values();\n\n".formatted(type, count));
+        source.append(
+            String.format(Locale.ROOT, "    private static final %s[] C%d = %1$s.values();\n\n", type, count));
         return add(type, "enum " + names.size() + " " + String.join(" ", names), "null",
             "s[at] = Fields.present(v, " + label + ").ordinal();", "return C" + count + "[s[at]];");
     }
@@ -188,8 +189,8 @@ final class Codecs
             Mistake.unless(use != Use.INPUT, variable, "an input cannot have Entities; use a List");
             codec = add(type, "map " + shape, "null", "Fields.within(Fields.placesOf(" + present + ")" + limit +
                 "Fields.putEntities(v, " + stride + "w" + element.number + ");",
-                "return Fields.getEntities(old, s, at, %d, %d, Codecs::r%d);"
-                .formatted(max, element.slots(), element.number));
+                String.format(Locale.ROOT, "return Fields.getEntities(old, s, at, %d, %d, Codecs::r%d);",
+                max, element.slots(), element.number));
         }
 
         return new Codec(codec.number, codec.shape, codec.zero, true);
@@ -267,9 +268,9 @@ final class Codecs
         if (near != null)
         {
             final Shape shape = Shape.parse(codec.shape);
-            Mistake.unless(near.value() > 0 && shape.kind() == Shape.Kind.MAP && Stream.of("x", "y")
+            Mistake.unless(near.value() > 0 && shape.kind() == Shape.ValueKind.MAP && Stream.of("x", "y")
                 .map(shape.element()::member).allMatch((axis) -> axis != null &&
-                (axis.shape().kind() == Shape.Kind.INT || axis.shape().kind() == Shape.Kind.FLOAT)), field,
+                (axis.shape().kind() == Shape.ValueKind.INT || axis.shape().kind() == Shape.ValueKind.FLOAT)), field,
                 "@Near needs a positive width, and Entities with the int or float fields x and y");
         }
 
@@ -289,7 +290,7 @@ final class Codecs
 
     private Codec add(final Object type, final String shape, final String zero, final String write, final String read)
     {
-        source.append("""
+        source.append(String.format(Locale.ROOT, """
                 static void w%1$d(final %2$s v, final int[] s, final int at)
                 {
                     %3$s
@@ -300,7 +301,7 @@ final class Codecs
                     %4$s
                 }
 
-            """.formatted(count, type, write, read));
+            """, count, type, write, read));
         return new Codec(count++, shape, zero, false);
     }
 }

@@ -11,6 +11,7 @@ import io.muster.game.typed.wire.Shape;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -75,7 +76,7 @@ final class TypeSource
             SNAPSHOT_SLOTS_MAX + " values; lower a @Max, seatsMax or rewindTicks");
         Mistake.unless(shape.getBytes(StandardCharsets.UTF_8).length <= Stage.OUTPUT_BYTES_MAX, game,
             "the names and types of the game take more than " + Stage.OUTPUT_BYTES_MAX + " bytes");
-        return (packageName.isEmpty() ? "" : "package " + packageName + ";\n\n") + """
+        return (packageName.isEmpty() ? "" : "package " + packageName + ";\n\n") + String.format(Locale.ROOT, """
             import io.muster.game.typed.Fields;
             import io.muster.game.typed.wire.Slots;
 
@@ -106,7 +107,7 @@ final class TypeSource
                 {
             %10$s    }
             }
-            """.formatted(simpleName, game, state, shape, rules.rewindTicks(), settings(), codec.number(), inputCalls,
+            """, simpleName, game, state, shape, rules.rewindTicks(), settings(), codec.number(), inputCalls,
             eventWrites, codecs.source.toString().indent(4));
     }
 
@@ -144,7 +145,7 @@ final class TypeSource
     {
         final StringBuilder methods = new StringBuilder();
         final BiConsumer<String, Object> add = (signature, value) -> methods.append(
-            "    @Override public %s() { return %s; }\n".formatted(signature, value));
+            String.format(Locale.ROOT, "    @Override public %s() { return %s; }\n", signature, value));
         add.accept("String name", '"' + rules.name() + '"');
         add.accept("int seatsMin", rules.seatsMin());
         add.accept("int seatsMax", rules.seatsMax());
@@ -192,13 +193,15 @@ final class TypeSource
             "an input is not static, declares no exception, and has the int seat as its first parameter");
         codecs.requireVisible(method, method);
         final Map<String, String> shapes = new LinkedHashMap<>();
-        inputCalls.append("        if (number == %d) game.%s(seat".formatted(number, method.getSimpleName()));
+        inputCalls.append(
+            String.format(Locale.ROOT, "        if (number == %d) game.%s(seat", number, method.getSimpleName()));
         int offset = 0;
         for (final VariableElement parameter : parameters.subList(1, parameters.size()))
         {
             final Codecs.Codec codec = codecs.of(parameter, Codecs.Use.INPUT);
             shapes.put(parameter.getSimpleName().toString(), codec.shape());
-            inputCalls.append(", Codecs.r%d(%s, s, %d)".formatted(codec.number(), codec.zero(), offset));
+            inputCalls.append(
+                String.format(Locale.ROOT, ", Codecs.r%d(%s, s, %d)", codec.number(), codec.zero(), offset));
             offset += codec.slots();
         }
 
@@ -216,8 +219,9 @@ final class TypeSource
             {
                 final Codecs.Codec codec = codecs.of(event.asType(), event, Codecs.Use.EVENT, false);
                 Mistake.unless(codec.shape().startsWith("record"), event, "an event is a record or a class");
-                eventWrites.append("        if (event instanceof %s it) { Codecs.w%d(it, s, 0); return %d; }\n"
-                    .formatted(event, codec.number(), shapes.size()));
+                eventWrites.append(String.format(Locale.ROOT,
+                    "        if (event instanceof %s it) { Codecs.w%d(it, s, 0); return %d; }\n",
+                    event, codec.number(), shapes.size()));
                 add(shapes, event, codec.shape());
             }
         }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param element of a list or a map; otherwise null.
  * @param members of a record.
  */
-public record Shape(Kind kind, int min, int max, List<String> names, Shape element, List<Member> members, int slots)
+public record Shape(
+    ValueKind kind, int min, int max, List<String> names, Shape element, List<Member> members, int slots)
 {
     /** The most slots of a state, all of which fit into the parts of one delta. */
     public static final int SLOTS_MAX = 20_000;
@@ -24,7 +25,7 @@ public record Shape(Kind kind, int min, int max, List<String> names, Shape eleme
     private static final int DEPTH_MAX = 32;
 
     /** The kinds of value. The text of a shape has their names in lower case. */
-    public enum Kind
+    public enum ValueKind
     {
         BOOL, INT, FLOAT, LONG, DOUBLE, TEXT, ENUM, LIST, MAP, RECORD
     }
@@ -62,17 +63,18 @@ public record Shape(Kind kind, int min, int max, List<String> names, Shape eleme
 
     private static Shape parse(final Iterator<String> words, final int depth)
     {
-        final Kind kind = Kind.valueOf(words.next().toUpperCase(Locale.ROOT));
-        final int min = kind == Kind.INT || kind == Kind.FLOAT ? Integer.parseInt(words.next()) : 0;
-        final int max = kind == Kind.BOOL || kind == Kind.LONG || kind == Kind.DOUBLE ?
+        final ValueKind kind = ValueKind.valueOf(words.next().toUpperCase(Locale.ROOT));
+        final int min = kind == ValueKind.INT || kind == ValueKind.FLOAT ? Integer.parseInt(words.next()) : 0;
+        final int max = kind == ValueKind.BOOL || kind == ValueKind.LONG || kind == ValueKind.DOUBLE ?
             1 : Integer.parseInt(words.next());
         if (max < min || depth > DEPTH_MAX)
         {
             throw new IllegalArgumentException("the shape has an empty range, or is nested too deeply");
         }
 
-        final Shape element = kind == Kind.LIST || kind == Kind.MAP ? parse(words, depth + 1) : null;
-        final List<String> names = kind == Kind.ENUM ? Stream.generate(words::next).limit(max).toList() : List.of();
+        final Shape element = kind == ValueKind.LIST || kind == ValueKind.MAP ? parse(words, depth + 1) : null;
+        final List<String> names =
+            kind == ValueKind.ENUM ? Stream.generate(words::next).limit(max).toList() : List.of();
         final List<Member> members = new ArrayList<>();
         int slots = switch (kind)
         {
@@ -83,7 +85,7 @@ public record Shape(Kind kind, int min, int max, List<String> names, Shape eleme
             case MAP -> Math.multiplyExact(max, 1 + element.slots);
             default -> 1;
         };
-        for (int i = 0; kind == Kind.RECORD && i < max; i++)
+        for (int i = 0; kind == ValueKind.RECORD && i < max; i++)
         {
             members.add(new Member(words.next(), words.next(), parse(words, depth + 1), slots));
             slots = Math.addExact(slots, members.get(i).shape.slots);
@@ -101,7 +103,7 @@ public record Shape(Kind kind, int min, int max, List<String> names, Shape eleme
     /** Returns the first slot of an element of a list or a map. In a map, the slot before has its id plus one. */
     public int slotOf(final int at, final int index)
     {
-        return at + 1 + index * (kind == Kind.MAP ? 1 + element.slots : element.slots);
+        return at + 1 + index * (kind == ValueKind.MAP ? 1 + element.slots : element.slots);
     }
 
     /** Returns the name of the first field whose slots are no valid value, or null. Allocates nothing if all are. */
@@ -118,7 +120,7 @@ public record Shape(Kind kind, int min, int max, List<String> names, Shape eleme
             default -> true;
         };
         String misfit = isValid ? null : "";
-        for (int i = 0; misfit == null && kind == Kind.LIST && i < value; i++)
+        for (int i = 0; misfit == null && kind == ValueKind.LIST && i < value; i++)
         {
             misfit = element.misfit(values, slotOf(at, i));
         }

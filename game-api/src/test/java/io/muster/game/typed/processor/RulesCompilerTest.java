@@ -12,6 +12,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -21,7 +22,7 @@ import javax.tools.ToolProvider;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class RulesProcessorTest
+class RulesCompilerTest
 {
     private static final String GAME = """
         import io.muster.game.typed.*;
@@ -99,7 +100,8 @@ class RulesProcessorTest
 
     private List<String> compile(final String field, final String member) throws IOException
     {
-        final Path source = Files.writeString(folder.resolve("Demo.java"), GAME.formatted(field, member));
+        final Path source =
+            Files.writeString(folder.resolve("Demo.java"), String.format(Locale.ROOT, GAME, field, member));
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         final DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null))
@@ -107,7 +109,7 @@ class RulesProcessorTest
             final JavaCompiler.CompilationTask task = compiler.getTask(null, files, errors,
                 List.of("-d", folder.toString(), "-Xlint:all,-path,-processing"), null,
                 files.getJavaFileObjects(source));
-            task.setProcessors(List.of(new RulesProcessor()));
+            task.setProcessors(List.of(new RulesCompiler()));
             task.call();
         }
 

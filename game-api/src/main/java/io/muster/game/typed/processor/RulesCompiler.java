@@ -20,7 +20,7 @@ import javax.tools.Diagnostic;
 import javax.tools.StandardLocation;
 
 /** Generates the game type of each class with {@link Rules}, and registers the types as services. */
-public final class RulesProcessor extends AbstractProcessor
+public final class RulesCompiler extends AbstractProcessor
 {
     private static final String SERVICES = "META-INF/services/" + GameType.class.getName();
 
