@@ -142,7 +142,7 @@ class RoomJournalTest
     {
         final GameType type = new Cup(UnaryOperator.identity(), 2);
         final PreparedGame prepared = new PreparedGame(new GameSetup(
-            type, new AttributeSchema(type), 2, 1, GameParameters.NONE, new Origin(77, "duel", "k7mq2x", true)));
+            type, new AttributeSchema(type), 2, 1, GameParameters.NONE, new Origin(77, "duel", "k7mq2x", true, "")));
         final JournaledGame game = journal.of(7, prepared);
         final GameRunner runner = new GameRunner(prepared.setup(), game, new Recorder(game));
         runner.init();

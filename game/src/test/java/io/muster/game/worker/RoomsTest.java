@@ -32,7 +32,7 @@ class RoomsTest
     void seatAPlayer()
     {
         fixture.summary = MessageSummary::inDetail;
-        fixture.messages.origin = new Origin(42, "duel", "k7m2pq", true);
+        fixture.messages.origin = new Origin(42, "duel", "k7m2pq", true, "");
         fixture.start(GAME, "room", 2);
         fixture.offer(GAME, ANN, 0, "ann");
         fixture.work();
