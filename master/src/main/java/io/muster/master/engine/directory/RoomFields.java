@@ -15,7 +15,7 @@ final class RoomFields
     static final TableDefinition ROOMS =
         new TableDefinition("rooms", RoomRecordDecoder.TEMPLATE_ID, RoomRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.INSTANCES_MAX)
-            .recordBytes(380)
+            .recordBytes(400)
             .firstLevel(FeatureLevel.ROOMS);
 
     static final Field ID = ROOMS.id("id", RoomRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);

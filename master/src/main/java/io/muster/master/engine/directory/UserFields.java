@@ -20,7 +20,7 @@ public final class UserFields
         new TableDefinition("users", UserRecordDecoder.TEMPLATE_ID, UserRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.USERS_MAX)
             .recordBytes(256)
-            .recordBytes(280, FeatureLevel.WORLD)
+            .recordBytes(278, FeatureLevel.WORLD)
             .firstLevel(4);
 
     /** The id, which is never reused. */
