@@ -557,7 +557,7 @@ paths:
       operationId: putArea
       summary: Creates an area, or replaces its definition.
       x-role: admin
-      parameters: &area
+      parameters:
         - name: area
           in: path
           required: true
@@ -591,7 +591,14 @@ paths:
       operationId: deleteArea
       summary: Deletes an area. Its layers close when they are empty.
       x-role: admin
-      parameters: *area
+      parameters:
+        - name: area
+          in: path
+          required: true
+          description: The name of the area.
+          schema: {type: string, maxLength: 12}
+          example: town
+        - {$ref: "#/components/parameters/key"}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
