@@ -915,6 +915,7 @@
     </sbe:message>
     <sbe:message name="SessionHeartbeat" id="10" semanticType="session>player" description="Keeps the connection alive">
         <field name="clientNs" id="1" type="int64" description="From the heartbeat to which this is the reply, or 0"/>
+        <field name="serverMs" id="2" type="int64" sinceVersion="5" description="The epoch time of the session node"/>
     </sbe:message>
     <sbe:message name="Create" id="11" semanticType="player>master" description="Starts an instance and takes a seat in it; the reply is SeatGranted or Refused">
         <field name="requestSeq" id="1" type="int64" description="The number of the request, rising for each user; at most 8 requests may have no reply yet"/>

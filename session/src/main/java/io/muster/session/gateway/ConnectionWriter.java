@@ -89,7 +89,7 @@ final class ConnectionWriter
     void heartbeat(final Connection connection)
     {
         heartbeat.wrapAndApplyHeader(reply, 0, header)
-            .clientNs(connection.isHeartbeatPending ? connection.heartbeatNs : 0);
+            .clientNs(connection.isHeartbeatPending ? connection.heartbeatNs : 0).serverMs(System.currentTimeMillis());
         connection.isHeartbeatPending = false;
         send(connection, reply, 0, MessageHeaderEncoder.ENCODED_LENGTH + SessionHeartbeatEncoder.BLOCK_LENGTH);
     }
