@@ -17,6 +17,7 @@ public final class JarGameNames
 {
     private static final String GAME_TYPE = "io.muster.game.GameType";
     private static final String MISSING_CLASSES = "io.muster.game.jar.MissingClasses";
+    private static final String CLIENT_TYPES = "io.muster.game.jar.ClientTypes";
 
     private interface Naming
     {
@@ -35,6 +36,13 @@ public final class JarGameNames
     public static List<String> of(final Path jar)
     {
         return read(jar, (gameType, type) -> (String)gameType.getMethod("name").invoke(type));
+    }
+
+    /** Returns the types of each game of {@link #of} as TypeScript; an empty text for a game of bytes. */
+    public static List<String> typeScript(final Path jar)
+    {
+        return read(jar, (gameType, type) ->
+            (String)Class.forName(CLIENT_TYPES).getMethod("typeScript", gameType).invoke(null, type));
     }
 
     /** Returns the classes that the games of a jar use, and that neither the jar nor a game node has. */
