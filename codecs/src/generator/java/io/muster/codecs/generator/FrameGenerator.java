@@ -35,15 +35,9 @@ public final class FrameGenerator
      */
     static String generate(final Path schemaFile, final Path sources) throws Exception
     {
-        final ParserOptions strict = ParserOptions.builder().stopOnError(true).warningsFatal(true).build();
-        final MessageSchema schema;
-        try (InputStream xml = Files.newInputStream(schemaFile))
-        {
-            schema = XmlSchemaParser.parse(xml, strict);
-        }
         final String name = SchemaModel.capitalised(schemaFile.getFileName().toString().replace(".xml", ""));
         final Path directory = sources.resolve(FramesSource.PACKAGE.replace('.', '/'));
-        final Ir ir = new IrGenerator().generate(schema);
+        final Ir ir = read(schemaFile);
         Files.createDirectories(directory);
         Files.writeString(
             directory.resolve(name + "Frames.java"), FramesSource.of(SchemaModel.of(ir), name + "Frames"));
@@ -54,5 +48,17 @@ public final class FrameGenerator
                 SentencesSource.of(refusals.subList(1, refusals.size() - 1)));
         }
         return name + "Frames";
+    }
+
+    static Ir read(final Path schemaFile) throws Exception
+    {
+        final ParserOptions strict = ParserOptions.builder().stopOnError(true).warningsFatal(true).build();
+        final MessageSchema schema;
+        try (InputStream xml = Files.newInputStream(schemaFile))
+        {
+            schema = XmlSchemaParser.parse(xml, strict);
+        }
+
+        return new IrGenerator().generate(schema);
     }
 }

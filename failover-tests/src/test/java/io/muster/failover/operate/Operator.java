@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.muster.failover.operate.Operator.COMMAND_S;
@@ -78,10 +79,11 @@ public record Operator(Path folder)
         return run(upCommand(ports, settings));
     }
 
-    /** Starts the cluster with settings, and with the games of a jar in its folder. Returns the output. */
-    public String up(final PortBlock ports, final List<String> settings, final Path games)
+    /** Starts the cluster with settings, and with the games of jars in its folder. Returns the output. */
+    public String up(final PortBlock ports, final List<String> settings, final Path... games)
     {
-        return run(upCommand(ports, settings) + " --games " + folder.relativize(games));
+        return run(upCommand(ports, settings) +
+            Stream.of(games).map((jar) -> " --games " + folder.relativize(jar)).collect(Collectors.joining()));
     }
 
     private static String upCommand(final PortBlock ports, final List<String> settings)

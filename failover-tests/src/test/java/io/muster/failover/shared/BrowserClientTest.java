@@ -4,7 +4,6 @@ import io.muster.console.local.NodeSpec;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
-import io.muster.node.Await;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,14 +17,12 @@ import java.util.Base64;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs the tests of the client for browsers, which are written in JavaScript. */
 @OnSharedCluster
 class BrowserClientTest
 {
     private static final Path SCRIPTS = Path.of(System.getProperty("muster.root"), "failover-tests/src/test/js");
-    private static final String COMMAND = "muster ";
     private static final String PASSWORD = "changeit";
 
     @TempDir
@@ -40,7 +37,7 @@ class BrowserClientTest
     @Test
     void shouldHandleRareOrdersOfMessages()
     {
-        assertPassed(MusterProcess.start(folder,
+        NodeScripts.assertPassed(MusterProcess.start(folder,
             List.of("node", "--test-reporter=tap", SCRIPTS.resolve("client-rules.mjs").toString())));
     }
 
@@ -55,15 +52,7 @@ class BrowserClientTest
             "node", "--experimental-websocket", "--test-reporter=tap",
             SCRIPTS.resolve("client-on-cluster.mjs").toString(),
             "ws://" + node.host() + ":" + node.webSocketPort() + "/", keyStore.toString()));
-        try
-        {
-            runCommandsOf(script, cluster.operator);
-            assertPassed(script);
-        }
-        finally
-        {
-            script.process().destroy();
-        }
+        NodeScripts.serve(script, cluster.operator);
     }
 
     /** Creates a key store for the loopback address. Returns a PEM file with its certificate. */
@@ -78,36 +67,5 @@ class BrowserClientTest
             KeyStore.getInstance(keyStore.toFile(), PASSWORD.toCharArray()).getCertificate("proxy").getEncoded();
         return Files.writeString(folder.resolve("proxy.pem"), "-----BEGIN CERTIFICATE-----\n" +
             Base64.getMimeEncoder().encodeToString(certificate) + "\n-----END CERTIFICATE-----\n");
-    }
-
-    private static void runCommandsOf(final MusterProcess script, final Operator operator) throws IOException
-    {
-        for (int index = 0; awaitCommand(script, index); index++)
-        {
-            operator.run(commandsOf(script).get(index));
-            script.process().getOutputStream().write('\n');
-            script.process().getOutputStream().flush();
-        }
-    }
-
-    /** Returns false if the script has ended instead. */
-    private static boolean awaitCommand(final MusterProcess script, final int index)
-    {
-        Await.until(Operator.COMMAND_S, () -> "the end of the script:\n" + script.text(),
-            () -> !script.process().isAlive() || commandsOf(script).size() > index);
-        return script.process().isAlive();
-    }
-
-    private static List<String> commandsOf(final MusterProcess script)
-    {
-        return script.out().lines().filter((line) -> line.startsWith(COMMAND))
-            .map((line) -> line.substring(COMMAND.length())).toList();
-    }
-
-    private static void assertPassed(final MusterProcess script)
-    {
-        script.awaitEnd(Operator.COMMAND_S);
-        assertEquals(0, script.exitStatus(), script::text);
-        assertTrue(script.out().lines().anyMatch((line) -> line.matches("# pass [1-9]\\d*")), script::text);
     }
 }

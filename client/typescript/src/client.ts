@@ -1,0 +1,211 @@
+import { Account, Profiles } from './account.js';
+import { Chat } from './chat.js';
+import type { SessionNode } from './connection.js';
+import { Emitter } from './emitter.js';
+import { Entries, targetOf, type AskForSeat, type JoinOptions, type JoinTarget } from './entries.js';
+import { Friends } from './friends.js';
+import type { Messages } from './generated/protocol.js';
+import { Guild } from './guild.js';
+import { Leaderboards } from './leaderboards.js';
+import { Login, type Auth, type Storage } from './login.js';
+import { Party } from './party.js';
+import { Refusal } from './refusal.js';
+import { Room, type Game } from './room.js';
+import { nameOf, RoomList } from './room-lists.js';
+import { Session, type ConnectionState } from './session.js';
+import { Store } from './store.js';
+import { encodeAttributes, Tickets, type TicketAttributes, type TicketStatus } from './tickets.js';
+
+export interface ConnectOptions {
+    auth: Auth;
+
+    /** With `sessionStorage`, a reload keeps the account, the seat and the ticket, and each tab is another player. */
+    storage?: Storage;
+
+    /** The beginning of the keys in the storage, for a page with several clusters. */
+    storageKey?: string;
+
+    /** For Node.js before version 22, which has none of its own. */
+    WebSocket?: typeof WebSocket;
+}
+
+export interface MatchOptions extends TicketAttributes {
+    /** One queue, or up to four. */
+    queue: string | string[];
+
+    /** Cancels the ticket, unless a match comes first. */
+    signal?: AbortSignal;
+
+    /** Answer the state PROPOSED with `client.tickets.answer`. */
+    onStatus?(status: TicketStatus): void;
+}
+
+export interface ClientEvents {
+    connection: [state: ConnectionState, cause: Refusal | undefined];
+
+    /** Each new seat, also one without a request: from a party, a ticket, or a transfer. Call its method `as`. */
+    room: [room: Room];
+    outages: [outages: Messages['Outages']];
+}
+
+/**
+ * Connects to a cluster, and logs in. From then on the client reconnects by itself.
+ *
+ * @param urls of one or more session nodes, which name the others.
+ */
+export async function connect(urls: string | string[], options: ConnectOptions): Promise<Client> {
+    const Socket = options.WebSocket ?? globalThis.WebSocket;
+    if (!Socket || urls.length === 0) {
+        throw new TypeError(Socket ? 'connect needs an address' : 'this runtime needs the option WebSocket');
+    }
+    const session =
+        new Session([urls].flat(), Socket, new Login(options.auth, options.storage, options.storageKey ?? 'muster'));
+    const client = new Client(session);
+    await session.welcomed.promise;
+    return client;
+}
+
+/** One player. The methods that it inherits enter rooms. */
+export class Client extends Entries {
+    readonly account: Account;
+    readonly profiles: Profiles;
+    readonly store: Store;
+    readonly tickets: Tickets;
+    readonly party: Party;
+    readonly guild: Guild;
+    readonly friends: Friends;
+    readonly chat: Chat;
+    readonly leaderboards: Leaderboards;
+
+    /** Resolves with the cause when the client has ended for good. */
+    readonly closed: Promise<Refusal>;
+
+    readonly #session: Session;
+    readonly #events = new Emitter<ClientEvents>();
+    readonly #rooms: { latest?: Room };
+
+    /** @internal */
+    constructor(session: Session) {
+        const rooms: { latest?: Room } = {};
+        const ask: AskForSeat = async (game, name, values) => {
+            await session.request(name, values);
+            return roomOf(session, rooms.latest, game);
+        };
+        super(ask, false);
+        this.#session = session;
+        this.#rooms = rooms;
+        this.closed = session.ended.promise;
+        session.on('seat', seat => this.#events.emit('room', rooms.latest = new Room(session, seat)));
+        session.on('connection', (state, cause) => this.#events.emit('connection', state, cause));
+        session.on('Outages', outages => this.#events.emit('outages', outages));
+        this.account = new Account(session);
+        this.profiles = new Profiles(session);
+        this.store = new Store(session);
+        this.tickets = new Tickets(session);
+        this.party = new Party(session, ask, this.tickets);
+        this.guild = new Guild(session);
+        this.friends = new Friends(session);
+        this.chat = new Chat(session);
+        this.leaderboards = new Leaderboards(session);
+    }
+
+    /** Adds a listener, and returns the function that removes it. */
+    on<K extends keyof ClientEvents>(name: K, listener: (...values: ClientEvents[K]) => void): () => void {
+        return this.#events.on(name, listener);
+    }
+
+    get state(): ConnectionState {
+        return this.#session.state;
+    }
+
+    /** Identifies the player until it logs out. */
+    get userId(): string {
+        return this.#session.userId;
+    }
+
+    get name(): string {
+        return this.#session.login.name;
+    }
+
+    /** The session nodes that the cluster has named last. */
+    get sessionNodes(): readonly SessionNode[] {
+        return this.#session.connection.nodes;
+    }
+
+    /** The round trip of the last heartbeat. */
+    get roundTripMs(): number {
+        return this.#session.connection.roundTripMs;
+    }
+
+    /** The present epoch time of the session node. */
+    get serverMs(): number {
+        return this.#session.connection.serverMs;
+    }
+
+    /** Returns the room of a game in which the player has a seat, as after a reload; or undefined. */
+    async room<S = undefined, I = object, E = object>(game: Game<S, I, E>): Promise<Room<S, I, E> | undefined> {
+        return this.#session.seat?.gameType === nameOf(game) ? this.#rooms.latest?.as(game) : undefined;
+    }
+
+    /** Returns the list of the rooms of a game. */
+    rooms(game: Game<unknown, unknown, unknown>): RoomList {
+        return new RoomList(this.#session, nameOf(game));
+    }
+
+    /** Watches a room without a seat. */
+    async spectate<S = undefined, I = object, E = object>(game: Game<S, I, E>, target: JoinTarget):
+        Promise<Room<S, I, E>> {
+        return this.ask(game, 'JoinRoom', { ...targetOf(target), isSpectator: true });
+    }
+
+    /** Enters an area, or travels to a room by its id. A player that has a seat is transferred, if its game agrees. */
+    enter<S = undefined, I = object, E = object>(
+        game: Game<S, I, E>, target: ({ area: string } | { id: string }) & JoinOptions): Promise<Room<S, I, E>> {
+        return this.ask(game, 'Travel', { ...target, instanceId: 'id' in target ? target.id : undefined });
+    }
+
+    /** Submits a ticket, and returns the room of its match. */
+    async match<S = undefined, I = object, E = object>(game: Game<S, I, E>, options: MatchOptions):
+        Promise<Room<S, I, E>> {
+        const { queue, signal, onStatus } = options;
+        signal?.throwIfAborted();
+        const seated = this.tickets.submit([queue].flat(), encodeAttributes(options));
+        const cancel = (): void => this.tickets.cancel();
+        const stop = this.tickets.on('status', status => onStatus?.(status));
+        signal?.addEventListener('abort', cancel);
+        await seated.finally(() => {
+            stop();
+            signal?.removeEventListener('abort', cancel);
+        });
+        return roomOf(this.#session, this.#rooms.latest, game);
+    }
+
+    /** Drops the connection as a failing network would, to test a game. */
+    interrupt(): void {
+        this.#session.interrupt();
+    }
+
+    /** Ends the client without a logout. The player keeps its seat and its ticket for the grace time. */
+    close(): void {
+        this.#session.end('NOT_LOGGED_IN', 'The application has closed the client');
+    }
+
+    /** Frees the seat and ends the user. The game gets all earlier inputs first. */
+    async logout(): Promise<void> {
+        this.#session.logout();
+        await this.closed;
+    }
+}
+
+/** A seat that the client cannot use is given up. */
+async function roomOf<S, I, E>(session: Session, room: Room | undefined, game: Game<S, I, E>): Promise<Room<S, I, E>> {
+    if (!room) {
+        throw new Refusal('NOT_SEATED');
+    }
+    return room.as(game).catch(async (refusal: Refusal) => {
+        if (refusal.code === 'TYPES_MISMATCH' && session.state !== 'closed') {
+            await room.leave();
+        }
+        throw refusal;
+    });
+}

@@ -1,0 +1,166 @@
+// The connection to some session node: WebSocket, heartbeats, the clock, and the choice of the next node.
+
+import { decode, encode, type Message, type Name, type Values } from './codec.js';
+import type { Code } from './refusal.js';
+
+const WELCOME_MS = 10_000;
+const SILENT_HEARTBEATS_MAX = 3;
+const RETRY_MIN_MS = 50;
+const RETRY_MAX_MS = 2_000;
+const CLOCK_SAMPLES = 8;
+
+/** All players of a stopping node are disconnected at once, so each waits for a random part of this time. */
+const STOP_SPREAD_MS = 1_000;
+
+export interface SessionNode {
+    nodeId: number;
+    url: string;
+}
+
+export interface ConnectionListener {
+    onOpen(): void;
+    onMessage(message: Message): void;
+
+    /** The listener calls `reconnect` or `close`. */
+    onLoss(code: Code, sentence: string): void;
+}
+
+export class Connection {
+    /** True from Welcome until the socket is closed. */
+    isAttached = false;
+
+    /** The attempts in a row that have not reached a Welcome. */
+    failures = 0;
+    nodes: SessionNode[];
+    roundTripMs = 0;
+
+    readonly #listener: ConnectionListener;
+    readonly #Socket: typeof WebSocket;
+    #url: string;
+    #socket?: WebSocket;
+    #move?: Message<'MoveToNode'>;
+    #timer?: ReturnType<typeof setTimeout>;
+    #heartbeats?: ReturnType<typeof setInterval>;
+    #silenceMaxMs = WELCOME_MS;
+    #clock: { roundTripMs: number, offsetMs: number }[] = [];
+
+    constructor(urls: string[], Socket: typeof WebSocket, listener: ConnectionListener) {
+        this.nodes = urls.map(url => ({ nodeId: 0, url }));
+        this.#url = urls[Math.floor(Math.random() * urls.length)];
+        this.#Socket = Socket;
+        this.#listener = listener;
+    }
+
+    /** The epoch time of the session node, by the recent heartbeat with the shortest round trip. */
+    get serverMs(): number {
+        const best = [...this.#clock].sort((a, b) => a.roundTripMs - b.roundTripMs)[0];
+        return best ? performance.now() + best.offsetMs : Date.now();
+    }
+
+    connect(): void {
+        let isOpen = false;
+        const onEnd = (): void => this.#listener.onLoss(isOpen ? 'NONE' : 'CONNECTION_FAILED', isOpen ?
+            'The connection was lost' : `Cannot connect to ${this.#url}: the node is down, or its TLS does not match`);
+        this.#socket = Object.assign(new this.#Socket(this.#url), {
+            binaryType: 'arraybuffer',
+            onopen: () => {
+                isOpen = true;
+                this.enter(encode('CheckIn', { sdkVersion: 1 }));
+                this.#listener.onOpen();
+            },
+            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#receive(decode(new Uint8Array(event.data))),
+            onerror: onEnd, // Node.js sends no close event after a failed handshake.
+            onclose: onEnd
+        });
+        this.#expectMessage(WELCOME_MS);
+    }
+
+    /** Sends a message of the login, which does not wait for Welcome. */
+    enter(frame: Uint8Array): void {
+        if (this.#socket?.readyState === this.#Socket.OPEN) {
+            this.#socket.send(frame);
+        }
+    }
+
+    /** Sends a message, or drops it if the player is not attached. */
+    send<N extends Name>(name: N, values: Values<N>): void {
+        if (this.isAttached) {
+            this.enter(encode(name, values));
+        }
+    }
+
+    /** Connects again after a pause. If the network has ended a working connection, the same node is tried first. */
+    reconnect(code: Code): void {
+        const others = this.nodes.filter(({ url }) => url !== this.#url);
+        const next = others.find(({ nodeId }) => nodeId === this.#move?.nodeId) ??
+            others[Math.floor(Math.random() * others.length)];
+        const longestMs = this.isAttached ? code === 'NODE_STOPPING' ? STOP_SPREAD_MS : RETRY_MIN_MS :
+            Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** this.failures++);
+        const pauseMs = this.#move?.delayMs ?? longestMs * (this.isAttached ? Math.random() : (1 + Math.random()) / 2);
+        this.#url = next && (code !== 'NONE' || !this.isAttached) ? next.url : this.#url;
+        this.#move = undefined;
+        this.close();
+        this.#timer = setTimeout(() => this.connect(), pauseMs);
+    }
+
+    /** The close has no status, because that is no logout in any version. */
+    close(): void {
+        clearTimeout(this.#timer);
+        clearInterval(this.#heartbeats);
+        if (this.#socket) {
+            const ignore = (): void => undefined;
+            Object.assign(this.#socket, { onopen: null, onmessage: null, onerror: ignore, onclose: null }).close();
+        }
+        this.#socket = undefined;
+        this.isAttached = false;
+    }
+
+    #receive(message: Message | undefined): void {
+        switch (message?.message) {
+            case 'SessionNodes': this.#onNodes(message); break;
+            case 'MoveToNode': this.#move = message; break;
+            case 'Welcome': this.#onWelcome(message); break;
+            case 'SessionHeartbeat': this.#onHeartbeat(message); break;
+        }
+        this.#expectMessage(this.#silenceMaxMs);
+        if (message) {
+            this.#listener.onMessage(message);
+        }
+    }
+
+    /** After wss:// no address without TLS is used, so that a key is never sent in clear text. */
+    #onNodes({ nodes, webSocketUrls }: Message<'SessionNodes'>): void {
+        const isSecure = (url: string): boolean => /^wss:/i.test(url);
+        const listed = nodes.map(({ nodeId, host, webSocketPort }) => ({
+            nodeId,
+            url: webSocketUrls.find(it => it.nodeId === nodeId)?.url ??
+                `ws://${host.includes(':') ? `[${host}]` : host}:${webSocketPort}/`
+        })).filter(({ url }) => isSecure(url) || !isSecure(this.#url));
+        this.nodes = listed.length > 0 ? listed : this.nodes;
+    }
+
+    #onWelcome({ heartbeatMs }: Message<'Welcome'>): void {
+        const beat = (): void => this.send('PlayerHeartbeat', { clientNs: Math.ceil(performance.now() * 1e3) });
+        this.isAttached = true;
+        this.failures = 0;
+        this.#silenceMaxMs = SILENT_HEARTBEATS_MAX * heartbeatMs;
+        this.#heartbeats = setInterval(beat, heartbeatMs / 2);
+        beat();
+    }
+
+    /** The node returns the number unread, so it can be microseconds, which never pass 2^53. */
+    #onHeartbeat({ clientNs, serverMs }: Message<'SessionHeartbeat'>): void {
+        if (clientNs > 0) {
+            const roundTripMs = this.roundTripMs = Math.max(0, performance.now() - clientNs / 1e3);
+            const offsetMs = (serverMs || Date.now()) + roundTripMs / 2 - performance.now();
+            this.#clock = [...this.#clock.slice(1 - CLOCK_SAMPLES), { roundTripMs, offsetMs }];
+        }
+    }
+
+    #expectMessage(withinMs: number): void {
+        this.#silenceMaxMs = withinMs;
+        clearTimeout(this.#timer);
+        this.#timer = setTimeout(
+            () => this.#listener.onLoss('NONE', `${this.#url} has sent nothing for ${withinMs} ms`), withinMs);
+    }
+}

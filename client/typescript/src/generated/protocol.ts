@@ -1,0 +1,319 @@
+// Generated from codecs/src/main/sbe/muster.xml. Do not edit.
+
+import type { Layout } from '../layout.js';
+
+export const SCHEMA_ID = 901;
+export const SCHEMA_VERSION = 5;
+
+const AttributeKind = { 1: 'KEYWORD', 2: 'INTEGER' } as const;
+export type AttributeKind = (typeof AttributeKind)[keyof typeof AttributeKind] | 'UNKNOWN';
+
+const ChatEntryKind = { 1: 'TEXT', 2: 'REMOVED', 3: 'REMOVAL' } as const;
+export type ChatEntryKind = (typeof ChatEntryKind)[keyof typeof ChatEntryKind] | 'UNKNOWN';
+
+const ChatKind = { 1: 'NAMED', 2: 'GUILD', 3: 'PARTY', 4: 'INSTANCE', 5: 'INBOX', 6: 'SENT', 7: 'NOTIFICATIONS', 8: 'ANNOUNCEMENTS' } as const;
+export type ChatKind = (typeof ChatKind)[keyof typeof ChatKind] | 'UNKNOWN';
+
+const ConditionTest = { 1: 'EQUAL', 2: 'RANGE', 3: 'TAGGED', 4: 'TEXT' } as const;
+export type ConditionTest = (typeof ConditionTest)[keyof typeof ConditionTest] | 'UNKNOWN';
+
+const CredentialKind = { 1: 'DEVICE', 2: 'EMAIL', 3: 'NAME', 4: 'JWT', 5: 'STEAM', 6: 'TOKEN' } as const;
+export type CredentialKind = (typeof CredentialKind)[keyof typeof CredentialKind] | 'UNKNOWN';
+
+const FriendAction = { 1: 'REQUEST', 2: 'ACCEPT', 3: 'DECLINE', 4: 'REMOVE', 5: 'BLOCK', 6: 'UNBLOCK' } as const;
+export type FriendAction = (typeof FriendAction)[keyof typeof FriendAction] | 'UNKNOWN';
+
+const FriendRelation = { 0: 'NONE', 1: 'FRIEND', 2: 'INCOMING', 3: 'OUTGOING', 4: 'BLOCKED' } as const;
+export type FriendRelation = (typeof FriendRelation)[keyof typeof FriendRelation] | 'UNKNOWN';
+
+const GuildAction = { 1: 'CREATE', 2: 'RENAME', 3: 'DESCRIBE', 4: 'DEFINE_RANK', 5: 'REMOVE_RANK', 6: 'INVITE', 7: 'WITHDRAW_INVITATION', 8: 'ACCEPT_INVITATION', 9: 'DECLINE_INVITATION', 10: 'APPLY', 11: 'WITHDRAW_APPLICATION', 12: 'ACCEPT_APPLICATION', 13: 'REJECT_APPLICATION', 14: 'JOIN', 15: 'LEAVE', 16: 'KICK', 17: 'SET_RANK', 18: 'PASS_LEAD', 19: 'DISBAND', 20: 'DEPOSIT', 21: 'WITHDRAW', 22: 'WRITE_DOCUMENT', 23: 'DELETE_DOCUMENT', 24: 'ERASE' } as const;
+export type GuildAction = (typeof GuildAction)[keyof typeof GuildAction] | 'UNKNOWN';
+
+const GuildAdmission = { 0: 'BY_APPLICATION', 1: 'OPEN', 2: 'BY_INVITATION' } as const;
+export type GuildAdmission = (typeof GuildAdmission)[keyof typeof GuildAdmission] | 'UNKNOWN';
+
+const GuildMemberState = { 0: 'OFFLINE', 1: 'ONLINE', 2: 'AWAY', 3: 'IN_GAME', 4: 'DISCONNECTED' } as const;
+export type GuildMemberState = (typeof GuildMemberState)[keyof typeof GuildMemberState] | 'UNKNOWN';
+
+const GuildPermission = { 0: 'INVITE', 1: 'ACCEPT', 2: 'KICK', 3: 'SET_RANK', 4: 'DESCRIBE', 5: 'CHAT', 6: 'DEPOSIT', 7: 'WITHDRAW', 8: 'WRITE_DOCUMENTS', 9: 'READ_AUDIT' } as const;
+export type GuildPermission = (typeof GuildPermission)[keyof typeof GuildPermission] | 'UNKNOWN';
+
+const LeaderboardView = { 1: 'TOP', 2: 'AROUND', 3: 'FRIENDS', 4: 'GUILD' } as const;
+export type LeaderboardView = (typeof LeaderboardView)[keyof typeof LeaderboardView] | 'UNKNOWN';
+
+const PartyAction = { 1: 'LEAVE', 2: 'READY', 3: 'NOT_READY', 4: 'CANCEL_TICKET', 5: 'KICK', 6: 'PROMOTE', 7: 'WITHDRAW', 8: 'OPEN', 9: 'CLOSE' } as const;
+export type PartyAction = (typeof PartyAction)[keyof typeof PartyAction] | 'UNKNOWN';
+
+const PartyChange = { 0: 'NONE', 1: 'CREATED', 2: 'JOINED', 3: 'LEFT', 4: 'KICKED', 5: 'GONE', 6: 'PROMOTED', 7: 'READY', 8: 'AWAY', 9: 'BACK', 10: 'SHARED', 11: 'CODE', 12: 'INVITED', 13: 'DECLINED', 14: 'WITHDRAWN', 15: 'QUEUED', 16: 'TICKET_ENDED', 17: 'SEATED', 18: 'SEATS_REFUSED' } as const;
+export type PartyChange = (typeof PartyChange)[keyof typeof PartyChange] | 'UNKNOWN';
+
+const PresenceState = { 0: 'OFFLINE', 1: 'ONLINE', 2: 'AWAY', 3: 'IN_GAME', 4: 'INVISIBLE' } as const;
+export type PresenceState = (typeof PresenceState)[keyof typeof PresenceState] | 'UNKNOWN';
+
+const RefusalCode = { 0: 'NONE', 1: 'FRAME_MALFORMED', 2: 'FRAME_TOO_LARGE', 3: 'FRAME_TRUNCATED', 4: 'TEMPLATE_UNKNOWN', 5: 'SCHEMA_FOREIGN', 6: 'NOT_LOGGED_IN', 7: 'ALREADY_LOGGED_IN', 8: 'KEY_EXPIRED', 9: 'KEY_FORGED', 10: 'NAME_EMPTY', 11: 'NAME_TOO_LONG', 12: 'NAME_MALFORMED', 13: 'NAME_TAKEN', 14: 'USER_UNKNOWN', 15: 'USERS_FULL', 16: 'NAME_TOO_SHORT', 17: 'NAME_SYMBOL', 18: 'NAME_MARKS', 19: 'NAME_SCRIPTS', 20: 'GAME_TYPE_UNKNOWN', 21: 'GAME_NODES_FULL', 22: 'INSTANCES_FULL', 23: 'INSTANCE_UNKNOWN', 24: 'INSTANCE_ENDED', 25: 'INSTANCE_FULL', 26: 'ALREADY_SEATED', 27: 'NOT_SEATED', 28: 'SEAT_DECLINED', 29: 'INSTANCE_NOT_STARTED', 30: 'GAME_NODE_LOST', 31: 'SEATS_OUT_OF_RANGE', 32: 'NAME_RESERVED', 40: 'RATE_LIMITED', 41: 'REQUEST_PENDING', 42: 'REQUEST_STALE', 43: 'PAYLOAD_TOO_LARGE', 44: 'INPUTS_TOO_MANY', 45: 'MASTER_UNAVAILABLE', 46: 'LIMIT_OUT_OF_RANGE', 47: 'REQUESTS_TOO_MANY', 50: 'HEARTBEAT_MISSED', 51: 'CONSUMER_TOO_SLOW', 52: 'USER_MOVED', 53: 'NODE_STOPPING', 54: 'CONNECTIONS_FULL', 55: 'LOGGED_OUT', 56: 'LOGIN_TOO_LATE', 57: 'OUTPUTS_OVERRUN', 60: 'NODE_UNKNOWN', 61: 'INCARNATION_STALE', 62: 'NODES_FULL', 63: 'LEASE_EXPIRED', 64: 'OUTBOX_FULL', 65: 'NODE_STOPPED', 66: 'REGISTRATION_MALFORMED', 67: 'GAME_TYPES_FULL', 68: 'ATTRIBUTES_DIFFER', 69: 'NODE_ID_IN_USE', 70: 'QUERIES_FULL', 71: 'POSITION_NOT_REACHED', 72: 'QUERY_MALFORMED', 73: 'FIELD_UNKNOWN', 74: 'KEYWORD_MALFORMED', 75: 'RANGE_IMPOSSIBLE', 76: 'TEXT_TOO_LONG', 77: 'CONDITIONS_TOO_MANY', 78: 'CONTINUATION_FOREIGN', 79: 'CONTINUATION_EXPIRED', 80: 'QUERY_TOO_DEAR', 81: 'TABLE_UNKNOWN', 83: 'ENTRIES_TOO_MANY', 86: 'SETTINGS_STALE', 90: 'OPERATION_RUNNING', 91: 'OPERATION_TIMED_OUT', 92: 'OTHER_LEADER', 93: 'OPERATION_UNKNOWN', 94: 'OPERATION_ENDED', 95: 'OTHER_EXECUTOR', 96: 'OPERATION_KEY_REUSED', 97: 'OPERATIONS_FULL', 98: 'LAST_NODE', 99: 'NODES_TOO_FULL', 100: 'BUILD_TOO_OLD', 101: 'NODE_DRAINING', 110: 'QUEUE_UNKNOWN', 111: 'QUEUE_FULL', 112: 'QUEUES_FULL', 113: 'QUEUE_CHANGED', 114: 'QUEUE_PAUSED', 115: 'MATCH_NODES_FULL', 116: 'TICKET_INVALID', 117: 'TICKET_OPEN', 118: 'TICKET_STALE', 119: 'TICKET_CANCELLED', 120: 'TICKET_TIMED_OUT', 121: 'MATCH_DECLINED', 122: 'MATCH_NOT_ACCEPTED', 123: 'BACKFILL_STALE', 124: 'INSTANCE_MATCHED', 125: 'USER_DETACHED', 130: 'STORE_AWAY', 131: 'STORE_BEHIND', 132: 'STORE_FOREIGN', 133: 'STORE_REJECTED', 134: 'NO_WORLD_NODE', 135: 'SAVE_PENDING', 136: 'SEAT_FENCED', 137: 'VERSION_CONFLICT', 138: 'BALANCE_TOO_LOW', 139: 'BALANCE_TOO_HIGH', 140: 'DOCUMENT_TOO_LARGE', 141: 'DOCUMENT_UNKNOWN', 142: 'COLLECTION_UNKNOWN', 143: 'COLLECTION_READ_ONLY', 144: 'OWNER_FOREIGN', 145: 'OWNER_FULL', 146: 'OWNER_DELETED', 147: 'WRITE_DIVERGED', 148: 'WRITE_MALFORMED', 149: 'COLLECTIONS_FULL', 160: 'ACCOUNT_REQUIRED', 161: 'ACCOUNTS_AWAY', 162: 'ACCOUNT_UNKNOWN', 163: 'ACCOUNT_BANNED', 164: 'CREDENTIAL_WRONG', 165: 'CREDENTIAL_MALFORMED', 166: 'CREDENTIAL_TAKEN', 167: 'CREDENTIAL_LAST', 168: 'PASSWORD_WEAK', 169: 'TOKEN_EXPIRED', 170: 'TOKEN_FOREIGN', 171: 'ISSUER_AWAY', 172: 'AUTH_BUSY', 173: 'GUESSES_TOO_MANY', 174: 'ACCOUNT_LOGGED_OUT', 175: 'CREDENTIAL_PRESENT', 176: 'CREDENTIALS_TOO_MANY', 177: 'ACCOUNTS_TOO_MANY', 178: 'PASSWORD_NONE', 185: 'CALLS_TOO_MANY', 186: 'CALL_TIMED_OUT', 200: 'GAME_FAILED', 201: 'INSTANCE_CLOSED', 202: 'KICKED', 203: 'INSTANCE_LOCKED', 204: 'CODE_UNKNOWN', 205: 'CODES_TOO_MANY', 206: 'SPECTATORS_FULL', 207: 'SPECTATING', 208: 'WATCHES_TOO_MANY', 209: 'TLS_MISMATCH', 210: 'CERTIFICATE_UNTRUSTED', 220: 'NOT_IN_PARTY', 221: 'ALREADY_IN_PARTY', 222: 'NOT_PARTY_LEADER', 223: 'PARTY_FULL', 224: 'PARTIES_FULL', 225: 'PARTY_MEMBER_UNKNOWN', 226: 'PARTY_INVITATION_UNKNOWN', 227: 'PARTY_INVITATIONS_FULL', 228: 'PARTY_MEMBER_BUSY', 229: 'PARTY_NOT_READY', 230: 'PARTY_TOO_LARGE', 231: 'PARTY_CHANGED', 232: 'NO_ROOM_FOUND', 240: 'GUILD_UNKNOWN', 241: 'GUILD_NAME_TAKEN', 242: 'GUILDS_FULL', 243: 'GUILD_FULL', 244: 'GUILD_REQUIRED', 245: 'GUILD_JOINED_ALREADY', 246: 'GUILD_MEMBER_UNKNOWN', 247: 'GUILD_PERMISSION_MISSING', 248: 'GUILD_RANK_TOO_LOW', 249: 'GUILD_RANK_UNKNOWN', 250: 'GUILD_RANK_IN_USE', 251: 'GUILD_OFFER_UNKNOWN', 252: 'GUILD_OFFER_PENDING', 253: 'GUILD_OFFERS_FULL', 254: 'GUILD_CLOSED', 255: 'GUILD_TEXT_MALFORMED', 270: 'FRIENDS_FULL', 271: 'FRIEND_REQUESTS_FULL', 272: 'OTHER_FRIENDS_FULL', 273: 'FRIEND_REQUEST_UNKNOWN', 274: 'FRIEND_IS_SELF', 275: 'FRIEND_BLOCKED', 276: 'BLOCKS_FULL', 277: 'STATUSES_FULL', 290: 'CHAT_NOT_MEMBER', 291: 'CHAT_READ_ONLY', 292: 'CHAT_CHANNELS_TOO_MANY', 293: 'CHAT_TEXT_TOO_LONG', 294: 'CHAT_TEXT_MALFORMED', 295: 'CHAT_TOO_FAST', 296: 'CHAT_REPEATED', 297: 'CHAT_STRANGERS_TOO_MANY', 298: 'CHAT_MESSAGE_UNKNOWN', 310: 'LEADERBOARD_UNKNOWN', 311: 'LEADERBOARDS_FULL', 312: 'LEADERBOARD_CONFLICT', 313: 'LEADERBOARD_BUSY', 314: 'SCORES_FULL', 315: 'SCORE_OUT_OF_RANGE', 316: 'SCORE_UNKNOWN', 317: 'SEASON_UNKNOWN', 318: 'SEASON_CLOSED', 319: 'SCORE_CURSOR_INVALID', 330: 'FEED_FULL', 350: 'MUTED', 351: 'MUTES_FULL', 352: 'MUTES_TOO_MANY', 353: 'MUTE_ENDED', 354: 'REPORTS_FULL', 355: 'REPORTS_TOO_MANY', 356: 'REPORT_UNKNOWN', 370: 'INSTANCE_UNAVAILABLE', 371: 'NO_OTHER_NODE', 372: 'STANDBY_SILENT', 373: 'STANDBY_DIVERGED', 374: 'SNAPSHOT_MISSING', 375: 'SNAPSHOT_TOO_LARGE', 376: 'GAME_VERSION_MISSING', 377: 'ALREADY_THERE', 378: 'OUTCOME_LOST', 380: 'AREA_UNKNOWN', 381: 'AREA_FULL', 382: 'AREAS_FULL', 383: 'TRANSFER_DECLINED', 384: 'TRANSFERS_FULL' } as const;
+export type RefusalCode = (typeof RefusalCode)[keyof typeof RefusalCode] | 'UNKNOWN';
+
+const SeatReason = { 1: 'LEFT', 2: 'INSTANCE_ENDED', 3: 'GAME_NODE_LOST', 4: 'REMOVED_BY_GAME', 5: 'USER_GONE', 6: 'GAME_FAILED', 7: 'CLOSED_BY_OPERATOR', 8: 'NODE_DRAINED', 9: 'OUTPUTS_OVERRUN', 10: 'ABANDONED', 11: 'TRANSFERRED' } as const;
+export type SeatReason = (typeof SeatReason)[keyof typeof SeatReason] | 'UNKNOWN';
+
+const TicketState = { 1: 'SENT', 2: 'WAITING_FOR_PARTY', 3: 'WAITING', 4: 'PROPOSED', 5: 'PLACING', 6: 'REFUSED' } as const;
+export type TicketState = (typeof TicketState)[keyof typeof TicketState] | 'UNKNOWN';
+
+const ValueKind = { 1: 'NUMBER', 2: 'STRING', 3: 'STRING_LIST', 4: 'STRING_NUMBER_MAP', 5: 'LATENCIES', 6: 'BLOCKED_PLAYERS', 7: 'PACKED_STRING_LIST' } as const;
+export type ValueKind = (typeof ValueKind)[keyof typeof ValueKind] | 'UNKNOWN';
+
+export interface Messages {
+    CheckIn: { sdkVersion: number };
+    SessionNodes: { nodes: { nodeId: number, tcpPort: number, webSocketPort: number, host: string }[], webSocketUrls: { nodeId: number, url: string }[] };
+    Login: { clientId: string, name: string };
+    Resume: { eventSeq: number, key: Uint8Array };
+    Welcome: { userId: string, keyExpiresMs: number, requestSeq: number, eventSeq: number, instanceId: string, heartbeatMs: number, gameType: string, seat: number, seatsMax: number, resumed: boolean, key: Uint8Array };
+    Refused: { requestSeq: number, queryId: number, eventSeq: number, code: RefusalCode, sentence: string };
+    Closing: { code: RefusalCode, sentence: string };
+    Logout: { clientNs: number, inputSeq: number };
+    PlayerHeartbeat: { clientNs: number };
+    SessionHeartbeat: { clientNs: number, serverMs: number };
+    Create: { requestSeq: number, gameType: string, seatsMax: number, attributes: { name: string, value: string, kind: AttributeKind }[], parameters: Uint8Array, joinData: Uint8Array };
+    Join: { requestSeq: number, instanceId: string, joinData: Uint8Array };
+    Leave: { requestSeq: number, instanceId: string, inputSeq: number };
+    Find: { queryId: number, gameType: string, instancesMax: number, conditions: { field: string, low: string, high: string, test: ConditionTest }[] };
+    Found: { queryId: number, position: number, instances: { instanceId: string, seatsTaken: number, seatsMax: number }[] };
+    DescribeUser: { queryId: number };
+    UserDescribed: { queryId: number, position: number, userId: string, requestSeq: number, eventSeq: number, instanceId: string, seat: number };
+    SeatGranted: { requestSeq: number, eventSeq: number, instanceId: string, gameType: string, seat: number, seatsMax: number, code: string };
+    SeatClosed: { requestSeq: number, eventSeq: number, instanceId: string, reason: SeatReason, text: string };
+    Input: { instanceId: string, inputSeq: number, ackedOutputSeq: number, ackedStateSeq: number, eventSeq: number, payload: Uint8Array };
+    Output: { instanceId: string, outputSeq: number, ackedInputSeq: number, tick: number, payload: Uint8Array };
+    OutputAck: { instanceId: string, outputSeq: number, ackedStateSeq: number, eventSeq: number };
+    Attached: { instanceId: string, ackedInputSeq: number, ackedOutputSeq: number, ackedStateSeq: number, code: string };
+    EventAck: { eventSeq: number };
+    State: { instanceId: string, stateSeq: number, previousStateSeq: number, ackedInputSeq: number, tick: number, key: number, payload: Uint8Array };
+    Resync: { eventSeq: number, requestSeq: number };
+    MoveToNode: { nodeId: number, delayMs: number };
+    SubmitTicket: { ticketId: string, eventSeq: number, createdMs: number, proof: string, queues: { queue: string }[], party: { userId: string }[], attributes: Uint8Array };
+    TicketAttributes: { attributes: { kind: ValueKind, values: { number: number, text: string }[], name: string }[], joinData: Uint8Array };
+    CancelTicket: { ticketId: string, eventSeq: number };
+    AnswerMatch: { matchId: string, isAccepted: boolean };
+    TicketStatus: { ticketId: string, createdMs: number, proof: string, matchId: string, waitedMs: number, expectedWaitMs: number, answerWithinMs: number, code: RefusalCode, state: TicketState, ticketEpoch: number, detail: string };
+    MatchFound: { eventSeq: number, matchId: string, instanceId: string, queue: string, team: number, region: string };
+    TicketEnded: { eventSeq: number, ticketId: string, code: RefusalCode, text: string };
+    LoginAccount: { callId: number, attempt: number, kind: CredentialKind, mayCreate: boolean, name: string, subject: string, secret: Uint8Array };
+    AccountAccepted: { callId: number, accountId: string, tokenExpiresMs: number, isCreated: boolean, name: string, token: Uint8Array };
+    CallRefused: { callId: number, untilMs: number, code: RefusalCode, detail: string };
+    DescribeAccount: { callId: number, attempt: number };
+    LinkCredential: { callId: number, attempt: number, kind: CredentialKind, subject: string, secret: Uint8Array };
+    UnlinkCredential: { callId: number, attempt: number, credentialId: string };
+    ChangePassword: { callId: number, attempt: number, oldPassword: Uint8Array, newPassword: Uint8Array };
+    LogOutEverywhere: { callId: number, attempt: number };
+    DeleteAccount: { callId: number, attempt: number };
+    AccountDescribed: { callId: number, accountId: string, createdMs: number, credentials: { credentialId: string, kind: CredentialKind, label: string }[], name: string };
+    ReadDocument: { callId: number, attempt: number, owner: string, collection: string, start: number, name: string };
+    DocumentRead: { callId: number, version: number, totalBytes: number, part: Uint8Array };
+    ListDocuments: { callId: number, attempt: number, collection: string, afterName: string };
+    DocumentsListed: { callId: number, hasMore: boolean, documents: { version: number, totalBytes: number, name: string }[] };
+    ReadBalances: { callId: number, attempt: number };
+    BalancesRead: { callId: number, balances: { amount: number, asset: string }[] };
+    WriteDocument: { callId: number, attempt: number, writer: string, number: number, collection: string, expectedVersion: number, totalBytes: number, start: number, name: string, part: Uint8Array };
+    DeleteDocument: { callId: number, attempt: number, writer: string, number: number, collection: string, expectedVersion: number, name: string };
+    DocumentWritten: { callId: number, version: number };
+    CreateRoom: { requestSeq: number, gameType: string, seatsMax: number, joinsExisting: boolean, isUnlisted: boolean, hasCode: boolean, isForParty: boolean, attributes: { name: string, value: string, kind: AttributeKind }[], parameters: Uint8Array, joinData: Uint8Array };
+    JoinRoom: { requestSeq: number, instanceId: string, code: string, isSpectator: boolean, isForParty: boolean, joinData: Uint8Array };
+    FindRooms: { queryId: number, position: number, userId: string, nodeId: number, afterInstanceId: string, gameType: string, roomsMax: number, includesFull: boolean, conditions: { field: string, low: string, high: string, test: ConditionTest }[] };
+    RoomsFound: { queryId: number, position: number, hasMore: boolean, rooms: { room: Uint8Array }[] };
+    ListedRoom: { instanceId: string, spectators: number, spectatorsMax: number, seatsTaken: number, seatsMax: number, isLocked: boolean, isMatched: boolean, attributes: { name: string, value: string, kind: AttributeKind }[], tags: { name: string }[], label: Uint8Array };
+    WatchRooms: { queryId: number, gameType: string, roomsMax: number, includesFull: boolean, conditions: { field: string, low: string, high: string, test: ConditionTest }[] };
+    UnwatchRooms: { queryId: number };
+    RoomsChanged: { queryId: number, isReset: boolean, hasMore: boolean, removed: { instanceId: string }[], rooms: { room: Uint8Array }[] };
+    TicketRestored: { ticketId: string, eventSeq: number, createdMs: number, proof: string, queues: { queue: string }[], party: { userId: string }[], attributes: Uint8Array };
+    CreateParty: { requestSeq: number, sizeMax: number, isOpen: boolean, needsReady: boolean };
+    InviteToParty: { requestSeq: number, userId: string, accountId: string, name: string };
+    AnswerPartyInvitation: { requestSeq: number, partyId: string, isAccepted: boolean };
+    JoinParty: { requestSeq: number, code: string };
+    ChangeParty: { requestSeq: number, userId: string, action: PartyAction };
+    ShareWithParty: { requestSeq: number, shared: Uint8Array };
+    SubmitPartyTicket: { requestSeq: number, queues: { queue: string }[] };
+    JoinRoomByFilter: { requestSeq: number, gameType: string, conditions: { field: string, low: string, high: string, test: ConditionTest }[], joinData: Uint8Array };
+    PartyRequestApplied: { requestSeq: number, eventSeq: number };
+    PartyChanged: { eventSeq: number, partyId: string, revision: number, leaderId: string, code: string, ticketId: string, userId: string, refusal: RefusalCode, change: PartyChange, sizeMax: number, needsReady: boolean, members: { userId: string, isReady: boolean, isAway: boolean }[], invited: { userId: string }[], queues: { queue: string }[], shared: Uint8Array };
+    PartyMembersNamed: { eventSeq: number, members: { userId: string, accountId: string, name: string }[] };
+    PartyInvitationsChanged: { eventSeq: number, invitations: { partyId: string, leaderId: string, leaderAccountId: string, expiresInMs: number, leaderName: string }[] };
+    NameGuild: { requestSeq: number, guildId: string, nameKeyHigh: string, nameKeyLow: string, admission: GuildAdmission, name: string, folded: string };
+    DescribeGuild: { requestSeq: number, guildId: string, admission: GuildAdmission, description: string };
+    DefineGuildRank: { requestSeq: number, guildId: string, rank: number, permissions: { permission: GuildPermission }[], name: string };
+    ChangeGuild: { requestSeq: number, guildId: string, accountId: string, action: GuildAction, rank: number, reason: string };
+    TransferGuildAsset: { requestSeq: number, guildId: string, amount: number, action: GuildAction, asset: string };
+    GuildRequestApplied: { requestSeq: number, eventSeq: number, guildId: string, revision: number };
+    GuildOfferChanged: { eventSeq: number, guildId: string, actorId: string, action: GuildAction, guildName: string };
+    GuildTransferEnded: { eventSeq: number, guildId: string, revision: number, code: RefusalCode };
+    GuildChanged: { guildId: string, revision: number, timeMs: number, position: number, actorId: string, accountId: string, amount: number, permissions: number, action: GuildAction, rank: number, text: string };
+    GuildStatesChanged: { guildId: string, members: { accountId: string, state: GuildMemberState }[] };
+    GuildMembership: { guildId: string, permissions: number, rank: number };
+    FindGuilds: { queryId: number, position: number, userId: string, nodeId: number, afterKey: string, afterGuildId: string, guildsMax: number, prefix: string };
+    GuildsFound: { queryId: number, position: number, afterKey: string, afterGuildId: string, guilds: { guildId: string, leaderId: string, createdMs: number, memberCount: number, admission: GuildAdmission, name: string, description: string }[] };
+    FindGuildRoster: { queryId: number, position: number, userId: string, nodeId: number, guildId: string, accountId: string, afterNumber: number, membersMax: number };
+    GuildRosterFound: { queryId: number, position: number, guildId: string, leaderId: string, createdMs: number, revision: number, afterNumber: number, memberCount: number, admission: GuildAdmission, ranks: { permissions: number, name: string }[], members: { accountId: string, joinedMs: number, seenMs: number, rank: number, state: GuildMemberState }[], name: string, description: string };
+    FindGuildOffers: { queryId: number, position: number, userId: string, nodeId: number, guildId: string, kind: GuildAction };
+    GuildOffersFound: { queryId: number, position: number, offers: { guildId: string, accountId: string, senderId: string, expiresMs: number }[] };
+    ReadGuildDocument: { callId: number, attempt: number, guildId: string, name: string };
+    ListGuildDocuments: { callId: number, attempt: number, guildId: string, afterName: string };
+    ReadGuildBalances: { callId: number, attempt: number, guildId: string };
+    WriteGuildDocument: { callId: number, attempt: number, guildId: string, writer: string, number: number, expectedVersion: number, isDeleted: boolean, name: string, contents: Uint8Array };
+    ReadGuildAudit: { callId: number, attempt: number, guildId: string, beforeNumber: number };
+    GuildAuditRead: { callId: number, beforeNumber: number, entries: { storedMs: number, change: Uint8Array }[] };
+    ChangeFriend: { callId: number, attempt: number, writer: string, number: number, accountId: string, action: FriendAction };
+    ListFriends: { callId: number, attempt: number };
+    FriendsListed: { callId: number, relations: { accountId: string, relation: FriendRelation }[] };
+    PresenceChanged: { accountId: string, instanceId: string, gameType: string, state: PresenceState };
+    SetStatus: { requestSeq: number, status: PresenceState };
+    StatusSet: { requestSeq: number, eventSeq: number };
+    FollowChat: { callId: number, attempt: number, key: string, kind: ChatKind, name: string };
+    UnfollowChat: { callId: number, attempt: number, channelId: string };
+    ChatFollowed: { callId: number, channelId: string };
+    SendChat: { callId: number, attempt: number, messageId: string, key: string, kind: ChatKind, name: string, text: string };
+    ReadChat: { callId: number, attempt: number, key: string, number: number, kind: ChatKind, isAscending: boolean, messagesMax: number, name: string };
+    MarkChatRead: { callId: number, attempt: number, number: number, kind: ChatKind };
+    ChatStored: { callId: number, number: number };
+    ChatRead: { callId: number, channelId: string, last: number, seen: number, reached: number, missed: number, hasMore: boolean, entries: { number: number, timeMs: number, accountId: string, userId: string, subject: string, kind: ChatEntryKind, text: string }[] };
+    ChatPosted: { channelId: string, number: number, timeMs: number, accountId: string, userId: string, subject: string, kind: ChatEntryKind, text: string };
+    ChatAdvanced: { channelId: string, number: number, isHidden: boolean };
+    ChatEnded: { channelId: string, code: RefusalCode };
+    ListLeaderboards: { callId: number, attempt: number };
+    LeaderboardsListed: { callId: number, boards: { board: string, startsMs: number, endsMs: number, season: number, total: number }[] };
+    ReadLeaderboard: { callId: number, attempt: number, board: string, season: number, entriesMax: number, view: LeaderboardView, cursor: string };
+    LeaderboardRead: { callId: number, startsMs: number, endsMs: number, season: number, total: number, entries: { accountId: string, value: string, timeMs: number, subValue: number, rank: number, name: string }[], next: string };
+    ReadProfiles: { callId: number, attempt: number, accounts: { accountId: string }[] };
+    FindProfile: { callId: number, attempt: number, name: string };
+    ProfilesRead: { callId: number, profiles: { accountId: string, createdMs: number, name: string }[] };
+    ReportMessage: { callId: number, attempt: number, channelId: string, number: number, reason: string };
+    MessageReported: { callId: number, reportId: string };
+    Outages: { isGameNodeSilent: boolean, isGamePaused: boolean, isStoreAway: boolean, isWorldAway: boolean };
+    Travel: { requestSeq: number, area: string, instanceId: string, joinData: Uint8Array };
+}
+
+export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {
+    CheckIn: [1, [4, [['sdkVersion', 0, 4, 'int']], [], []]],
+    SessionNodes: [2, [0, [], [['nodes', 65534, [12, [['nodeId', 0, 4, 'int'], ['tcpPort', 4, 4, 'int'], ['webSocketPort', 8, 4, 'int']], [], [['host', 65534, 1]]]], ['webSocketUrls', 65534, [4, [['nodeId', 0, 4, 'int']], [], [['url', 65534, 1]]]]], []]],
+    Login: [3, [8, [['clientId', 0, 8, 'id']], [], [['name', 256, 1]]]],
+    Resume: [4, [8, [['eventSeq', 0, 8, 'int']], [], [['key', 65534, 0]]]],
+    Welcome: [5, [63, [['userId', 0, 8, 'id'], ['keyExpiresMs', 8, 8, 'int'], ['requestSeq', 16, 8, 'int'], ['eventSeq', 24, 8, 'int'], ['instanceId', 32, 8, 'id'], ['heartbeatMs', 40, 4, 'int'], ['gameType', 44, 16, 'chars'], ['seat', 60, 1, 'uint'], ['seatsMax', 61, 1, 'uint'], ['resumed', 62, 1, 'bool']], [], [['key', 65534, 0]]]],
+    Refused: [6, [26, [['requestSeq', 0, 8, 'int'], ['queryId', 8, 8, 'int'], ['eventSeq', 16, 8, 'int'], ['code', 24, 2, RefusalCode]], [], [['sentence', 65534, 1]]]],
+    Closing: [7, [2, [['code', 0, 2, RefusalCode]], [], [['sentence', 65534, 1]]]],
+    Logout: [8, [16, [['clientNs', 0, 8, 'int'], ['inputSeq', 8, 8, 'int']], [], []]],
+    PlayerHeartbeat: [9, [8, [['clientNs', 0, 8, 'int']], [], []]],
+    SessionHeartbeat: [10, [16, [['clientNs', 0, 8, 'int'], ['serverMs', 8, 8, 'int']], [], []]],
+    Create: [11, [25, [['requestSeq', 0, 8, 'int'], ['gameType', 8, 16, 'chars'], ['seatsMax', 24, 1, 'uint']], [['attributes', 8, [17, [['name', 0, 8, 'word'], ['value', 8, 8, 'id'], ['kind', 16, 1, AttributeKind]], [], []]]], [['parameters', 512, 0], ['joinData', 256, 0]]]],
+    Join: [12, [16, [['requestSeq', 0, 8, 'int'], ['instanceId', 8, 8, 'id']], [], [['joinData', 256, 0]]]],
+    Leave: [13, [24, [['requestSeq', 0, 8, 'int'], ['instanceId', 8, 8, 'id'], ['inputSeq', 16, 8, 'int']], [], []]],
+    Find: [14, [25, [['queryId', 0, 8, 'int'], ['gameType', 8, 16, 'chars'], ['instancesMax', 24, 1, 'uint']], [['conditions', 6, [25, [['field', 0, 8, 'word'], ['low', 8, 8, 'id'], ['high', 16, 8, 'id'], ['test', 24, 1, ConditionTest]], [], []]]], []]],
+    Found: [15, [16, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int']], [['instances', 65534, [10, [['instanceId', 0, 8, 'id'], ['seatsTaken', 8, 1, 'uint'], ['seatsMax', 9, 1, 'uint']], [], []]]], []]],
+    DescribeUser: [16, [8, [['queryId', 0, 8, 'int']], [], []]],
+    UserDescribed: [17, [49, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['userId', 16, 8, 'id'], ['requestSeq', 24, 8, 'int'], ['eventSeq', 32, 8, 'int'], ['instanceId', 40, 8, 'id'], ['seat', 48, 1, 'uint']], [], []]],
+    SeatGranted: [18, [50, [['requestSeq', 0, 8, 'int'], ['eventSeq', 8, 8, 'int'], ['instanceId', 16, 8, 'id'], ['gameType', 24, 16, 'chars'], ['seat', 40, 1, 'uint'], ['seatsMax', 41, 1, 'uint'], ['code', 42, 8, 'word']], [], []]],
+    SeatClosed: [19, [25, [['requestSeq', 0, 8, 'int'], ['eventSeq', 8, 8, 'int'], ['instanceId', 16, 8, 'id'], ['reason', 24, 1, SeatReason]], [], [['text', 160, 1]]]],
+    Input: [21, [40, [['instanceId', 0, 8, 'id'], ['inputSeq', 8, 8, 'int'], ['ackedOutputSeq', 16, 8, 'int'], ['ackedStateSeq', 24, 8, 'int'], ['eventSeq', 32, 8, 'int']], [], [['payload', 4096, 0]]]],
+    Output: [22, [32, [['instanceId', 0, 8, 'id'], ['outputSeq', 8, 8, 'int'], ['ackedInputSeq', 16, 8, 'int'], ['tick', 24, 8, 'int']], [], [['payload', 4096, 0]]]],
+    OutputAck: [23, [32, [['instanceId', 0, 8, 'id'], ['outputSeq', 8, 8, 'int'], ['ackedStateSeq', 16, 8, 'int'], ['eventSeq', 24, 8, 'int']], [], []]],
+    Attached: [24, [40, [['instanceId', 0, 8, 'id'], ['ackedInputSeq', 8, 8, 'int'], ['ackedOutputSeq', 16, 8, 'int'], ['ackedStateSeq', 24, 8, 'int'], ['code', 32, 8, 'word']], [], []]],
+    EventAck: [25, [8, [['eventSeq', 0, 8, 'int']], [], []]],
+    State: [26, [41, [['instanceId', 0, 8, 'id'], ['stateSeq', 8, 8, 'int'], ['previousStateSeq', 16, 8, 'int'], ['ackedInputSeq', 24, 8, 'int'], ['tick', 32, 8, 'int'], ['key', 40, 1, 'uint']], [], [['payload', 4096, 0]]]],
+    Resync: [27, [16, [['eventSeq', 0, 8, 'int'], ['requestSeq', 8, 8, 'int']], [], []]],
+    MoveToNode: [59, [8, [['nodeId', 0, 4, 'int'], ['delayMs', 4, 4, 'int']], [], []]],
+    SubmitTicket: [210, [32, [['ticketId', 0, 8, 'id'], ['eventSeq', 8, 8, 'int'], ['createdMs', 16, 8, 'int'], ['proof', 24, 8, 'id']], [['queues', 4, [8, [['queue', 0, 8, 'word']], [], []]], ['party', 16, [8, [['userId', 0, 8, 'id']], [], []]]], [['attributes', 896, 0]]]],
+    TicketAttributes: [211, [0, [], [['attributes', 32, [1, [['kind', 0, 1, ValueKind]], [['values', 65534, [8, [['number', 0, 8, 'double']], [], [['text', 65534, 1]]]]], [['name', 65534, 1]]]]], [['joinData', 256, 0]]]],
+    CancelTicket: [212, [16, [['ticketId', 0, 8, 'id'], ['eventSeq', 8, 8, 'int']], [], []]],
+    AnswerMatch: [213, [9, [['matchId', 0, 8, 'id'], ['isAccepted', 8, 1, 'bool']], [], []]],
+    TicketStatus: [214, [55, [['ticketId', 0, 8, 'id'], ['createdMs', 8, 8, 'int'], ['proof', 16, 8, 'id'], ['matchId', 24, 8, 'id'], ['waitedMs', 32, 4, 'int'], ['expectedWaitMs', 36, 4, 'int'], ['answerWithinMs', 40, 4, 'int'], ['code', 44, 2, RefusalCode], ['state', 46, 1, TicketState], ['ticketEpoch', 47, 8, 'int']], [], [['detail', 160, 1]]]],
+    MatchFound: [215, [33, [['eventSeq', 0, 8, 'int'], ['matchId', 8, 8, 'id'], ['instanceId', 16, 8, 'id'], ['queue', 24, 8, 'word'], ['team', 32, 1, 'uint']], [], [['region', 32, 1]]]],
+    TicketEnded: [216, [18, [['eventSeq', 0, 8, 'int'], ['ticketId', 8, 8, 'id'], ['code', 16, 2, RefusalCode]], [], [['text', 160, 1]]]],
+    LoginAccount: [330, [11, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['kind', 9, 1, CredentialKind], ['mayCreate', 10, 1, 'bool']], [], [['name', 256, 1], ['subject', 254, 1], ['secret', 8192, 0]]]],
+    AccountAccepted: [331, [25, [['callId', 0, 8, 'int'], ['accountId', 8, 8, 'id'], ['tokenExpiresMs', 16, 8, 'int'], ['isCreated', 24, 1, 'bool']], [], [['name', 32, 1], ['token', 8192, 0]]]],
+    CallRefused: [342, [18, [['callId', 0, 8, 'int'], ['untilMs', 8, 8, 'int'], ['code', 16, 2, RefusalCode]], [], [['detail', 160, 1]]]],
+    DescribeAccount: [350, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], []]],
+    LinkCredential: [351, [10, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['kind', 9, 1, CredentialKind]], [], [['subject', 254, 1], ['secret', 8192, 0]]]],
+    UnlinkCredential: [352, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['credentialId', 9, 8, 'id']], [], []]],
+    ChangePassword: [353, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], [['oldPassword', 8192, 0], ['newPassword', 8192, 0]]]],
+    LogOutEverywhere: [354, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], []]],
+    DeleteAccount: [355, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], []]],
+    AccountDescribed: [356, [24, [['callId', 0, 8, 'int'], ['accountId', 8, 8, 'id'], ['createdMs', 16, 8, 'int']], [['credentials', 32, [9, [['credentialId', 0, 8, 'id'], ['kind', 8, 1, CredentialKind]], [], [['label', 254, 1]]]]], [['name', 32, 1]]]],
+    ReadDocument: [370, [29, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['owner', 9, 8, 'id'], ['collection', 17, 8, 'word'], ['start', 25, 4, 'int']], [], [['name', 48, 1]]]],
+    DocumentRead: [371, [20, [['callId', 0, 8, 'int'], ['version', 8, 8, 'int'], ['totalBytes', 16, 4, 'int']], [], [['part', 16384, 0]]]],
+    ListDocuments: [372, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['collection', 9, 8, 'word']], [], [['afterName', 48, 1]]]],
+    DocumentsListed: [373, [9, [['callId', 0, 8, 'int'], ['hasMore', 8, 1, 'bool']], [['documents', 65534, [12, [['version', 0, 8, 'int'], ['totalBytes', 8, 4, 'int']], [], [['name', 48, 1]]]]], []]],
+    ReadBalances: [374, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], []]],
+    BalancesRead: [375, [8, [['callId', 0, 8, 'int']], [['balances', 65534, [8, [['amount', 0, 8, 'int']], [], [['asset', 48, 1]]]]], []]],
+    WriteDocument: [376, [49, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['writer', 9, 8, 'id'], ['number', 17, 8, 'int'], ['collection', 25, 8, 'word'], ['expectedVersion', 33, 8, 'int'], ['totalBytes', 41, 4, 'int'], ['start', 45, 4, 'int']], [], [['name', 48, 1], ['part', 16384, 0]]]],
+    DeleteDocument: [377, [41, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['writer', 9, 8, 'id'], ['number', 17, 8, 'int'], ['collection', 25, 8, 'word'], ['expectedVersion', 33, 8, 'int']], [], [['name', 48, 1]]]],
+    DocumentWritten: [378, [16, [['callId', 0, 8, 'int'], ['version', 8, 8, 'int']], [], []]],
+    CreateRoom: [430, [29, [['requestSeq', 0, 8, 'int'], ['gameType', 8, 16, 'chars'], ['seatsMax', 24, 1, 'uint'], ['joinsExisting', 25, 1, 'bool'], ['isUnlisted', 26, 1, 'bool'], ['hasCode', 27, 1, 'bool'], ['isForParty', 28, 1, 'bool']], [['attributes', 8, [17, [['name', 0, 8, 'word'], ['value', 8, 8, 'id'], ['kind', 16, 1, AttributeKind]], [], []]]], [['parameters', 512, 0], ['joinData', 256, 0]]]],
+    JoinRoom: [431, [26, [['requestSeq', 0, 8, 'int'], ['instanceId', 8, 8, 'id'], ['code', 16, 8, 'word'], ['isSpectator', 24, 1, 'bool'], ['isForParty', 25, 1, 'bool']], [], [['joinData', 256, 0]]]],
+    FindRooms: [440, [54, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['userId', 16, 8, 'id'], ['nodeId', 24, 4, 'int'], ['afterInstanceId', 28, 8, 'id'], ['gameType', 36, 16, 'chars'], ['roomsMax', 52, 1, 'uint'], ['includesFull', 53, 1, 'bool']], [['conditions', 6, [25, [['field', 0, 8, 'word'], ['low', 8, 8, 'id'], ['high', 16, 8, 'id'], ['test', 24, 1, ConditionTest]], [], []]]], []]],
+    RoomsFound: [441, [17, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['hasMore', 16, 1, 'bool']], [['rooms', 65534, [0, [], [], [['room', 65534, 0]]]]], []]],
+    ListedRoom: [442, [16, [['instanceId', 0, 8, 'id'], ['spectators', 8, 2, 'uint'], ['spectatorsMax', 10, 2, 'uint'], ['seatsTaken', 12, 1, 'uint'], ['seatsMax', 13, 1, 'uint'], ['isLocked', 14, 1, 'bool'], ['isMatched', 15, 1, 'bool']], [['attributes', 8, [17, [['name', 0, 8, 'word'], ['value', 8, 8, 'id'], ['kind', 16, 1, AttributeKind]], [], []]], ['tags', 65534, [8, [['name', 0, 8, 'word']], [], []]]], [['label', 256, 0]]]],
+    WatchRooms: [443, [26, [['queryId', 0, 8, 'int'], ['gameType', 8, 16, 'chars'], ['roomsMax', 24, 1, 'uint'], ['includesFull', 25, 1, 'bool']], [['conditions', 6, [25, [['field', 0, 8, 'word'], ['low', 8, 8, 'id'], ['high', 16, 8, 'id'], ['test', 24, 1, ConditionTest]], [], []]]], []]],
+    UnwatchRooms: [444, [8, [['queryId', 0, 8, 'int']], [], []]],
+    RoomsChanged: [445, [10, [['queryId', 0, 8, 'int'], ['isReset', 8, 1, 'bool'], ['hasMore', 9, 1, 'bool']], [['removed', 65534, [8, [['instanceId', 0, 8, 'id']], [], []]], ['rooms', 65534, [0, [], [], [['room', 65534, 0]]]]], []]],
+    TicketRestored: [470, [32, [['ticketId', 0, 8, 'id'], ['eventSeq', 8, 8, 'int'], ['createdMs', 16, 8, 'int'], ['proof', 24, 8, 'id']], [['queues', 4, [8, [['queue', 0, 8, 'word']], [], []]], ['party', 16, [8, [['userId', 0, 8, 'id']], [], []]]], [['attributes', 896, 0]]]],
+    CreateParty: [500, [11, [['requestSeq', 0, 8, 'int'], ['sizeMax', 8, 1, 'uint'], ['isOpen', 9, 1, 'bool'], ['needsReady', 10, 1, 'bool']], [], []]],
+    InviteToParty: [501, [24, [['requestSeq', 0, 8, 'int'], ['userId', 8, 8, 'id'], ['accountId', 16, 8, 'id']], [], [['name', 32, 1]]]],
+    AnswerPartyInvitation: [502, [17, [['requestSeq', 0, 8, 'int'], ['partyId', 8, 8, 'id'], ['isAccepted', 16, 1, 'bool']], [], []]],
+    JoinParty: [503, [16, [['requestSeq', 0, 8, 'int'], ['code', 8, 8, 'word']], [], []]],
+    ChangeParty: [504, [17, [['requestSeq', 0, 8, 'int'], ['userId', 8, 8, 'id'], ['action', 16, 1, PartyAction]], [], []]],
+    ShareWithParty: [505, [8, [['requestSeq', 0, 8, 'int']], [], [['shared', 256, 0]]]],
+    SubmitPartyTicket: [506, [8, [['requestSeq', 0, 8, 'int']], [['queues', 4, [8, [['queue', 0, 8, 'word']], [], []]]], []]],
+    JoinRoomByFilter: [507, [24, [['requestSeq', 0, 8, 'int'], ['gameType', 8, 16, 'chars']], [['conditions', 6, [25, [['field', 0, 8, 'word'], ['low', 8, 8, 'id'], ['high', 16, 8, 'id'], ['test', 24, 1, ConditionTest]], [], []]]], [['joinData', 256, 0]]]],
+    PartyRequestApplied: [510, [16, [['requestSeq', 0, 8, 'int'], ['eventSeq', 8, 8, 'int']], [], []]],
+    PartyChanged: [511, [61, [['eventSeq', 0, 8, 'int'], ['partyId', 8, 8, 'id'], ['revision', 16, 8, 'int'], ['leaderId', 24, 8, 'id'], ['code', 32, 8, 'word'], ['ticketId', 40, 8, 'id'], ['userId', 48, 8, 'id'], ['refusal', 56, 2, RefusalCode], ['change', 58, 1, PartyChange], ['sizeMax', 59, 1, 'uint'], ['needsReady', 60, 1, 'bool']], [['members', 16, [10, [['userId', 0, 8, 'id'], ['isReady', 8, 1, 'bool'], ['isAway', 9, 1, 'bool']], [], []]], ['invited', 16, [8, [['userId', 0, 8, 'id']], [], []]], ['queues', 4, [8, [['queue', 0, 8, 'word']], [], []]]], [['shared', 256, 0]]]],
+    PartyMembersNamed: [512, [8, [['eventSeq', 0, 8, 'int']], [['members', 16, [16, [['userId', 0, 8, 'id'], ['accountId', 8, 8, 'id']], [], [['name', 32, 1]]]]], []]],
+    PartyInvitationsChanged: [513, [8, [['eventSeq', 0, 8, 'int']], [['invitations', 16, [28, [['partyId', 0, 8, 'id'], ['leaderId', 8, 8, 'id'], ['leaderAccountId', 16, 8, 'id'], ['expiresInMs', 24, 4, 'int']], [], [['leaderName', 32, 1]]]]], []]],
+    NameGuild: [530, [33, [['requestSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['nameKeyHigh', 16, 8, 'id'], ['nameKeyLow', 24, 8, 'id'], ['admission', 32, 1, GuildAdmission]], [], [['name', 256, 1], ['folded', 32, 1]]]],
+    DescribeGuild: [531, [17, [['requestSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['admission', 16, 1, GuildAdmission]], [], [['description', 128, 1]]]],
+    DefineGuildRank: [532, [17, [['requestSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['rank', 16, 1, 'uint']], [['permissions', 32, [1, [['permission', 0, 1, GuildPermission]], [], []]]], [['name', 128, 1]]]],
+    ChangeGuild: [533, [26, [['requestSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['accountId', 16, 8, 'id'], ['action', 24, 1, GuildAction], ['rank', 25, 1, 'uint']], [], [['reason', 128, 1]]]],
+    TransferGuildAsset: [534, [25, [['requestSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['amount', 16, 8, 'int'], ['action', 24, 1, GuildAction]], [], [['asset', 48, 1]]]],
+    GuildRequestApplied: [535, [32, [['requestSeq', 0, 8, 'int'], ['eventSeq', 8, 8, 'int'], ['guildId', 16, 8, 'id'], ['revision', 24, 8, 'int']], [], []]],
+    GuildOfferChanged: [536, [25, [['eventSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['actorId', 16, 8, 'id'], ['action', 24, 1, GuildAction]], [], [['guildName', 32, 1]]]],
+    GuildTransferEnded: [537, [26, [['eventSeq', 0, 8, 'int'], ['guildId', 8, 8, 'id'], ['revision', 16, 8, 'int'], ['code', 24, 2, RefusalCode]], [], []]],
+    GuildChanged: [539, [60, [['guildId', 0, 8, 'id'], ['revision', 8, 8, 'int'], ['timeMs', 16, 8, 'int'], ['position', 24, 8, 'int'], ['actorId', 32, 8, 'id'], ['accountId', 40, 8, 'id'], ['amount', 48, 8, 'int'], ['permissions', 56, 2, 'uint'], ['action', 58, 1, GuildAction], ['rank', 59, 1, 'uint']], [], [['text', 128, 1]]]],
+    GuildStatesChanged: [540, [8, [['guildId', 0, 8, 'id']], [['members', 65534, [9, [['accountId', 0, 8, 'id'], ['state', 8, 1, GuildMemberState]], [], []]]], []]],
+    GuildMembership: [542, [11, [['guildId', 0, 8, 'id'], ['permissions', 8, 2, 'uint'], ['rank', 10, 1, 'uint']], [], []]],
+    FindGuilds: [543, [45, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['userId', 16, 8, 'id'], ['nodeId', 24, 4, 'int'], ['afterKey', 28, 8, 'id'], ['afterGuildId', 36, 8, 'id'], ['guildsMax', 44, 1, 'uint']], [], [['prefix', 32, 1]]]],
+    GuildsFound: [544, [32, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['afterKey', 16, 8, 'id'], ['afterGuildId', 24, 8, 'id']], [['guilds', 65534, [27, [['guildId', 0, 8, 'id'], ['leaderId', 8, 8, 'id'], ['createdMs', 16, 8, 'int'], ['memberCount', 24, 2, 'uint'], ['admission', 26, 1, GuildAdmission]], [], [['name', 32, 1], ['description', 128, 1]]]]], []]],
+    FindGuildRoster: [545, [53, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['userId', 16, 8, 'id'], ['nodeId', 24, 4, 'int'], ['guildId', 28, 8, 'id'], ['accountId', 36, 8, 'id'], ['afterNumber', 44, 8, 'int'], ['membersMax', 52, 1, 'uint']], [], []]],
+    GuildRosterFound: [546, [59, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['guildId', 16, 8, 'id'], ['leaderId', 24, 8, 'id'], ['createdMs', 32, 8, 'int'], ['revision', 40, 8, 'int'], ['afterNumber', 48, 8, 'int'], ['memberCount', 56, 2, 'uint'], ['admission', 58, 1, GuildAdmission]], [['ranks', 65534, [2, [['permissions', 0, 2, 'uint']], [], [['name', 32, 1]]]], ['members', 65534, [26, [['accountId', 0, 8, 'id'], ['joinedMs', 8, 8, 'int'], ['seenMs', 16, 8, 'int'], ['rank', 24, 1, 'uint'], ['state', 25, 1, GuildMemberState]], [], []]]], [['name', 32, 1], ['description', 128, 1]]]],
+    FindGuildOffers: [547, [37, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int'], ['userId', 16, 8, 'id'], ['nodeId', 24, 4, 'int'], ['guildId', 28, 8, 'id'], ['kind', 36, 1, GuildAction]], [], []]],
+    GuildOffersFound: [548, [16, [['queryId', 0, 8, 'int'], ['position', 8, 8, 'int']], [['offers', 65534, [32, [['guildId', 0, 8, 'id'], ['accountId', 8, 8, 'id'], ['senderId', 16, 8, 'id'], ['expiresMs', 24, 8, 'int']], [], []]]], []]],
+    ReadGuildDocument: [549, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['guildId', 9, 8, 'id']], [], [['name', 48, 1]]]],
+    ListGuildDocuments: [550, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['guildId', 9, 8, 'id']], [], [['afterName', 48, 1]]]],
+    ReadGuildBalances: [551, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['guildId', 9, 8, 'id']], [], []]],
+    WriteGuildDocument: [552, [42, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['guildId', 9, 8, 'id'], ['writer', 17, 8, 'id'], ['number', 25, 8, 'int'], ['expectedVersion', 33, 8, 'int'], ['isDeleted', 41, 1, 'bool']], [], [['name', 48, 1], ['contents', 4096, 0]]]],
+    ReadGuildAudit: [553, [25, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['guildId', 9, 8, 'id'], ['beforeNumber', 17, 8, 'int']], [], []]],
+    GuildAuditRead: [554, [16, [['callId', 0, 8, 'int'], ['beforeNumber', 8, 8, 'int']], [['entries', 65534, [8, [['storedMs', 0, 8, 'int']], [], [['change', 65534, 0]]]]], []]],
+    ChangeFriend: [580, [34, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['writer', 9, 8, 'id'], ['number', 17, 8, 'int'], ['accountId', 25, 8, 'id'], ['action', 33, 1, FriendAction]], [], []]],
+    ListFriends: [581, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], []]],
+    FriendsListed: [582, [8, [['callId', 0, 8, 'int']], [['relations', 65534, [9, [['accountId', 0, 8, 'id'], ['relation', 8, 1, FriendRelation]], [], []]]], []]],
+    PresenceChanged: [583, [33, [['accountId', 0, 8, 'id'], ['instanceId', 8, 8, 'id'], ['gameType', 16, 16, 'chars'], ['state', 32, 1, PresenceState]], [], []]],
+    SetStatus: [584, [9, [['requestSeq', 0, 8, 'int'], ['status', 8, 1, PresenceState]], [], []]],
+    StatusSet: [585, [16, [['requestSeq', 0, 8, 'int'], ['eventSeq', 8, 8, 'int']], [], []]],
+    FollowChat: [610, [18, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['key', 9, 8, 'id'], ['kind', 17, 1, ChatKind]], [], [['name', 256, 1]]]],
+    UnfollowChat: [611, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['channelId', 9, 8, 'id']], [], []]],
+    ChatFollowed: [612, [16, [['callId', 0, 8, 'int'], ['channelId', 8, 8, 'id']], [], []]],
+    SendChat: [613, [26, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['messageId', 9, 8, 'id'], ['key', 17, 8, 'id'], ['kind', 25, 1, ChatKind]], [], [['name', 256, 1], ['text', 500, 1]]]],
+    ReadChat: [614, [28, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['key', 9, 8, 'id'], ['number', 17, 8, 'int'], ['kind', 25, 1, ChatKind], ['isAscending', 26, 1, 'bool'], ['messagesMax', 27, 1, 'uint']], [], [['name', 256, 1]]]],
+    MarkChatRead: [615, [18, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['number', 9, 8, 'int'], ['kind', 17, 1, ChatKind]], [], []]],
+    ChatStored: [616, [16, [['callId', 0, 8, 'int'], ['number', 8, 8, 'int']], [], []]],
+    ChatRead: [617, [49, [['callId', 0, 8, 'int'], ['channelId', 8, 8, 'id'], ['last', 16, 8, 'int'], ['seen', 24, 8, 'int'], ['reached', 32, 8, 'int'], ['missed', 40, 8, 'int'], ['hasMore', 48, 1, 'bool']], [['entries', 65534, [41, [['number', 0, 8, 'int'], ['timeMs', 8, 8, 'int'], ['accountId', 16, 8, 'id'], ['userId', 24, 8, 'id'], ['subject', 32, 8, 'id'], ['kind', 40, 1, ChatEntryKind]], [], [['text', 2000, 1]]]]], []]],
+    ChatPosted: [618, [49, [['channelId', 0, 8, 'id'], ['number', 8, 8, 'int'], ['timeMs', 16, 8, 'int'], ['accountId', 24, 8, 'id'], ['userId', 32, 8, 'id'], ['subject', 40, 8, 'id'], ['kind', 48, 1, ChatEntryKind]], [], [['text', 2000, 1]]]],
+    ChatAdvanced: [619, [17, [['channelId', 0, 8, 'id'], ['number', 8, 8, 'int'], ['isHidden', 16, 1, 'bool']], [], []]],
+    ChatEnded: [620, [10, [['channelId', 0, 8, 'id'], ['code', 8, 2, RefusalCode]], [], []]],
+    ListLeaderboards: [662, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], []]],
+    LeaderboardsListed: [663, [8, [['callId', 0, 8, 'int']], [['boards', 65534, [32, [['board', 0, 8, 'word'], ['startsMs', 8, 8, 'int'], ['endsMs', 16, 8, 'int'], ['season', 24, 4, 'int'], ['total', 28, 4, 'int']], [], []]]], []]],
+    ReadLeaderboard: [664, [23, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['board', 9, 8, 'word'], ['season', 17, 4, 'int'], ['entriesMax', 21, 1, 'uint'], ['view', 22, 1, LeaderboardView]], [], [['cursor', 64, 1]]]],
+    LeaderboardRead: [665, [32, [['callId', 0, 8, 'int'], ['startsMs', 8, 8, 'int'], ['endsMs', 16, 8, 'int'], ['season', 24, 4, 'int'], ['total', 28, 4, 'int']], [['entries', 65534, [32, [['accountId', 0, 8, 'id'], ['value', 8, 8, 'id'], ['timeMs', 16, 8, 'int'], ['subValue', 24, 4, 'int'], ['rank', 28, 4, 'int']], [], [['name', 32, 1]]]]], [['next', 64, 1]]]],
+    ReadProfiles: [710, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [['accounts', 200, [8, [['accountId', 0, 8, 'id']], [], []]]], []]],
+    FindProfile: [711, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], [['name', 32, 1]]]],
+    ProfilesRead: [712, [8, [['callId', 0, 8, 'int']], [['profiles', 200, [16, [['accountId', 0, 8, 'id'], ['createdMs', 8, 8, 'int']], [], [['name', 32, 1]]]]], []]],
+    ReportMessage: [726, [25, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['channelId', 9, 8, 'id'], ['number', 17, 8, 'int']], [], [['reason', 160, 1]]]],
+    MessageReported: [727, [16, [['callId', 0, 8, 'int'], ['reportId', 8, 8, 'id']], [], []]],
+    Outages: [752, [4, [['isGameNodeSilent', 0, 1, 'bool'], ['isGamePaused', 1, 1, 'bool'], ['isStoreAway', 2, 1, 'bool'], ['isWorldAway', 3, 1, 'bool']], [], []]],
+    Travel: [782, [24, [['requestSeq', 0, 8, 'int'], ['area', 8, 8, 'word'], ['instanceId', 16, 8, 'id']], [], [['joinData', 256, 0]]]],
+};

@@ -1,0 +1,83 @@
+// Requests to the master. They are sent in order, and again with the same number, so that each is applied once.
+
+import type { Message, Name, Values } from './codec.js';
+import { Deferred, Refusal, type Code } from './refusal.js';
+
+const SENT_MAX = 8;
+
+/** After such a refusal by the session node, only the same request again shows what the master has decided. */
+const UNDECIDED_CODES: Code[] = ['MASTER_UNAVAILABLE', 'REQUEST_PENDING', 'REQUESTS_TOO_MANY'];
+
+interface Request {
+    name: Name;
+    values: object;
+    requestSeq: number;
+    isSent: boolean;
+    reply: Deferred<Message>;
+}
+
+export class Requests {
+    /** Oldest first. Each gets its number when it is first sent. */
+    #pending: Request[] = [];
+    #lastSeq = 0;
+
+    /** @param transmit sends a request, or returns false to delay it. */
+    constructor(private readonly transmit: (name: Name, values: Values<Name>) => boolean) {}
+
+    get isAllSent(): boolean {
+        return this.#pending.every(({ isSent }) => isSent);
+    }
+
+    add(name: Name, values: object): Promise<Message> {
+        const reply = new Deferred<Message>();
+        this.#pending.push({ name, values, requestSeq: 0, isSent: false, reply });
+        this.send();
+        return reply.promise;
+    }
+
+    /** Sends the requests that are due. One that must wait delays the later ones. */
+    send(): void {
+        for (const request of this.#pending.slice(0, SENT_MAX).filter(({ isSent }) => !isSent)) {
+            const requestSeq = request.requestSeq || this.#lastSeq + 1;
+            if (!this.transmit(request.name, { ...request.values, requestSeq })) {
+                return;
+            }
+            this.#lastSeq = Math.max(this.#lastSeq, requestSeq);
+            Object.assign(request, { requestSeq, isSent: true });
+        }
+    }
+
+    /** The replies to the requests that the master has applied follow. */
+    onWelcome(appliedSeq: number): void {
+        this.#lastSeq = Math.max(this.#lastSeq, appliedSeq);
+        this.#pending.forEach(it => it.isSent = it.requestSeq > 0 && it.requestSeq <= appliedSeq);
+    }
+
+    onReply(reply: Message & { requestSeq: number, eventSeq: number }): void {
+        const request = this.#pending.find(({ requestSeq }) => requestSeq > 0 && requestSeq === reply.requestSeq);
+        if (request && reply.message === 'Refused' && !reply.eventSeq && UNDECIDED_CODES.includes(reply.code)) {
+            request.isSent = false;
+        } else if (request) {
+            this.#pending = this.#pending.filter(it => it !== request);
+            if (reply.message === 'Refused') {
+                request.reply.reject(new Refusal(reply.code, reply.sentence));
+            } else {
+                request.reply.resolve(reply);
+            }
+            this.send();
+        }
+    }
+
+    /** Ends the requests whose replies a full mailbox has dropped. */
+    onResync(appliedSeq: number): void {
+        const isLost = ({ requestSeq }: Request): boolean => requestSeq > 0 && requestSeq <= appliedSeq;
+        const refusal = new Refusal('REPLY_LOST', 'The request was applied, but its reply is lost');
+        this.#pending.filter(isLost).forEach(({ reply }) => reply.reject(refusal));
+        this.#pending = this.#pending.filter(it => !isLost(it));
+    }
+
+    onUserGone(refusal: Refusal): void {
+        this.#lastSeq = 0;
+        this.#pending.splice(0).forEach(({ reply }) => reply.reject(refusal));
+    }
+}

@@ -1,0 +1,144 @@
+// Lists of rooms, which are read once or watched.
+
+import { isTemporary } from './calls.js';
+import { decode, textOf, type Message, type Values } from './codec.js';
+import { Emitter } from './emitter.js';
+import { keywordOf, wordOf } from './keyword.js';
+import { Refusal } from './refusal.js';
+import type { Game } from './room.js';
+import type { Session } from './session.js';
+
+const ROOMS_MAX = 100;
+
+export interface RoomFilter {
+    /** A word, an integer, or a range with both ends. */
+    attributes?: Record<string, string | number | [number, number]>;
+    tags?: string[];
+}
+
+export interface ListOptions extends RoomFilter {
+    /** Also rooms that only spectators can enter. */
+    includesFull?: boolean;
+
+    /** 1 to 100. */
+    roomsMax?: number;
+}
+
+export interface ListedRoom {
+    id: string;
+    seatsTaken: number;
+    seatsMax: number;
+    spectators: number;
+    spectatorsMax: number;
+    isLocked: boolean;
+    isMatched: boolean;
+    attributes: Record<string, string | number>;
+    tags: string[];
+    label: string;
+    labelBytes: Uint8Array;
+}
+
+export function nameOf(game: Game<unknown, unknown, unknown>): string {
+    return typeof game === 'string' ? game : game.name;
+}
+
+export function conditionsOf({ attributes = {}, tags = [] }: RoomFilter): Values<'FindRooms'>['conditions'] {
+    return [...Object.entries(attributes).map(([field, value]) => {
+        const [low, high] = Array.isArray(value) ? value.map(String) : [String(value), String(value)];
+        return typeof value === 'string' ? { field, test: 'EQUAL' as const, low: String(keywordOf(value)) } :
+            { field, test: 'RANGE' as const, low, high };
+    }), ...tags.map(field => ({ field, test: 'TAGGED' as const }))];
+}
+
+function roomOf({ room }: { room: Uint8Array }): ListedRoom {
+    const listed = decode(room) as Message<'ListedRoom'>;
+    const { seatsTaken, seatsMax, spectators, spectatorsMax, isLocked, isMatched } = listed;
+    return {
+        id: listed.instanceId, seatsTaken, seatsMax, spectators, spectatorsMax, isLocked, isMatched,
+        attributes: Object.fromEntries(listed.attributes.map(({ name, value, kind }) =>
+            [name, kind === 'KEYWORD' ? wordOf(BigInt(value)) : Number(value)])),
+        tags: listed.tags.map(({ name }) => name),
+        label: textOf(listed.label),
+        labelBytes: listed.label
+    };
+}
+
+/** A list that the session node keeps up to date. It outlives connections. */
+export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [refusal: Refusal] }> {
+    /** Oldest first; empty before the first change. */
+    rooms: ListedRoom[] = [];
+
+    readonly #byId = new Map<string, ListedRoom>();
+    readonly #stops: (() => void)[];
+    #isSubscribed = false;
+
+    /** @internal */
+    constructor(session: Session, values: Values<'WatchRooms'>) {
+        super();
+        const queryId = session.nextId();
+        const subscribe = (): void => {
+            this.#isSubscribed = false;
+            session.send('WatchRooms', { ...values, queryId });
+        };
+        subscribe();
+        this.#stops = [
+            session.on('Welcome', subscribe),
+            session.on('second', () => this.#isSubscribed || subscribe()),
+            session.on('RoomsChanged', change => change.queryId === queryId && this.#onChanged(change)),
+            session.on('Refused', refused => refused.queryId === queryId && this.#onRefused(refused)),
+            () => session.send('UnwatchRooms', { queryId })];
+    }
+
+    close(): void {
+        this.#stops.splice(0).forEach(stop => stop());
+    }
+
+    #onChanged({ isReset, hasMore, removed, rooms }: Message<'RoomsChanged'>): void {
+        this.#isSubscribed = true;
+        if (isReset) {
+            this.#byId.clear();
+        }
+        removed.forEach(({ instanceId }) => this.#byId.delete(instanceId));
+        rooms.map(roomOf).forEach(room => this.#byId.set(room.id, room));
+        if (!hasMore) {
+            this.rooms = [...this.#byId.values()].sort((a, b) => Number(BigInt(a.id) - BigInt(b.id)));
+            this.emit('change', this.rooms);
+        }
+    }
+
+    #onRefused(refused: Message<'Refused'>): void {
+        this.#isSubscribed = false;
+        if (!isTemporary(refused)) {
+            this.close();
+            this.emit('error', new Refusal(refused.code, refused.sentence));
+        }
+    }
+}
+
+/** The rooms of one game. */
+export class RoomList {
+    /** @internal */
+    constructor(private readonly session: Session, private readonly gameType: string) {}
+
+    /** Reads the list once, oldest first. */
+    async find(options: ListOptions = {}): Promise<ListedRoom[]> {
+        const values = this.#valuesOf(options);
+        const rooms: ListedRoom[] = [];
+        for (let hasMore = true; hasMore && rooms.length < values.roomsMax;) {
+            const rest = { roomsMax: values.roomsMax - rooms.length, afterInstanceId: rooms.at(-1)?.id };
+            const page = await this.session.call('FindRooms', { ...values, ...rest }, 'RoomsFound');
+            rooms.push(...page.rooms.map(roomOf));
+            hasMore = page.hasMore && page.rooms.length > 0;
+        }
+        return rooms;
+    }
+
+    watch(options: ListOptions = {}): RoomWatch {
+        return new RoomWatch(this.session, this.#valuesOf(options));
+    }
+
+    #valuesOf(options: ListOptions): Values<'WatchRooms'> & { roomsMax: number } {
+        const { includesFull, roomsMax = ROOMS_MAX } = options;
+        return { gameType: this.gameType, includesFull, roomsMax, conditions: conditionsOf(options) };
+    }
+}

@@ -1,0 +1,321 @@
+// The user of a player, over one connection after another. No request, input or output is lost or applied twice.
+
+import { Calls, isTemporary } from './calls.js';
+import { encode, type Message, type Name, type Values } from './codec.js';
+import { Connection } from './connection.js';
+import { Emitter } from './emitter.js';
+import { randomId, type Login } from './login.js';
+import { Deferred, Refusal, type Code } from './refusal.js';
+import { Requests } from './requests.js';
+import { Seat } from './seat.js';
+
+/** A reconnect would not help, would undo a decision, or would disconnect another connection of the user. */
+const FINAL_CODES = /^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/;
+
+/** The first login gives up after so many attempts for each address. Later ones never do. */
+const FIRST_ATTEMPTS = 4;
+const POLL_MS = 100;
+const POLLS_PER_SECOND = 1_000 / POLL_MS;
+const LOGOUT_MS = 10_000;
+
+export type ConnectionState = 'online' | 'reconnecting' | 'closed';
+
+/** The facets get each new message by its name. `userGone` precedes the closing, and a new user of the player. */
+type SessionEvents = { [N in Name]: [Message<N>] } & {
+    connection: [ConnectionState, Refusal | undefined],
+    seat: [Seat],
+    second: [],
+    userGone: [Refusal]
+};
+
+export class Session extends Emitter<SessionEvents> {
+    state: ConnectionState = 'reconnecting';
+    userId = '0';
+    seat?: Seat;
+
+    readonly connection: Connection;
+    readonly welcomed = new Deferred<void>();
+    readonly ended = new Deferred<Refusal>();
+
+    /** Keeps the writes of this client apart from those of other clients. */
+    readonly #writer = randomId();
+    readonly #requests = new Requests((name, values) => this.#transmit(name, values));
+    readonly #calls = new Calls((name, values) => this.#transmit(name, values));
+    readonly #timer: ReturnType<typeof setInterval>;
+    #lastWrite = 0;
+    #polls = 0;
+
+    /** The last event that was received. */
+    #eventSeq = 0;
+
+    /** The last event in the Welcome from which the seat was taken. Events up to it do not change the seat. */
+    #restoredSeq = 0;
+    #isSeatUnknown = true;
+    #logout?: { isSent: boolean, untilMs: number };
+
+    constructor(urls: string[], Socket: typeof WebSocket, readonly login: Login) {
+        super();
+        this.connection = new Connection(urls, Socket, {
+            onOpen: () => void this.#enter(),
+            onMessage: message => this.#receive(message),
+            onLoss: (code, sentence) => this.#onLoss(code, sentence)
+        });
+        this.connection.connect();
+        this.#timer = setInterval(() => this.#poll(), POLL_MS);
+    }
+
+    /** The last event whose effect the player has. */
+    get eventSeq(): number {
+        return Math.max(this.#eventSeq, this.#restoredSeq);
+    }
+
+    send<N extends Name>(name: N, values: Values<N>): void {
+        this.connection.send(name, values);
+    }
+
+    /** Sends a request, which the master applies once. */
+    async request<N extends Name, R extends Name = Name>(name: N, values: Values<N>): Promise<Message<R>> {
+        this.#check(name, [values]);
+        return await this.#requests.add(name, values) as unknown as Message<R>;
+    }
+
+    /** Sends a call or a query, which changes nothing or may be applied twice. */
+    async call<N extends Name, R extends Name>(name: N, values: Values<N>, reply: R): Promise<Message<R>> {
+        this.#check(name, [values]);
+        return as(reply, await this.#calls.add(name, [values], false));
+    }
+
+    /** Sends a write in one or more parts, which is applied once, after the earlier writes. */
+    async write<N extends Name, R extends Name>(name: N, parts: Values<N>[], reply: R): Promise<Message<R>> {
+        this.#check(name, parts);
+        if (!this.login.accountId) {
+            throw new Refusal('ACCOUNT_REQUIRED');
+        }
+        const id = { writer: this.#writer, number: ++this.#lastWrite };
+        return as(reply, await this.#calls.add(name, parts.map(part => ({ ...part, ...id })), true));
+    }
+
+    nextId(): number {
+        return this.#calls.nextId();
+    }
+
+    /** Drops the connection as a failing network would. */
+    interrupt(): void {
+        if (this.connection.isAttached) {
+            this.#onLoss('NONE', 'The connection was interrupted');
+        }
+    }
+
+    logout(): void {
+        this.#logout ??= { isSent: false, untilMs: performance.now() + LOGOUT_MS };
+        if (this.seat) {
+            this.seat.isLeaving = true;
+        }
+        this.#poll();
+    }
+
+    end(code: Code, sentence: string): void {
+        if (this.state !== 'closed') {
+            const refusal = new Refusal(code, sentence);
+            this.state = 'closed';
+            clearInterval(this.#timer);
+            this.connection.close();
+            this.#calls.onClosed(refusal);
+            this.#forgetUser(refusal);
+            this.welcomed.reject(refusal);
+            this.ended.resolve(refusal);
+            this.emit('connection', 'closed', refusal);
+        }
+    }
+
+    /** Wrong values throw here, and not when the message is due. */
+    #check<N extends Name>(name: N, parts: Values<N>[]): void {
+        if (this.state === 'closed' || this.#logout) {
+            throw new Refusal('NOT_LOGGED_IN');
+        }
+        parts.forEach(values => encode(name, values));
+    }
+
+    async #enter(): Promise<void> {
+        const attempt = this.connection.failures;
+        try {
+            const frame = await this.login.frame(this.#eventSeq, this.#calls.nextId());
+            if (attempt === this.connection.failures && !this.connection.isAttached) {
+                this.connection.enter(frame);
+            }
+        } catch (error) {
+            this.welcomed.reject(error);
+            this.#onLoss(this.userId === '0' ? 'LOGGED_OUT' : 'CONNECTION_FAILED', String(error));
+        }
+    }
+
+    /** A message that closes the seat follows its inputs, and names the last one. */
+    #transmit(name: Name, values: Values<Name>): boolean {
+        const seat = name === 'Logout' || name === 'Leave' && this.seat?.isLeaving ? this.seat : undefined;
+        if (!this.connection.isAttached || seat?.flush() === false) {
+            return false;
+        }
+        this.connection.send(name, seat ? { ...values, inputSeq: seat.inputSeq } : values);
+        return true;
+    }
+
+    #poll(): void {
+        this.seat?.poll();
+        this.#requests.send();
+        this.#calls.send();
+        if (++this.#polls % POLLS_PER_SECOND === 0) {
+            const { call } = this.login;
+            if (call) {
+                call.attempt = (call.attempt ?? 0) + 1 & 0x7F;
+                this.connection.enter(encode('LoginAccount', call));
+            }
+            this.emit('second');
+        }
+        if (this.#logout && performance.now() > this.#logout.untilMs) {
+            this.end('LOGGED_OUT', 'No session node has confirmed the logout');
+        } else if (this.#logout && !this.#logout.isSent && this.#requests.isAllSent) {
+            this.#logout.isSent = this.#transmit('Logout', {});
+        }
+    }
+
+    #receive(message: Message): void {
+        const isEvent = 'eventSeq' in message && message.eventSeq > 0 &&
+            message.message !== 'Welcome' && message.message !== 'TicketRestored';
+        if (isEvent) {
+            const isNew = message.eventSeq > this.#eventSeq;
+            this.#eventSeq = Math.max(this.#eventSeq, message.eventSeq);
+            this.send('EventAck', { eventSeq: this.#eventSeq });
+            if (!isNew) {
+                return;
+            }
+        }
+        this.#apply(message);
+        (this.emit as (name: Name, message: Message) => void)(message.message, message);
+        if ('requestSeq' in message && message.message !== 'Welcome' && message.message !== 'Resync' &&
+            'eventSeq' in message) {
+            this.#requests.onReply(message);
+        }
+        const id = 'callId' in message ? message.callId : 'queryId' in message ? message.queryId : 0;
+        if (id > 0) {
+            this.#calls.onReply(id, message);
+        }
+    }
+
+    #apply(message: Message): void {
+        switch (message.message) {
+            case 'Welcome': return this.#onWelcome(message);
+            case 'Resync': return this.#onResync(message);
+            case 'Closing': return this.#onLoss(message.code, message.sentence);
+            case 'Refused':
+                return this.connection.isAttached ? undefined : this.#onLoss(message.code, message.sentence);
+            case 'AccountAccepted': return this.login.onAccepted(message);
+            case 'CallRefused': return this.#onCallRefused(message);
+            case 'SeatGranted': return message.eventSeq > this.#restoredSeq ? this.#take(message) : undefined;
+            case 'SeatClosed': return message.eventSeq > this.#restoredSeq ? this.#closeSeat(message) : undefined;
+            case 'Attached':
+            case 'Output':
+            case 'State': return message.instanceId === this.seat?.instanceId ? this.seat.onPacket(message) : undefined;
+        }
+    }
+
+    #onWelcome(welcome: Message<'Welcome'>): void {
+        if (this.userId !== '0' && welcome.userId !== this.userId) {
+            this.#forgetUser(new Refusal('USER_UNKNOWN', 'The player was disconnected for longer than the grace time'));
+        }
+        this.userId = welcome.userId;
+        this.login.onWelcome(welcome);
+        if (this.#isSeatUnknown) {
+            this.#isSeatUnknown = false;
+            this.#restoredSeq = welcome.eventSeq;
+            if (welcome.instanceId !== this.seat?.instanceId || welcome.seat !== this.seat.index) {
+                this.#take(welcome);
+            }
+        }
+        if (this.#logout) {
+            this.#logout.isSent = false;
+        }
+        this.#requests.onWelcome(welcome.requestSeq);
+        this.#calls.onWelcome();
+        this.seat?.onWelcome();
+        this.state = 'online';
+        this.#poll();
+        this.welcomed.resolve();
+        this.emit('connection', 'online', undefined);
+    }
+
+    #take(grant: Message<'SeatGranted' | 'Welcome'>): void {
+        this.#dropSeat();
+        if (grant.instanceId !== '0') {
+            this.seat = new Seat(this, grant);
+            this.emit('seat', this.seat);
+        }
+    }
+
+    #closeSeat(closed: Message<'SeatClosed'>): void {
+        const { seat } = this;
+        if (seat?.instanceId === closed.instanceId) {
+            this.seat = undefined;
+            seat.isLeaving = true;
+            seat.emit('closed', closed);
+        }
+    }
+
+    #dropSeat(): void {
+        const instanceId = this.seat?.instanceId ?? '';
+        this.#closeSeat(
+            { message: 'SeatClosed', requestSeq: 0, eventSeq: 0, instanceId, reason: 'USER_GONE', text: '' });
+    }
+
+    #forgetUser(refusal: Refusal): void {
+        this.#dropSeat();
+        this.#isSeatUnknown = true;
+        this.#eventSeq = 0;
+        this.#requests.onUserGone(refusal);
+        this.emit('userGone', refusal);
+    }
+
+    /** The master has dropped messages. The Welcome of a new connection has the seat. */
+    #onResync({ requestSeq, eventSeq }: Message<'Resync'>): void {
+        this.#requests.onResync(requestSeq);
+        if (eventSeq > this.#restoredSeq) {
+            this.#isSeatUnknown = true;
+            this.interrupt();
+        }
+    }
+
+    /** An application that waits for its first login learns of an outage; a later login outlasts it. */
+    #onCallRefused(refusal: Message<'CallRefused'>): void {
+        if (refusal.callId !== this.login.call?.callId || isTemporary(refusal) ||
+            refusal.code === 'ACCOUNTS_AWAY' && this.userId !== '0') {
+            return;
+        }
+        if (refusal.code === 'TOKEN_EXPIRED' && this.login.dropToken()) {
+            void this.#enter();
+        } else {
+            this.end(refusal.code, refusal.detail);
+        }
+    }
+
+    #onLoss(code: Code, sentence: string): void {
+        const { connection } = this;
+        this.login.onLoss(code);
+        const isRefusedKey = code === 'KICKED' && this.userId === '0' && connection.failures === 0;
+        if (FINAL_CODES.test(code) && !isRefusedKey || this.#logout && !this.login.hasKey ||
+            this.userId === '0' && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
+            this.end(code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);
+        } else {
+            connection.reconnect(code);
+            if (this.state === 'online') {
+                this.state = 'reconnecting';
+                this.emit('connection', 'reconnecting', new Refusal(code, sentence));
+            }
+        }
+    }
+}
+
+function as<R extends Name>(name: R, reply: Message): Message<R> {
+    if (reply.message !== name) {
+        throw new Refusal('FRAME_MALFORMED', `The reply is ${reply.message} instead of ${name}`);
+    }
+    return reply as unknown as Message<R>;
+}

@@ -1,0 +1,103 @@
+import { bytesOf, concat, textOf, type Bytes, type Message } from './codec.js';
+import type { Messages } from './generated/protocol.js';
+import { Refusal } from './refusal.js';
+import type { Session } from './session.js';
+
+/** The expected version of a document that must not exist yet. */
+export const ABSENT = 0;
+
+/** The expected version that always fits. */
+export const ANY_VERSION = -1;
+
+const PART_BYTES = 4_096;
+
+export interface StoredDocument {
+    version: number;
+    bytes: Uint8Array;
+    text: string;
+}
+
+export type ListedDocument = Messages['DocumentsListed']['documents'][0];
+
+export interface Rating {
+    mean: number;
+    deviation: number;
+    volatility: number;
+    games: number;
+}
+
+export function balancesOf({ balances }: Message<'BalancesRead'>): Map<string, number> {
+    return new Map(balances.map(({ asset, amount }) => [asset, amount]));
+}
+
+/** Reads a document part by part, and starts again if the document changes in between. */
+export async function readDocument(readPart: (start: number) => Promise<Message<'DocumentRead'>>):
+    Promise<StoredDocument | undefined> {
+    try {
+        for (let bytes: Uint8Array = new Uint8Array(0), version = 0; ;) {
+            const reply = await readPart(bytes.length);
+            bytes = bytes.length > 0 && reply.version !== version ? new Uint8Array(0) : concat([bytes, reply.part]);
+            version = reply.version;
+            if (bytes.length >= reply.totalBytes) {
+                return { version, bytes, text: textOf(bytes) };
+            }
+        }
+    } catch (error) {
+        if (error instanceof Refusal && error.code === 'DOCUMENT_UNKNOWN') {
+            return undefined;
+        }
+        throw error;
+    }
+}
+
+export async function listDocuments(readPage: (afterName?: string) => Promise<Message<'DocumentsListed'>>):
+    Promise<ListedDocument[]> {
+    const documents: ListedDocument[] = [];
+    for (let hasMore = true; hasMore;) {
+        const page = await readPage(documents.at(-1)?.name);
+        documents.push(...page.documents);
+        hasMore = page.hasMore;
+    }
+    return documents;
+}
+
+/** The documents and balances of the account. docs/store.md says which collections a player may read and write. */
+export class Store {
+    /** @internal */
+    constructor(private readonly session: Session) {}
+
+    async balances(): Promise<Map<string, number>> {
+        return balancesOf(await this.session.call('ReadBalances', {}, 'BalancesRead'));
+    }
+
+    /** Returns undefined if there is no such document. @param owner another account, for a public collection. */
+    read(collection: string, name: string, owner?: string): Promise<StoredDocument | undefined> {
+        return readDocument(start =>
+            this.session.call('ReadDocument', { collection, name, owner, start }, 'DocumentRead'));
+    }
+
+    list(collection: string): Promise<ListedDocument[]> {
+        return listDocuments(afterName =>
+            this.session.call('ListDocuments', { collection, afterName }, 'DocumentsListed'));
+    }
+
+    /** Returns the new version. A write is applied once, and waits while the store is away. */
+    async write(collection: string, name: string, contents: Bytes, expectedVersion = ANY_VERSION): Promise<number> {
+        const bytes = bytesOf(contents);
+        const parts = Array.from({ length: Math.max(1, Math.ceil(bytes.length / PART_BYTES)) }, (_, i) => ({
+            collection, name, expectedVersion, totalBytes: bytes.length,
+            start: i * PART_BYTES, part: bytes.slice(i * PART_BYTES, (i + 1) * PART_BYTES)
+        }));
+        return (await this.session.write('WriteDocument', parts, 'DocumentWritten')).version;
+    }
+
+    async delete(collection: string, name: string, expectedVersion = ANY_VERSION): Promise<void> {
+        await this.session.write('DeleteDocument', [{ collection, name, expectedVersion }], 'DocumentWritten');
+    }
+
+    /** Returns undefined before the first rated match in the queue. */
+    async rating(queue: string, owner?: string): Promise<Rating | undefined> {
+        const document = await this.read('ratings', queue, owner);
+        return document && JSON.parse(document.text) as Rating;
+    }
+}

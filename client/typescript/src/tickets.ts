@@ -1,0 +1,176 @@
+// The ticket of a player in matchmaking. Each message may be repeated, so the present one is sent every second until it
+// has had its effect.
+
+import { encode, type Bytes, type Message, type Values } from './codec.js';
+import { Emitter } from './emitter.js';
+import type { Messages } from './generated/protocol.js';
+import { randomId } from './login.js';
+import { Deferred, Refusal, type Code } from './refusal.js';
+import type { Session } from './session.js';
+
+/** What the rules of a queue, and the game, know of the player. */
+export interface TicketAttributes {
+    attributes?: Record<string, number | string | string[] | Record<string, number>>;
+
+    /** Milliseconds to each region. */
+    latencies?: Record<string, number>;
+
+    /** The users that the player must not meet. */
+    blocked?: string[];
+    joinData?: Bytes;
+}
+
+export type TicketStatus =
+    Pick<Messages['TicketStatus'], 'state' | 'waitedMs' | 'expectedWaitMs' | 'answerWithinMs' | 'code' | 'detail'>;
+
+interface Ticket {
+    values: Values<'SubmitTicket'> & { eventSeq: number };
+    outcome: Deferred<void>;
+    isConfirmed?: boolean;
+    isCancelled?: boolean;
+    mayHaveMissedEnd?: boolean;
+    proposedMatchId?: string;
+    answer?: boolean;
+}
+
+export function encodeAttributes({ attributes = {}, latencies = {}, blocked = [], joinData }: TicketAttributes):
+    Uint8Array {
+    const numbersOf = (map: Record<string, number>): { text: string, number: number }[] =>
+        Object.entries(map).map(([text, number]) => ({ text, number }));
+    const all: NonNullable<Values<'TicketAttributes'>['attributes']> = Object.entries(attributes).map(([name, value]) =>
+        typeof value === 'string' ? { name, kind: 'STRING', values: [{ text: value }] } :
+        typeof value === 'number' ? { name, kind: 'NUMBER', values: [{ number: value }] } :
+        Array.isArray(value) ? { name, kind: 'STRING_LIST', values: value.map(text => ({ text })) } :
+        { name, kind: 'STRING_NUMBER_MAP', values: numbersOf(value) });
+    all.push({ kind: 'LATENCIES', values: numbersOf(latencies) });
+    all.push({ kind: 'BLOCKED_PLAYERS', values: blocked.map(text => ({ text })) });
+    return encode('TicketAttributes', { attributes: all.filter(it => it.name || it.values?.length), joinData });
+}
+
+/** The seat of a ticket that `Client.match` has not submitted, as after a reload, arrives by the event `room`. */
+export class Tickets extends Emitter<{
+    status: [status: TicketStatus],
+    found: [match: Pick<Messages['MatchFound'], 'matchId' | 'queue' | 'team' | 'region'>],
+    ended: [refusal: Refusal]
+}> {
+    readonly #session: Session;
+    #ticket?: Ticket;
+
+    /** @internal */
+    constructor(session: Session) {
+        super();
+        this.#session = session;
+        session.on('Welcome', () => this.#restart());
+        session.on('second', () => this.#send());
+        session.on('Resync', () => this.#ticket && Object.assign(this.#ticket, { mayHaveMissedEnd: true }));
+        session.on('TicketRestored', restored => this.#ticket || this.#open(restored));
+        session.on('TicketStatus', status => this.#onStatus(status));
+        session.on('MatchFound', match => this.emit('found', match));
+        session.on('TicketEnded', ({ eventSeq, code, text }) => this.#isAfterTicket(eventSeq) && this.#end(code, text));
+        session.on('userGone', ({ code, message }) => this.#end(code, message));
+        session.on('seat', () => {
+            if (this.#isAfterTicket(session.eventSeq)) {
+                this.#ticket?.outcome.resolve();
+                this.#ticket = undefined;
+            }
+        });
+    }
+
+    /** The queues of the open ticket; empty if there is none. */
+    get queues(): string[] {
+        return this.#ticket?.values.queues?.map(({ queue }) => queue ?? '') ?? [];
+    }
+
+    /** Ends the ticket, unless a match comes first. */
+    cancel(): void {
+        if (this.#ticket) {
+            this.#ticket.isCancelled = true;
+            this.#send();
+        }
+    }
+
+    /** Answers the match of the last status with the state PROPOSED. */
+    answer(isAccepted: boolean): void {
+        if (this.#ticket?.proposedMatchId) {
+            this.#ticket.answer = isAccepted;
+            this.#send();
+        }
+    }
+
+    /** Resolves when the player has a seat. @internal */
+    submit(queues: string[], attributes: Uint8Array, party: string[] = [], ticketId = randomId()): Promise<void> {
+        if (this.#session.state === 'closed' || this.#ticket) {
+            throw new Refusal(this.#ticket ? 'TICKET_OPEN' : 'NOT_LOGGED_IN');
+        }
+        const values = {
+            ticketId, attributes, eventSeq: this.#session.eventSeq,
+            queues: queues.map(queue => ({ queue })), party: party.map(userId => ({ userId }))
+        };
+        encode('SubmitTicket', values);
+        return this.#open(values);
+    }
+
+    /** Submits this player's part of the ticket of its party, in place of an earlier part. @internal */
+    follow(queues: string[], attributes: Uint8Array, party: string[], ticketId: string): void {
+        if (this.#ticket?.values.ticketId !== ticketId) {
+            this.#end('TICKET_CANCELLED', 'The party has submitted another ticket');
+            void this.submit(queues, attributes, party, ticketId);
+        }
+    }
+
+    #open(values: Ticket['values']): Promise<void> {
+        const outcome = new Deferred<void>();
+        this.#ticket = { values: { ...values }, outcome };
+        this.#send();
+        return outcome.promise;
+    }
+
+    #restart(): void {
+        if (this.#ticket) {
+            Object.assign(this.#ticket, { isConfirmed: false, proposedMatchId: undefined, answer: undefined });
+            this.#send();
+        }
+    }
+
+    #isAfterTicket(eventSeq: number): boolean {
+        return eventSeq > (this.#ticket?.values.eventSeq ?? Infinity);
+    }
+
+    #onStatus(status: Message<'TicketStatus'>): void {
+        const { ticketId, state, code, createdMs, proof, matchId, ticketEpoch } = status;
+        const ticket = this.#ticket;
+        if (!ticket || ticketId !== ticket.values.ticketId) {
+            return;
+        }
+        if (state !== 'REFUSED') {
+            const proposedMatchId = state === 'PROPOSED' ? matchId : undefined;
+            const answer = proposedMatchId === ticket.proposedMatchId ? ticket.answer : undefined;
+            Object.assign(ticket, { isConfirmed: true, mayHaveMissedEnd: false, proposedMatchId, answer });
+            Object.assign(ticket.values, { createdMs, proof });
+        } else if (code === 'TICKET_STALE' && ticket.mayHaveMissedEnd && ticketEpoch <= this.#session.eventSeq) {
+            this.#end(code, '');
+        }
+        this.emit('status', status);
+    }
+
+    #end(code: Code, sentence: string): void {
+        const ticket = this.#ticket;
+        if (ticket) {
+            const refusal = new Refusal(code, sentence);
+            this.#ticket = undefined;
+            ticket.outcome.reject(refusal);
+            this.emit('ended', refusal);
+        }
+    }
+
+    #send(): void {
+        const ticket = this.#ticket;
+        if (ticket?.isCancelled) {
+            this.#session.send('CancelTicket', ticket.values);
+        } else if (ticket && !ticket.isConfirmed) {
+            this.#session.send('SubmitTicket', ticket.values);
+        } else if (ticket?.answer !== undefined) {
+            this.#session.send('AnswerMatch', { matchId: ticket.proposedMatchId, isAccepted: ticket.answer });
+        }
+    }
+}

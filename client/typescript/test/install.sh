@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Checks and packs a copy of the SDK, and installs it with the scenarios into a folder that has the types of Tavern.
+set -euo pipefail
+
+source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
+app="$1"
+gzipped_max=30000
+
+mkdir "$app-sdk"
+cd "$app-sdk"
+cp -r "$source"/{src,test,README.md,package.json,package-lock.json,tsconfig.json,eslint.config.js} .
+npm ci --prefer-offline --no-audit --no-fund
+PATH="$PWD/node_modules/.bin:$PATH"
+tsc
+eslint src test
+
+gzipped="$(esbuild dist/index.js --bundle --minify --format=esm | gzip | wc -c)"
+echo "the SDK has $gzipped of at most $gzipped_max bytes, minified and gzipped"
+((gzipped <= gzipped_max))
+
+npm pack --silent --pack-destination "$app"
+cp test/*.mjs test/usage.ts test/page.html "$app"
+cd "$app"
+echo '{ "type": "module" }' > package.json
+npm install --offline --no-audit --no-fund ./muster-client-*.tgz
+tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck usage.ts

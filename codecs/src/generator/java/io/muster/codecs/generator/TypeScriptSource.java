@@ -1,0 +1,102 @@
+package io.muster.codecs.generator;
+
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Generates the types and the layouts of the messages for the TypeScript SDK, whose codec follows the layouts. */
+final class TypeScriptSource
+{
+    /** The 64-bit fields that stay below 2^53, and so are numbers. The others, such as ids, are decimal strings. */
+    private static final Pattern NUMBER = Pattern.compile("(?i).*(seq|ms|ns|number|version|revision|tick|position|" +
+        "callId|queryId|epoch|amount)|last|seen|reached|missed");
+
+    private TypeScriptSource()
+    {
+    }
+
+    static String of(final PlayerProtocol protocol)
+    {
+        final StringBuilder out = new StringBuilder("""
+            // Generated from codecs/src/main/sbe/muster.xml. Do not edit.
+
+            import type { Layout } from '../layout.js';
+
+            export const SCHEMA_ID = %d;
+            export const SCHEMA_VERSION = %d;
+
+            """.formatted(protocol.schemaId(), protocol.version()));
+        protocol.enums().forEach((name, values) -> out.append("""
+            const %s = { %s } as const;
+            export type %1$s = (typeof %1$s)[keyof typeof %1$s] | 'UNKNOWN';
+
+            """.formatted(name,
+            join(values.stream().map((it) -> it.encoding().constValue() + ": '" + it.name() + "'")))));
+        out.append("export interface Messages {\n");
+        protocol.messages().forEach((it) -> out.append("    %s: %s;\n".formatted(it.name(), typeOf(it.block()))));
+        out.append("}\n\nexport const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {\n");
+        protocol.messages().forEach((it) -> out.append(
+            "    %s: [%d, %s],\n".formatted(it.name(), it.templateId(), layoutOf(it.block(), protocol.version()))));
+        return out.append("};\n").toString();
+    }
+
+    private static String typeOf(final SchemaModel.Block block)
+    {
+        return "{ " + join(Stream.of(
+            block.fields().stream().map((it) -> it.name() + ": " + typeOf(it)),
+            block.groups().stream().map((it) -> it.name() + ": " + typeOf(it.block()) + "[]"),
+            block.data().stream().map((it) -> it.name() + ": " + (isText(it) ? "string" : "Uint8Array")))
+            .flatMap(Function.identity())) + " }";
+    }
+
+    private static String typeOf(final SchemaModel.Field field)
+    {
+        return switch (kindOf(field))
+        {
+            case "'bool'" -> "boolean";
+            case "'chars'", "'word'", "'id'" -> "string";
+            default -> field.values().isEmpty() ? "number" : PlayerProtocol.typeOf(field);
+        };
+    }
+
+    private static String kindOf(final SchemaModel.Field field)
+    {
+        final String type = PlayerProtocol.typeOf(field);
+        if (!field.values().isEmpty())
+        {
+            return type.equals(PlayerProtocol.BOOLEAN) ? "'bool'" : type;
+        }
+
+        return type.equals(PlayerProtocol.KEYWORD) ? "'word'" : switch (field.primitiveType())
+        {
+            case CHAR -> "'chars'";
+            case DOUBLE -> "'double'";
+            case INT64 -> NUMBER.matcher(field.name()).matches() ? "'int'" : "'id'";
+            case INT32 -> "'int'";
+            case UINT8, UINT16 -> "'uint'";
+            default -> throw new IllegalArgumentException(field.name() + " has a type that the SDK lacks");
+        };
+    }
+
+    private static String layoutOf(final SchemaModel.Block block, final int version)
+    {
+        return "[%d, [%s], [%s], [%s]]".formatted(block.lengthIn(version),
+            join(block.fields().stream().map((it) ->
+            "['%s', %d, %d, %s]".formatted(it.name(), it.offset(), it.type().encodedLength(), kindOf(it)))),
+            join(block.groups().stream().map((it) ->
+            "['%s', %d, %s]".formatted(it.name(), it.entriesMax(), layoutOf(it.block(), version)))),
+            join(block.data().stream().map(PlayerProtocol::checked).map((it) ->
+            "['%s', %d, %d]".formatted(it.name(), it.bytesMax(), isText(it) ? 1 : 0))));
+    }
+
+    private static boolean isText(final SchemaModel.Data data)
+    {
+        return data.content() == SchemaModel.Content.TEXT;
+    }
+
+    private static String join(final Stream<String> parts)
+    {
+        return parts.collect(Collectors.joining(", "));
+    }
+}
