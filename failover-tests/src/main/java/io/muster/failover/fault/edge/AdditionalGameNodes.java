@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +40,8 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
 {
     private static final String HOST = "127.0.0.1";
     private static final int FIRST_NODE_ID = 1_000;
+    /** Each registration makes every node allocate buffers. All at once, that alone would fill two cores. */
+    private static final long REGISTER_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final GamePart GAMES = new GamePart(List.of(new GameTypeOffer("unplayed", 1, 1)));
     private static final LinkListener NO_LISTENER = new LinkListener()
     {
@@ -62,6 +65,7 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
     private final MediaDriver driver;
     private final Aeron aeron;
     private final AgentRunner runner;
+    private long startNs;
 
     /** @param cluster to register with. */
     AdditionalGameNodes(final LocalCluster cluster, final int count)
@@ -105,6 +109,7 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
 
     void start()
     {
+        startNs = System.nanoTime();
         AgentRunner.startOnThread(runner);
     }
 
@@ -113,9 +118,9 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
     {
         final long nowNs = System.nanoTime();
         int work = 0;
-        for (final MasterLink link : links)
+        for (int i = 0; i < links.size() && nowNs - startNs >= i * REGISTER_INTERVAL_NS; i++)
         {
-            work += link.poll(nowNs);
+            work += links.get(i).poll(nowNs);
         }
         return work;
     }

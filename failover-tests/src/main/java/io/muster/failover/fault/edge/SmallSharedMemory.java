@@ -19,7 +19,7 @@ public final class SmallSharedMemory implements Fault
 {
     private static final int GAME_NODES = 12;
     private static final long REFUSED_MS = 30_000;
-    private static final long LASTS_MS = 10_000;
+    private static final long LASTS_MS = 15_000;
 
     @Override
     public String name()
