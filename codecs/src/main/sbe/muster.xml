@@ -4107,7 +4107,7 @@
             <data name="asset" id="9" type="keyString"/>
         </group>
     </sbe:message>
-    <sbe:message name="DefineArea" id="780" semanticType="master>master" sinceVersion="5" description="Creates, replaces or deletes an area. Sent to the ingress of the cluster; the reply is AreaDefined">
+    <sbe:message name="DefineArea" id="780" semanticType="master,console>master" sinceVersion="5" description="Creates, replaces or deletes an area. Sent to the ingress of the cluster; the reply is AreaDefined">
         <field name="area" id="1" type="Keyword"/>
         <field name="gameType" id="2" type="GameType"/>
         <field name="idleMs" id="3" type="int32" description="The time after which an empty layer closes"/>

@@ -23,7 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class SchemaRulesTest
 {
     private static final Set<String> PROCESSES =
-        Set.of("player", "session", "game", "match", "world", "master", "replica", "node", "client", "capture");
+        Set.of("player", "session", "game", "match", "world", "master", "replica", "node", "client", "capture",
+            "console");
     private static final Path IDS = Path.of("src/test/resources/ids.txt");
     private static final String RETIRED = " retired";
 

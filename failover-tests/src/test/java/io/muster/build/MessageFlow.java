@@ -31,17 +31,18 @@ import javax.xml.parsers.ParserConfigurationException;
 final class MessageFlow
 {
     /** The modules for each role in {@code semanticType}. */
-    private static final Map<String, Set<String>> MODULES = Map.of(
-        "player", Set.of("client"),
-        "session", Set.of("session"),
-        "game", Set.of("game"),
-        "master", Set.of("master"),
-        "replica", Set.of("master"),
-        "capture", Set.of("node"),
-        "match", Set.of("match"),
-        "world", Set.of("world"),
-        "node", Set.of("node", "session", "game", "match", "world"),
-        "client", Set.of("node", "session", "world", "console"));
+    private static final Map<String, Set<String>> MODULES = Map.ofEntries(
+        Map.entry("player", Set.of("client")),
+        Map.entry("session", Set.of("session")),
+        Map.entry("game", Set.of("game")),
+        Map.entry("master", Set.of("master")),
+        Map.entry("replica", Set.of("master")),
+        Map.entry("console", Set.of("console")),
+        Map.entry("capture", Set.of("node")),
+        Map.entry("match", Set.of("match")),
+        Map.entry("world", Set.of("world")),
+        Map.entry("node", Set.of("node", "session", "game", "match", "world")),
+        Map.entry("client", Set.of("node", "session", "world", "console")));
 
     private static final Set<String> EXEMPT = Set.of(
         "codecs", "benchmarks", "replay", "replay-tools", "failover", "failover-tests");
