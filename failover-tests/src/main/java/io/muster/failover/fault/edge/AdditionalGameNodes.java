@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -40,8 +39,6 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
 {
     private static final String HOST = "127.0.0.1";
     private static final int FIRST_NODE_ID = 1_000;
-    /** Each registration makes every node allocate buffers. All at once, that alone would fill two cores. */
-    private static final long REGISTER_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final GamePart GAMES = new GamePart(List.of(new GameTypeOffer("unplayed", 1, 1)));
     private static final LinkListener NO_LISTENER = new LinkListener()
     {
@@ -65,7 +62,6 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
     private final MediaDriver driver;
     private final Aeron aeron;
     private final AgentRunner runner;
-    private long startNs;
 
     /** @param cluster to register with. */
     AdditionalGameNodes(final LocalCluster cluster, final int count)
@@ -109,7 +105,6 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
 
     void start()
     {
-        startNs = System.nanoTime();
         AgentRunner.startOnThread(runner);
     }
 
@@ -118,9 +113,9 @@ final class AdditionalGameNodes implements AutoCloseable, Agent
     {
         final long nowNs = System.nanoTime();
         int work = 0;
-        for (int i = 0; i < links.size() && nowNs - startNs >= i * REGISTER_INTERVAL_NS; i++)
+        for (final MasterLink link : links)
         {
-            work += links.get(i).poll(nowNs);
+            work += link.poll(nowNs);
         }
         return work;
     }

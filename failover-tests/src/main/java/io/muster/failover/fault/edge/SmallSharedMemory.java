@@ -19,7 +19,7 @@ public final class SmallSharedMemory implements Fault
 {
     private static final int GAME_NODES = 12;
     private static final long REFUSED_MS = 30_000;
-    private static final long LASTS_MS = 15_000;
+    private static final long LASTS_MS = 10_000;
 
     @Override
     public String name()
@@ -48,9 +48,7 @@ public final class SmallSharedMemory implements Fault
     @Override
     public List<String> expectedLogLines()
     {
-        // The driver reports the second line if a node removes a stream before it has learned of the refusal.
-        return List.of("muster: " + ErrorCode.STREAM_REFUSED.code() + " .*",
-            "muster: survived .*ControlProtocolException: ERROR - unknown publication: \\d+");
+        return List.of("muster: " + ErrorCode.STREAM_REFUSED.code() + " .*");
     }
 
     @Override
