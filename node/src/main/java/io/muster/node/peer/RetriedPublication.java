@@ -42,6 +42,14 @@ public final class RetriedPublication implements AutoCloseable
         return added;
     }
 
+    /** Leaves the first attempt to {@link #poll}. */
+    public static RetriedPublication addLater(final Aeron aeron, final String channel, final int streamId)
+    {
+        final RetriedPublication added = new RetriedPublication(aeron, channel, streamId);
+        added.failedNs = aeron.context().nanoClock().nanoTime() - RETRY_NS;
+        return added;
+    }
+
     /** Waits for the first attempt. @throws RegistrationException for any other reason than an unknown host. */
     public static RetriedPublication add(final Aeron aeron, final String channel, final int streamId)
     {
@@ -102,6 +110,12 @@ public final class RetriedPublication implements AutoCloseable
             failedNs = aeron.context().nanoClock().nanoTime();
         }
         return publication != null;
+    }
+
+    /** True while the media driver has not answered an attempt. */
+    public boolean isPending()
+    {
+        return publication == null && registrationId != Aeron.NULL_VALUE;
     }
 
     @Override

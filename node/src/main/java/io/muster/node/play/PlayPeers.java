@@ -16,14 +16,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.status.AtomicCounter;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * Sends packets to the nodes of the other kind, and receives theirs. Owned by one agent's thread.
  * <p>
- * Publications are added asynchronously. A packet that cannot be sent at once is counted and dropped; the sequence
- * numbers of inputs and outputs make sure that its content is sent again.
+ * A packet that cannot be sent at once is counted and dropped; the sequence numbers of inputs and outputs make sure
+ * that its content is sent again.
+ * <p>
+ * Publications are added one at a time. The media driver sends nothing while it allocates their buffers, so a dozen
+ * nodes that register together would otherwise pause all games.
  */
 public final class PlayPeers implements AutoCloseable
 {
@@ -36,12 +39,16 @@ public final class PlayPeers implements AutoCloseable
     private final Subscription subscription;
     private final FragmentAssembler assembler = new FragmentAssembler(this::deliver);
     private final Int2ObjectHashMap<PeerPublication> peers = new Int2ObjectHashMap<>();
-    private final List<PeerPublication> unconnected = new ArrayList<>();
+    private final Queue<RetriedPublication> unconnected = new ArrayDeque<>();
     private final AtomicCounter packetsSent;
     private final AtomicCounter packetsDropped;
     private final AtomicCounter packetsReceived;
     private final AtomicCounter peersUp;
     private FragmentHandler handler;
+    /** The publication for which the media driver has not answered yet, or null. */
+    private RetriedPublication adding;
+    /** True if the node of that publication has gone down. */
+    private boolean isAddingAbandoned;
 
     /** @param playEndpoint {@code host:port} (UDP) at which this node receives packets; bound here. */
     public PlayPeers(
@@ -73,22 +80,32 @@ public final class PlayPeers implements AutoCloseable
 
         onNodeDown(nodeId);
         final int termBytes = Math.max(settings.termBytes, carriesDocuments ? DOCUMENT_TERM_BYTES : 0);
-        final PeerPublication peer = new PeerPublication(playEndpoint, RetriedPublication.addAsync(aeron,
+        final PeerPublication peer = new PeerPublication(playEndpoint, RetriedPublication.addLater(aeron,
             "aeron:udp?endpoint=" + playEndpoint + "|mtu=" + settings.mtuBytes + "|term-length=" + termBytes,
             StreamIds.PLAY));
         peers.put(nodeId, peer);
-        unconnected.add(peer);
+        unconnected.add(peer.publication);
         peersUp.setRelease(peers.size());
+        connect();
     }
 
     public void onNodeDown(final int nodeId)
     {
         final PeerPublication peer = peers.remove(nodeId);
-        if (peer != null)
+        if (peer == null)
         {
-            unconnected.remove(peer);
+            return;
+        }
+        peersUp.setRelease(peers.size());
+        if (peer.publication == adding)
+        {
+            // The driver may yet refuse the publication, and would then report its removal as an error.
+            isAddingAbandoned = true;
+        }
+        else
+        {
+            unconnected.remove(peer.publication);
             peer.publication.close();
-            peersUp.setRelease(peers.size());
         }
     }
 
@@ -105,28 +122,47 @@ public final class PlayPeers implements AutoCloseable
     public int poll(final FragmentHandler newHandler, final int fragmentLimit)
     {
         handler = newHandler;
-        return (unconnected.isEmpty() ? 0 : connect()) + subscription.poll(assembler, fragmentLimit);
+        return connect() + subscription.poll(assembler, fragmentLimit);
     }
 
     @Override
     public void close()
     {
         peers.values().forEach((peer) -> peer.publication.close());
-        CloseHelper.quietClose(subscription);
+        CloseHelper.quietCloseAll(isAddingAbandoned ? adding : null, subscription);
     }
 
     private int connect()
     {
-        int connected = 0;
-        for (int i = unconnected.size() - 1; i >= 0; i--)
+        int work = adding == null ? 0 : continueAdding();
+        for (int i = unconnected.size(); i > 0 && adding == null; i--)
         {
-            if (unconnected.get(i).publication.poll())
-            {
-                unconnected.remove(i);
-                connected++;
-            }
+            adding = unconnected.remove();
+            continueAdding();
+            work += adding == null ? 0 : 1;
         }
-        return connected;
+        return work;
+    }
+
+    /** Returns 1 if the attempt has ended. A publication that was refused goes to the end of the queue. */
+    private int continueAdding()
+    {
+        final boolean isAdded = adding.poll();
+        if (adding.isPending())
+        {
+            return 0;
+        }
+        if (isAddingAbandoned)
+        {
+            adding.close();
+        }
+        else if (!isAdded)
+        {
+            unconnected.add(adding);
+        }
+        adding = null;
+        isAddingAbandoned = false;
+        return 1;
     }
 
     private void deliver(final DirectBuffer buffer, final int offset, final int length, final Header header)

@@ -95,6 +95,19 @@ class PlayPeersTest
     }
 
     @Test
+    void shouldConnectAfterNodesWentDownBeforeTheirPublicationsWereAdded()
+    {
+        session.onNodeUp(8, "no-such-host.invalid:4000");
+        session.onNodeUp(9, "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0));
+        session.onNodeDown(8);
+        session.onNodeDown(9);
+
+        connect();
+
+        assertEquals(List.of(), fixture.failures);
+    }
+
+    @Test
     void shouldReportAFailureWhenTheHandlerThrows()
     {
         connect();
