@@ -36,6 +36,8 @@ final class Connection
     long badFramesFullNs;
     long allFramesFullNs;
     long bytesFullNs;
+    /** Until this time, a request for a new instance counts as repeated. */
+    long repeatsUntilNs;
     long receivedNs;
     long sentNs;
     long pingedNs;

@@ -82,6 +82,7 @@ final class FrameFilter
         Arrays.fill(connection.fullNs, clock.nanoTime());
         connection.badFramesFullNs = clock.nanoTime();
         connection.allFramesFullNs = clock.nanoTime();
+        connection.repeatsUntilNs = clock.nanoTime();
     }
 
     /** Charges the bytes of a read. Any byte shows that the player is connected. */
@@ -120,7 +121,7 @@ final class FrameFilter
         }
         final int kind = check.kind().ordinal();
         if (!rates[kind].admits(connection.fullNs[kind], clock.nanoTime()) ||
-            check.isCreate() && !connections.admitCreate(connection.network, clock.nanoTime()))
+            check.isCreate() && !admitCreate(connection))
         {
             connection.onRefused(frame, FRAME_OFFSET, length);
             refuse(connection, RATE_LIMITED);
@@ -128,6 +129,14 @@ final class FrameFilter
         }
         connection.fullNs[kind] = rates[kind].take(connection.fullNs[kind], clock.nanoTime());
         forward(connection, length);
+    }
+
+    private boolean admitCreate(final Connection connection)
+    {
+        final long nowNs = clock.nanoTime();
+        final boolean isRepeated = connection.repeatsUntilNs - nowNs > 0;
+        connection.repeatsUntilNs = nowNs + ConnectionLimits.REPEAT_NS;
+        return connections.admitCreate(connection.network, isRepeated, nowNs);
     }
 
     private void forward(final Connection connection, final int length)

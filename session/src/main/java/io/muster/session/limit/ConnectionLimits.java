@@ -5,6 +5,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Limits the total number of connections, that of each IPv4 address and IPv6 network, their memory, and the instances
@@ -13,6 +14,9 @@ import java.nio.ByteBuffer;
  */
 public final class ConnectionLimits
 {
+    /** A player that creates instances more often than this does not play in them. */
+    public static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long TRANSLATED_PREFIX = 0x0064_FF9B_0000_0000L;
 
     private final int connectionsMax;
@@ -20,6 +24,7 @@ public final class ConnectionLimits
     private final Long2LongCounterMap byNetwork = new Long2LongCounterMap(0);
     private final MemoryBudget memory;
     private final NetworkRates creates;
+    private final NetworkRates repeats;
     private int connections;
 
     /** @param bufferedBytes shows the memory in use. */
@@ -29,6 +34,7 @@ public final class ConnectionLimits
         addressConnectionsMax = settings.addressConnectionsMax;
         memory = new MemoryBudget(bufferedBytes, settings.bufferBytesMax, settings.outboundBytesMax);
         creates = new NetworkRates(settings.addressCreates);
+        repeats = new NetworkRates(settings.addressRepeats);
     }
 
     /** Returns the memory for the data of all connections. */
@@ -76,11 +82,13 @@ public final class ConnectionLimits
     /**
      * Counts an instance that a player creates. Returns false if the players of its network create too many.
      *
-     * @param network of the player's address, see {@link #networkOf}.
+     * @param network    of the player's address, see {@link #networkOf}.
+     * @param isRepeated true if the player has tried within {@link #REPEAT_NS}. A lower limit then applies too, which
+     *                   leaves the higher limit to the other players of the network.
      */
-    public synchronized boolean admitCreate(final long network, final long nowNs)
+    public synchronized boolean admitCreate(final long network, final boolean isRepeated, final long nowNs)
     {
-        return creates.take(network, nowNs);
+        return (!isRepeated || repeats.take(network, nowNs)) && creates.take(network, nowNs);
     }
 
     /** Removes a connection that was admitted. */

@@ -15,6 +15,7 @@ public final class LimitSettings
     public final RateLimit receivedBytes;
     public final int outboundBytesMax;
     final RateLimit addressCreates;
+    final RateLimit addressRepeats;
     final RateLimit addressCodes;
     /** Limit of users, above which only players with a valid key may log in. */
     public final int guestsMax;
@@ -42,6 +43,9 @@ public final class LimitSettings
             "memory for data that all players together have not read; the slowest are disconnected first");
 
         rates = rates(settings);
+        addressRepeats = RateLimit.perSecond(settings.count(
+            "session.addressRepeatRate", rates.get(FrameKind.REQUEST).countPerSecond(), 1, 1_000_000,
+            "like addressCreateRate, for players that tried in the last 5 s; default: session.requestRate"));
         badFrames = RateLimit.perSecond(settings.count(
             "session.badFrameRate", 5, 1, 1_000, "malformed frames a second; more disconnect"));
         allFrames = RateLimit.perSecond(settings.count(

@@ -23,6 +23,12 @@ public record RateLimit(long intervalNs, long burstNs)
         return new RateLimit(TimeUnit.MINUTES.toNanos(1) / count, TimeUnit.MINUTES.toNanos(1));
     }
 
+    /** Returns the rate, rounded down. */
+    public int countPerSecond()
+    {
+        return (int)(TimeUnit.SECONDS.toNanos(1) / intervalNs);
+    }
+
     /** True if a token is available. @param fullNs time at which the bucket will be full. */
     public boolean admits(final long fullNs, final long nowNs)
     {

@@ -59,6 +59,24 @@ class LimitsTest
     }
 
     @Test
+    void shouldLimitRepeatedCreatesOfAnAddressButNotTheFirstOfAnotherPlayer()
+    {
+        fixture = new SessionFixture("session.addressRepeatRate", "1");
+        final RawPlayer churning = fixture.loggedIn(500);
+        final RawPlayer other = fixture.loggedIn(501);
+        for (int requestSeq = 1; requestSeq <= 3; requestSeq++)
+        {
+            churning.sendMessage(PlayerFrameEncoder.create(requestSeq, "arena", 2));
+            fixture.command();
+        }
+
+        churning.sendMessage(PlayerFrameEncoder.create(4, "arena", 2));
+        assertEquals(4, fixture.expectRefused(churning, RefusalCode.RATE_LIMITED).requestSeq());
+        other.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
+        fixture.command();
+    }
+
+    @Test
     void shouldRefuseConnectionsAboveTheLimit()
     {
         fixture = new SessionFixture("session.connectionsMax", "2", "session.addressConnectionsMax", "2");
