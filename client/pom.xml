@@ -17,6 +17,11 @@
             <artifactId>muster-codecs</artifactId>
         </dependency>
         <dependency>
+            <!-- Its Mirror reads the state of any typed game. -->
+            <groupId>io.muster</groupId>
+            <artifactId>muster-game-api</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
