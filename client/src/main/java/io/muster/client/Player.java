@@ -115,6 +115,13 @@ public final class Player
         client.failures().rethrow();
     }
 
+    /** Drops the connection as a failing network would, to test a game. The player reconnects. */
+    public void interrupt()
+    {
+        session.interrupt();
+        client.failures().rethrow();
+    }
+
     /** Creates an instance with default options; see {@link #create(String, InstanceOptions)}. */
     public long create(final String gameType, final int seatsMax)
     {

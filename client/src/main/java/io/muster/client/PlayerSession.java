@@ -381,6 +381,14 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         receivedNs = client.nowNs();
     }
 
+    void interrupt()
+    {
+        if (state == PlayerState.ATTACHED)
+        {
+            onLost(RefusalCode.NONE, "the connection was interrupted");
+        }
+    }
+
     void onHeartbeat(final long clientNs)
     {
         if (clientNs != 0)

@@ -83,6 +83,14 @@ final class ArenaPlayer
         return isLast;
     }
 
+    /** Counts an output that shows so many moves of this player. */
+    void onOutput(final long moves, final int messageBytes, final long nowNs)
+    {
+        counts.outputs++;
+        counts.outputBytes += messageBytes;
+        onShown(moves, nowNs);
+    }
+
     private void onShown(final long moves, final long nowNs)
     {
         if (moves > shown + pending())

@@ -25,15 +25,18 @@ import java.util.List;
  */
 final class MusterArenaClient implements ArenaClient
 {
-    private static final String GAME = "arena";
     private static final int ENVELOPE_BYTES =
         MessageHeaderDecoder.ENCODED_LENGTH + OutputDecoder.BLOCK_LENGTH + OutputDecoder.payloadHeaderLength();
 
     private final Client client;
+    private final boolean isTyped;
+    private final String game;
     private int disconnects;
 
-    MusterArenaClient(final LocalCluster cluster)
+    MusterArenaClient(final LocalCluster cluster, final boolean isTyped)
     {
+        this.isTyped = isTyped;
+        game = isTyped ? "typed-arena" : "arena";
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = cluster.nodes(ProcessKind.SESSION).stream()
             .map((node) -> SessionNode.of("ws://" + node.spec().host() + ":" + node.spec().webSocketPort())).toList();
@@ -76,6 +79,7 @@ final class MusterArenaClient implements ArenaClient
         private final Player sdk = client.player(this);
         private final ArenaPlayer arena;
         private final List<RoomMember> members;
+        private TypedArenaSeat typedSeat;
         private boolean isLoggedIn;
         private boolean isWaiting;
         private boolean isPlaying;
@@ -99,6 +103,7 @@ final class MusterArenaClient implements ArenaClient
         @Override
         public void onSeatGranted(final Player player, final long requestSeq)
         {
+            typedSeat = isTyped ? new TypedArenaSeat(arena) : null;
             if (this == members.get(0))
             {
                 members.forEach((member) -> member.isWaiting = false);
@@ -109,7 +114,7 @@ final class MusterArenaClient implements ArenaClient
         @Override
         public void onAttached(final Player player)
         {
-            if (!isPlaying)
+            if (!isPlaying && !isTyped)
             {
                 isPlaying = true;
                 arena.onSeated(player.seat(), (input) -> player.input(input, 0, input.capacity()) != 0);
@@ -127,6 +132,15 @@ final class MusterArenaClient implements ArenaClient
         }
 
         @Override
+        public void onState(final Player player, final int key, final Output state)
+        {
+            if (isTyped)
+            {
+                typedSeat.onState(player, key, state, System.nanoTime());
+            }
+        }
+
+        @Override
         public void onSeatClosed(
             final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
         {
@@ -137,11 +151,11 @@ final class MusterArenaClient implements ArenaClient
 
         private void awaitRound()
         {
-            sdk.find(GAME, InstanceChoice.FIND_MAX);
+            sdk.find(game, InstanceChoice.FIND_MAX);
             isWaiting = true;
             if (members.stream().allMatch((member) -> member.isWaiting))
             {
-                members.get(0).sdk.create(GAME, ArenaLoad.SEATS);
+                members.get(0).sdk.create(game, ArenaLoad.SEATS);
             }
         }
 

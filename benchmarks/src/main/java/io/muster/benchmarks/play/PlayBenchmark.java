@@ -42,7 +42,7 @@ final class PlayBenchmark
                 progress.printLine("Starting " + server + " for " + players + " players ...");
                 switch (server)
                 {
-                    case MUSTER, STANDBY -> runMuster(server);
+                    case MUSTER, STANDBY, TYPED -> runMuster(server);
                     case COLYSEUS -> runColyseus(colyseus);
                     default -> runReference(server, FloorServer.command(), FloorServer::reserve);
                 }
@@ -64,7 +64,7 @@ final class PlayBenchmark
         final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing()
             .with(ProcessKind.GAME, "game.standbys", String.valueOf(server == PlayServer.STANDBY));
         try (LocalCluster cluster = new LocalCluster(plan, true);
-            MusterArenaClient client = new MusterArenaClient(cluster))
+            MusterArenaClient client = new MusterArenaClient(cluster, server == PlayServer.TYPED))
         {
             cluster.start();
             final PlayMeasurement run = play(client, processes(cluster, ProcessKind.values()));
@@ -74,7 +74,7 @@ final class PlayBenchmark
                 report.addNodes(server, kind, run, run.coresOf(processes(cluster, kind)));
             }
             report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
-            report.require(server == PlayServer.MUSTER || sum(cluster, "standbys") > 0, "no instance had a standby");
+            report.require(server != PlayServer.STANDBY || sum(cluster, "standbys") > 0, "no instance had a standby");
             report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
                 sum(cluster, "capture_suspended") > 0);
         }

@@ -43,7 +43,8 @@ public final class PlayCommand implements MusterCommand
         paramLabel = "NAME",
         split = ",",
         defaultValue = "muster,colyseus,floor",
-        description = "the servers that run, in this order; standby is muster with a standby for each instance")
+        description = "the servers that run, in this order; standby is muster with a standby for each instance, " +
+            "and typed is muster with the typed arena")
     private List<PlayServer> servers;
 
     @Option(names = "--node", paramLabel = "FILE", defaultValue = "node", description = "Node.js, 22 or later")

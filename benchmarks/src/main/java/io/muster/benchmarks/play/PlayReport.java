@@ -44,6 +44,10 @@ final class PlayReport
             server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
         putRatio("ratioToColyseus", PlayServer.COLYSEUS);
         putRatio("ratioToFloor", PlayServer.FLOOR);
+        if (json.has(COST) && json.has(PlayServer.TYPED.key(COST)))
+        {
+            put("typedRatio", number(PlayServer.TYPED.key(COST)) / number(COST));
+        }
     }
 
     void addNodes(final PlayServer server, final ProcessKind kind, final PlayMeasurement run, final double cores)
@@ -92,6 +96,10 @@ final class PlayReport
         }
         printRatio(out, "ratioToColyseus", "Colyseus");
         printRatio(out, "ratioToFloor", "the floor");
+        if (json.has("typedRatio"))
+        {
+            out.printf(Locale.ROOT, "A packet of the typed arena costs %.2f times as much.%n", number("typedRatio"));
+        }
         if (json.has("standbyAddedMs"))
         {
             out.printf(Locale.ROOT, "Standbys add %.1f ms to the median, and the game nodes take %.2f times as much.%n",

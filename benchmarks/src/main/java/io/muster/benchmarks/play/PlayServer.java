@@ -2,10 +2,10 @@ package io.muster.benchmarks.play;
 
 import java.util.Locale;
 
-/** The servers that are compared. STANDBY is Muster with a standby for each instance. */
+/** The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena. */
 enum PlayServer
 {
-    MUSTER, STANDBY, COLYSEUS, FLOOR;
+    MUSTER, STANDBY, TYPED, COLYSEUS, FLOOR;
 
     /** Returns the JSON key of a figure, such as {@code p99Ms} for Muster and {@code floorP99Ms} for the floor. */
     String key(final String figure)

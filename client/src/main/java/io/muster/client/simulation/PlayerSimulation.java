@@ -46,7 +46,7 @@ public final class PlayerSimulation implements AutoCloseable
     public static final List<String> KNOWN_GAMES = List.of("connect-four", "arena");
 
     /** The samples that need a character, which these players do not have. */
-    public static final List<String> UNPLAYED_SAMPLES = List.of("hero-hall", "realm");
+    public static final List<String> UNPLAYED_SAMPLES = List.of("hero-hall", "realm", "typed-arena");
 
     /** Each check visits all players, which costs more than their messages if it is done at each call. */
     private static final long PLAY_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);

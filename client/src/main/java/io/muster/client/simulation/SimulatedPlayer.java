@@ -373,6 +373,12 @@ final class SimulatedPlayer implements PlayerListener
         }
     }
 
+    @Override
+    public void onState(final Player player, final int key, final Output state)
+    {
+        strategy.onState(key, state);
+    }
+
     private void checkRefusal(
         final boolean isExpected, final String what, final RefusalCode code, final String sentence)
     {

@@ -7,11 +7,14 @@ import io.muster.game.GameParameters;
 import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.typed.RaceType;
+import io.muster.game.typed.wire.RunWriter;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.util.function.IntSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,10 +31,25 @@ class RunnerAllocationTest
     @Test
     void shouldAllocateNothingPerInputTimerAndTick()
     {
-        final BusyGame game = new BusyGame();
-        final GameSetup setup = new GameSetup(game, new AttributeSchema(game), GameType.SEATS_MAX, 1,
-            GameParameters.NONE);
-        final GameRunner runner = new GameRunner(setup, game, new OutputCounter());
+        assertNoAllocation(new BusyGame(), 2L * GameType.SEATS_MAX + 1, input::capacity);
+    }
+
+    /** Each player moves in each tick, and acknowledges the tick before. */
+    @Test
+    void shouldAllocateNothingInATypedGame()
+    {
+        final RunWriter writer = new RunWriter();
+        final int[] move = { 1, -1 };
+
+        assertNoAllocation(new RaceType(), 1, () ->
+            writer.wrap(input, 0).putByte(1).putVarint((int)tick - 1).putVarint(0).putRuns(move, move.length).end());
+    }
+
+    /** @param nextInput writes the input, and returns its length. */
+    private void assertNoAllocation(final GameType type, final long outputsPerTick, final IntSupplier nextInput)
+    {
+        final GameSetup setup = new GameSetup(type, new AttributeSchema(type), type.seatsMax(), 1, GameParameters.NONE);
+        final GameRunner runner = new GameRunner(setup, type.newGame(), new OutputCounter());
         runner.init();
         for (int seat = 0; seat < setup.seatsMax(); seat++)
         {
@@ -40,28 +58,28 @@ class RunnerAllocationTest
 
         // The best round counts, because the JIT compiler and the class loader allocate in some rounds.
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
-        play(runner);
+        play(runner, type.seatsMax(), nextInput);
         long bytes = Long.MAX_VALUE;
         for (int round = 0; round < 20; round++)
         {
             final long outputsBefore = outputs;
             final long before = threads.getCurrentThreadAllocatedBytes();
-            play(runner);
+            play(runner, type.seatsMax(), nextInput);
             bytes = Math.min(bytes, threads.getCurrentThreadAllocatedBytes() - before);
-            assertEquals(TICKS * (2L * GameType.SEATS_MAX + 1), outputs - outputsBefore);
+            assertEquals(TICKS * outputsPerTick, outputs - outputsBefore);
         }
 
         assertTrue(bytes < 1_000, bytes + " bytes");
     }
 
-    private void play(final GameRunner runner)
+    private void play(final GameRunner runner, final int seats, final IntSupplier nextInput)
     {
         for (int i = 0; i < TICKS; i++)
         {
             runner.advance(++tick);
-            for (int seat = 0; seat < GameType.SEATS_MAX; seat++)
+            for (int seat = 0; seat < seats; seat++)
             {
-                runner.input(seat, input, 0, input.capacity());
+                runner.input(seat, input, 0, nextInput.getAsInt());
             }
             runner.runTick();
             runner.applyEffects();

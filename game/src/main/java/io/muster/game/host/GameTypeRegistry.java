@@ -5,7 +5,8 @@ import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarWatcher;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.samples.HeroHall;
-import io.muster.game.samples.Realm;
+import io.muster.game.samples.RealmType;
+import io.muster.game.samples.TypedArenaType;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
@@ -84,8 +85,9 @@ public final class GameTypeRegistry
         }
         if (names.isBlank() && chosen.size() > NodeRegistration.GAME_TYPES_MAX)
         {
-            // Release 85d26fa had two samples fewer, and a node that was at the limit then must still start.
-            chosen.removeIf((type) -> type instanceof HeroHall.Type || type instanceof Realm.Type);
+            // Release 85d26fa had three samples fewer, and a node that was at the limit then must still start.
+            chosen.removeIf((type) ->
+                type instanceof HeroHall.Type || type instanceof RealmType || type instanceof TypedArenaType);
         }
         require(!chosen.isEmpty(), "there is no game type on the class path");
         require(chosen.size() <= NodeRegistration.GAME_TYPES_MAX, "too many game types for one node");

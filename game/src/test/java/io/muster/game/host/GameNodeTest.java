@@ -38,15 +38,14 @@ class GameNodeTest
         try
         {
             final String ready = node.start(failure::set);
-            assertTrue(
-                ready.matches("game 3 play=127.0.0.1:\\d+ types=arena,connect-four,hero-hall,lobby,realm"), ready);
+            final String types = "arena,connect-four,hero-hall,lobby,realm,typed-arena";
+            assertTrue(ready.matches("game 3 play=127.0.0.1:\\d+ types=" + types), ready);
             assertEquals("not ready: not registered at the master yet\n", get(statusPort, "/readyz").body());
             assertEquals("live\n", get(statusPort, "/livez").body());
             assertEquals("safe\n", get(statusPort, "/stopsafe").body());
 
             final String status = get(statusPort, "/status").body();
-            for (final String name : new String[]{ "\"game_types\":\"arena,connect-four,hero-hall,lobby,realm\"",
-                "\"instances\":0",
+            for (final String name : new String[]{ "\"game_types\":\"" + types + "\"", "\"instances\":0",
                 "\"game_seats\":\"arena=", ",connect-four=2-2,",
                 "\"worker_1_tick_late_p99_us\"", "\"registered\":0", "\"ticks_skipped_total\":" })
             {

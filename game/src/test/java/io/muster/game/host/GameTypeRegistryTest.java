@@ -19,7 +19,7 @@ class GameTypeRegistryTest
     @Test
     void shouldFindTheGamesOnTheClassPathByName()
     {
-        assertEquals("arena,connect-four,hero-hall,lobby,realm", GameTypeRegistry.onClassPath("").names());
+        assertEquals("arena,connect-four,hero-hall,lobby,realm,typed-arena", GameTypeRegistry.onClassPath("").names());
         assertEquals("arena", GameTypeRegistry.onClassPath(" arena ").names());
         assertEquals("connect-four,arena", GameTypeRegistry.onClassPath("connect-four , arena").names());
         assertEquals(16, GameTypeRegistry.onClassPath("arena").offers().get(0).seatsMax());

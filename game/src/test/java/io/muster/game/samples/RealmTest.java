@@ -8,11 +8,14 @@ import io.muster.game.Origin;
 import io.muster.game.Player;
 import io.muster.game.Rehearsal;
 import io.muster.game.RehearsalStore;
+import io.muster.game.typed.TypedRehearsal;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,75 +28,79 @@ class RealmTest
     private static final Player ADA = new Player(1, "ann", 0, 0, bytesOf("Ada"), new Account(7));
 
     private final RehearsalStore store = new RehearsalStore();
-    private final Rehearsal town = layer("town");
+    private final TypedRehearsal<Realm.Road> town = layer("town");
 
     @Test
     void shouldCarryTheHeroAndItsGemsThroughAGate()
     {
-        town.ticks(500);
-        town.join(0, ADA);
-        assertEquals("in town", lastEvent(town));
-        walk(town, "right");
-        assertArrayEquals(town.snapshot(), town.restored().snapshot());
-        final String gems = lastEvent(town).substring("bag".length());
-        assertEquals(Destination.area("forest"), town.transferOf(0));
+        town.rehearsal().ticks(500);
+        town.rehearsal().join(0, ADA);
+        assertEquals("Arrived {area=town, bag=[]}", lastEvent(town));
+        walk(1);
+        assertArrayEquals(town.rehearsal().snapshot(), town.rehearsal().restored().snapshot());
+        final List<Long> gems = List.copyOf(town.state().heroes.get(0).bag);
+        assertEquals("PickedUp {bag=" + gems + "}", lastEvent(town));
+        assertEquals(Destination.area("forest"), town.rehearsal().transferOf(0));
 
-        final Rehearsal forest = layer("forest");
-        assertTrue(forest.join(0, town.handOver(0, Destination.area("forest"))));
-        assertEquals("in forest" + gems, lastEvent(forest));
-        assertEquals(2, gems.strip().split(" ").length);
+        final TypedRehearsal<Realm.Road> forest = layer("forest");
+        assertTrue(forest.rehearsal().join(0, town.rehearsal().handOver(0, Destination.area("forest"))));
+        assertEquals("Arrived {area=forest, bag=" + gems + "}", lastEvent(forest));
+        assertEquals(2, gems.size());
     }
 
     @Test
     void shouldTakeBackAHeroThatTheCaveDeclinesEvenIfItIsLocked()
     {
-        town.join(0, ADA);
-        walk(town, "left");
-        final Player traveller = town.handOver(0, town.transferOf(0));
-        town.room().lock(true);
+        final Rehearsal rehearsal = town.rehearsal();
+        rehearsal.join(0, ADA);
+        walk(-1);
+        final Player traveller = rehearsal.handOver(0, rehearsal.transferOf(0));
+        rehearsal.room().lock(true);
 
-        assertFalse(layer("cave").join(0, traveller));
-        assertTrue(town.join(0, traveller.withArrival(Arrival.RETURNED)));
-        assertEquals("in town", lastEvent(town));
+        assertFalse(layer("cave").rehearsal().join(0, traveller));
+        assertTrue(rehearsal.join(0, traveller.withArrival(Arrival.RETURNED)));
+        assertEquals("Arrived {area=town, bag=[]}", lastEvent(town));
     }
 
     @Test
     void shouldLetNobodyPastTheGates()
     {
-        town.join(0, ADA);
+        town.rehearsal().join(0, ADA);
 
-        assertNull(town.handOver(0, Destination.area("forest")));
-        assertFalse(layer("forest").join(0, ADA));
-        assertFalse(new Rehearsal(new Realm.Type(), 1, store).join(0, ADA));
+        assertNull(town.rehearsal().handOver(0, Destination.area("forest")));
+        assertFalse(layer("forest").rehearsal().join(0, ADA));
+        assertFalse(new Rehearsal(new RealmType(), 1, store).join(0, ADA));
     }
 
     @Test
     void shouldTellThePlayerOfAShutGate()
     {
-        town.join(0, ADA);
-        walk(town, "right");
-        town.refuseTransfer(0, "AREA_FULL");
+        town.rehearsal().join(0, ADA);
+        walk(1);
+        town.rehearsal().refuseTransfer(0, "AREA_FULL");
 
-        assertEquals("shut AREA_FULL", lastEvent(town));
+        assertEquals("GateShut {code=AREA_FULL}", lastEvent(town));
     }
 
-    private Rehearsal layer(final String area)
+    private TypedRehearsal<Realm.Road> layer(final String area)
     {
-        return new Rehearsal(new Realm.Type(), 1, 8, GameParameters.NONE, store, Origin.layer(area));
+        final RealmType type = new RealmType();
+        return new TypedRehearsal<>(type, new Rehearsal(type, 1, 8, GameParameters.NONE, store, Origin.layer(area)));
     }
 
-    private static void walk(final Rehearsal layer, final String direction)
+    private void walk(final int step)
     {
-        for (int step = 0; step < 3; step++)
+        for (int i = 0; i < 3; i++)
         {
-            layer.input(0, bytesOf(direction));
-            layer.tick();
+            town.input(0, "walk", Map.of("step", step));
+            town.tick();
         }
     }
 
-    private static String lastEvent(final Rehearsal layer)
+    private static String lastEvent(final TypedRehearsal<Realm.Road> layer)
     {
-        return layer.lastOutputTo(0).getStringWithoutLengthAscii(0, layer.lastOutputTo(0).capacity());
+        layer.tick();
+        return layer.eventsOf(0).stream().map((it) -> it.name() + " " + it.fields()).reduce("", (older, last) -> last);
     }
 
     private static DirectBuffer bytesOf(final String text)

@@ -21,6 +21,11 @@ public interface GameStrategy
     /** An output was received. */
     void onOutput(Player player, Output output, long nowNs);
 
+    /** A state was received. */
+    default void onState(final int key, final Output state)
+    {
+    }
+
     /** Sends an input if one is due. */
     void poll(Player player, long nowNs);
 

@@ -3,6 +3,9 @@ package io.muster.client.simulation.games;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.simulation.load.InputPacer;
+import io.muster.game.typed.wire.GameShape;
+import io.muster.game.typed.wire.Mirror;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -10,8 +13,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Plays a game with unknown rules: sends texts as inputs, and leaves after some seconds. It cannot check if the game
- * handles its inputs correctly, but the ledger checks their order as for every game.
+ * Plays a game with unknown rules: sends texts as inputs, or valid inputs to a typed game, and leaves after some
+ * seconds. It cannot check if the game handles its inputs correctly, but the ledger checks their order.
  */
 public final class UnknownGameStrategy implements GameStrategy
 {
@@ -21,6 +24,7 @@ public final class UnknownGameStrategy implements GameStrategy
     private final List<String> inputs;
     private final Random random;
     private final InputPacer pacer;
+    private Mirror mirror = new Mirror();
 
     /**
      * @param inputs  a random one is sent each time; if empty, a number from 0 to 99.
@@ -56,6 +60,7 @@ public final class UnknownGameStrategy implements GameStrategy
     @Override
     public void begin(final Player player, final long nowNs)
     {
+        mirror = new Mirror();
         pacer.begin(nowNs);
     }
 
@@ -66,16 +71,37 @@ public final class UnknownGameStrategy implements GameStrategy
     }
 
     @Override
+    public void onState(final int key, final Output state)
+    {
+        try
+        {
+            if (key == GameShape.SHAPE_KEY || mirror.shape() != null)
+            {
+                mirror.onState(key, state.payload());
+            }
+        }
+        catch (final IllegalArgumentException ignore)
+        {
+            // A game of bytes may use the key of the types for anything.
+        }
+    }
+
+    @Override
     public void poll(final Player player, final long nowNs)
     {
         boolean hasRoom = true;
         while (hasRoom && pacer.isDue(nowNs))
         {
-            final String text = inputs.isEmpty() ?
-                Integer.toString(random.nextInt(NUMBERS)) : inputs.get(random.nextInt(inputs.size()));
-            final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            hasRoom = pacer.onOffered(player.input(new UnsafeBuffer(bytes), 0, bytes.length));
+            final DirectBuffer input = mirror.shape() == null ? nextText() : mirror.randomInput(random);
+            hasRoom = pacer.onOffered(player.input(input, 0, input.capacity()));
         }
+    }
+
+    private DirectBuffer nextText()
+    {
+        final String text = inputs.isEmpty() ?
+            Integer.toString(random.nextInt(NUMBERS)) : inputs.get(random.nextInt(inputs.size()));
+        return new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The end of the game cannot be detected, so its players leave after some seconds. */

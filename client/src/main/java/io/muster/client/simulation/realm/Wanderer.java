@@ -8,11 +8,12 @@ import io.muster.client.Refusal;
 import io.muster.client.account.Credential;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.game.typed.wire.Mirror;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
@@ -20,8 +21,6 @@ import java.util.concurrent.TimeUnit;
 final class Wanderer implements PlayerListener
 {
     private static final byte[] HERO = "Ada".getBytes(StandardCharsets.US_ASCII);
-    private static final DirectBuffer LEFT = new UnsafeBuffer("left".getBytes(StandardCharsets.US_ASCII));
-    private static final DirectBuffer RIGHT = new UnsafeBuffer("right".getBytes(StandardCharsets.US_ASCII));
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int STEPS_TO_GATE = 3;
     private static final int TRAVELS_ONE_IN = 30;
@@ -39,7 +38,8 @@ final class Wanderer implements PlayerListener
     private boolean hasArrived;
     private boolean isLoggingOut;
     private boolean isEntryDue;
-    private DirectBuffer direction = LEFT;
+    private Mirror mirror = new Mirror();
+    private int direction;
     private int steps;
     private long stepNs;
 
@@ -72,9 +72,10 @@ final class Wanderer implements PlayerListener
         }
         else if (hasArrived)
         {
-            direction = ++steps % (2 * STEPS_TO_GATE + PATIENCE) != 0 ? direction : direction == LEFT ? RIGHT : LEFT;
+            direction = ++steps % (2 * STEPS_TO_GATE + PATIENCE) != 0 ? direction : -direction;
             gateNs = steps == STEPS_TO_GATE ? run.nowNs : steps > STEPS_TO_GATE + PATIENCE ? 0 : gateNs;
-            player.input(direction, 0, direction.capacity());
+            final DirectBuffer walk = mirror.input("walk", Map.of("step", direction), 0);
+            player.input(walk, 0, walk.capacity());
         }
     }
 
@@ -95,6 +96,7 @@ final class Wanderer implements PlayerListener
     {
         run.check(!hasSeat, this + " has got a second seat");
         hasSeat = true;
+        mirror = new Mirror();
     }
 
     @Override
@@ -115,15 +117,31 @@ final class Wanderer implements PlayerListener
     @Override
     public void onOutput(final Player receiver, final Output output)
     {
-        final DirectBuffer payload = output.payload();
-        final List<String> words = List.of(payload.getStringWithoutLengthAscii(0, payload.capacity()).split(" "));
-        if (words.get(0).equals("bag"))
+        mirror.onEvent(output.payload());
+        takeEvents();
+    }
+
+    @Override
+    public void onState(final Player receiver, final int key, final Output state)
+    {
+        mirror.onState(key, state.payload());
+        takeEvents();
+    }
+
+    private void takeEvents()
+    {
+        for (Mirror.Event event = mirror.nextEvent(); event != null; event = mirror.nextEvent())
         {
-            bag = words.subList(1, words.size());
-        }
-        else if (words.get(0).equals("in"))
-        {
-            onArrival(words.get(1), words.subList(2, words.size()));
+            final List<?> gems = (List<?>)event.fields().getOrDefault("bag", List.of());
+            final List<String> texts = gems.stream().map(String::valueOf).toList();
+            if (event.name().equals("PickedUp"))
+            {
+                bag = texts;
+            }
+            else if (event.name().equals("Arrived"))
+            {
+                onArrival((String)event.fields().get("area"), texts);
+            }
         }
     }
 
@@ -146,7 +164,7 @@ final class Wanderer implements PlayerListener
         bag = stored;
         area = newArea;
         hasArrived = true;
-        direction = random.nextBoolean() ? LEFT : RIGHT;
+        direction = random.nextBoolean() ? -1 : 1;
         steps = 0;
         gateNs = 0;
     }
