@@ -68,8 +68,13 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
-            <!-- The page Play uses the JavaScript client, which reads the schemas. -->
             <resource>
+                <!-- The SDK of the page Play. It is kept as a bundle, so that the build needs no Node.js. -->
+                <directory>../client/typescript/bundle</directory>
+                <targetPath>io/muster/admin/web/sdk</targetPath>
+            </resource>
+            <resource>
+                <!-- The client in JavaScript, with which the pages decode the sample games. It reads the schemas. -->
                 <directory>../client/src/main/js</directory>
                 <targetPath>io/muster/admin/web/sdk</targetPath>
             </resource>

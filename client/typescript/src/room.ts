@@ -138,6 +138,11 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
         return this.#mirror.state as S;
     }
 
+    /** The number of inputs that the game has not acknowledged yet. */
+    get inputsPending(): number {
+        return this.#seat.inputs.length;
+    }
+
     /** The tick of `state`. */
     get tick(): number {
         return this.#mirror.tick;

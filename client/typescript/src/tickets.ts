@@ -7,6 +7,9 @@ import type { Messages } from './generated/protocol.js';
 import { randomId } from './login.js';
 import { Deferred, Refusal, type Code } from './refusal.js';
 import type { Session } from './session.js';
+import { packUuids } from './uuids.js';
+
+const ATTRIBUTE_BYTES_MAX = 896;
 
 /** What the rules of a queue, and the game, know of the player. */
 export interface TicketAttributes {
@@ -33,17 +36,26 @@ interface Ticket {
     answer?: boolean;
 }
 
-export function encodeAttributes({ attributes = {}, latencies = {}, blocked = [], joinData }: TicketAttributes):
+/** Only packed UUIDs need a match node of version 5, so the plain form comes first. */
+export function encodeAttributes(given: TicketAttributes): Uint8Array {
+    const plain = encodeLists(given, false);
+    return plain.length <= ATTRIBUTE_BYTES_MAX ? plain : encodeLists(given, true);
+}
+
+function encodeLists({ attributes = {}, latencies = {}, blocked = [], joinData }: TicketAttributes, isPacked: boolean):
     Uint8Array {
+    // The codec takes bytes for a text.
+    const textsOf = (list: string[]): { text: string }[] =>
+        (isPacked ? packUuids(list) as string[] : list).map(text => ({ text }));
     const numbersOf = (map: Record<string, number>): { text: string, number: number }[] =>
         Object.entries(map).map(([text, number]) => ({ text, number }));
     const all: NonNullable<Values<'TicketAttributes'>['attributes']> = Object.entries(attributes).map(([name, value]) =>
         typeof value === 'string' ? { name, kind: 'STRING', values: [{ text: value }] } :
         typeof value === 'number' ? { name, kind: 'NUMBER', values: [{ number: value }] } :
-        Array.isArray(value) ? { name, kind: 'STRING_LIST', values: value.map(text => ({ text })) } :
+        Array.isArray(value) ? { name, kind: isPacked ? 'PACKED_STRING_LIST' : 'STRING_LIST', values: textsOf(value) } :
         { name, kind: 'STRING_NUMBER_MAP', values: numbersOf(value) });
     all.push({ kind: 'LATENCIES', values: numbersOf(latencies) });
-    all.push({ kind: 'BLOCKED_PLAYERS', values: blocked.map(text => ({ text })) });
+    all.push({ kind: 'BLOCKED_PLAYERS', values: textsOf(blocked) });
     return encode('TicketAttributes', { attributes: all.filter(it => it.name || it.values?.length), joinData });
 }
 

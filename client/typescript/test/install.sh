@@ -14,7 +14,10 @@ PATH="$PWD/node_modules/.bin:$PATH"
 tsc
 eslint src test
 
-gzipped="$(esbuild dist/index.js --bundle --minify --format=esm | gzip | wc -c)"
+npm run --silent bundle
+cmp bundle/muster-client.js "$source/bundle/muster-client.js" ||
+    { echo "the bundle is out of date: run 'npm run bundle' in client/typescript"; exit 1; }
+gzipped="$(gzip < bundle/muster-client.js | wc -c)"
 echo "the SDK has $gzipped of at most $gzipped_max bytes, minified and gzipped"
 ((gzipped <= gzipped_max))
 

@@ -89,6 +89,14 @@ public final class Tavern extends TypedGame<Tavern.Hall>
     }
 
     @Input
+    void draw(final int seat)
+    {
+        final List<Card> hand = state.guests.get(seat).hand;
+        hand.subList(0, hand.size() == 3 ? 2 : 0).clear();
+        hand.add(new Card(Suit.values()[stage.random().nextInt(2)], (byte)stage.random().nextInt(14)));
+    }
+
+    @Input
     void pave(final int seat, final int factor)
     {
         for (int i = 0; i < state.tiles.length; i++)

@@ -163,7 +163,12 @@ public final class MusterProcess
     /** Skips the test on a machine without a program. */
     public static void assumeInstalled(final String program)
     {
-        Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch((dir) -> Files.isExecutable(Path.of(dir, program))), program + " is not on the PATH");
+        Assumptions.assumeTrue(isInstalled(program), program + " is not on the PATH");
+    }
+
+    public static boolean isInstalled(final String program)
+    {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch((dir) -> Files.isExecutable(Path.of(dir, program)));
     }
 }

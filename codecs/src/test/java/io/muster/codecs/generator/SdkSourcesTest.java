@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The codecs of the SDKs are in the repository, so that an SDK builds without Java. */
+/** The codecs of the SDKs are in the repository, since Unity takes a package from git without a build. */
 class SdkSourcesTest
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root"));
@@ -20,6 +20,7 @@ class SdkSourcesTest
             PlayerProtocol.of(SchemaModel.of(FrameGenerator.read(ROOT.resolve("codecs/src/main/sbe/muster.xml"))));
 
         assertGenerated("client/typescript/src/generated/protocol.ts", TypeScriptSource.of(protocol));
+        assertGenerated("client/csharp/Runtime/Protocol/Messages.g.cs", CSharpSource.of(protocol));
     }
 
     private static void assertGenerated(final String name, final String source) throws IOException

@@ -2,15 +2,14 @@ package io.muster.console.create;
 
 import io.muster.console.command.JarGameNames;
 import io.muster.console.command.MusterCommand;
-import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +19,7 @@ import java.util.List;
     header = "Write the types of your typed games for a client.",
     description = "One file for each typed game of the jar, with its state, inputs and events. It replaces the file " +
         "of an earlier run.",
-    footer = "  ./muster generate my-game/target/my-game.jar --typescript web/src/games")
+    footer = "  ./muster generate my-game/target/my-game.jar --typescript web/src/games --csharp Assets/Games")
 public final class GenerateCommand implements MusterCommand
 {
     @Spec
@@ -29,42 +28,33 @@ public final class GenerateCommand implements MusterCommand
     @Parameters(paramLabel = "JAR", description = "the jar with your games")
     private Path jar;
 
-    @Option(names = "--typescript", paramLabel = "DIRECTORY", required = true,
+    @Option(names = "--typescript", paramLabel = "DIRECTORY",
         description = "where the modules for @muster/client are written")
-    private Path folder;
+    private Path typeScriptFolder;
+
+    @Option(names = "--csharp", paramLabel = "DIRECTORY", description = "where the classes for C# are written")
+    private Path cSharpFolder;
 
     @Override
     public Integer call()
     {
-        final List<String> names = JarGameNames.of(jar);
-        final List<String> sources = JarGameNames.typeScript(jar);
-        if (sources.stream().allMatch(String::isEmpty))
+        if (typeScriptFolder == null && cSharpFolder == null)
         {
-            throw ErrorCode.GAME_JAR_UNUSABLE.exception(
-                jar + " has no game with @Rules, only games of bytes: " + String.join(", ", names));
+            throw new ParameterException(spec.commandLine(), "give --typescript, --csharp, or both");
         }
-
-        for (int i = 0; i < names.size(); i++)
-        {
-            if (!sources.get(i).isEmpty())
-            {
-                write(folder.resolve(names.get(i).replaceAll("[^\\w-]", "-") + ".ts"), sources.get(i));
-            }
-        }
+        write(ClientLanguage.TYPESCRIPT, typeScriptFolder);
+        write(ClientLanguage.CSHARP, cSharpFolder);
         return 0;
     }
 
-    private void write(final Path file, final String source)
+    private void write(final ClientLanguage language, final Path folder)
     {
-        try
+        final List<Path> files = folder == null ? List.of() : language.write(jar, folder);
+        if (folder != null && files.isEmpty())
         {
-            DurableFiles.createDirectories(folder);
-            DurableFiles.write(file, source);
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(
+                jar + " has no game with @Rules, only games of bytes: " + String.join(", ", JarGameNames.of(jar)));
         }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + ": " + ex, ex);
-        }
-        spec.commandLine().getOut().println(file + " is written.");
+        files.forEach((file) -> spec.commandLine().getOut().println(file + " is written."));
     }
 }

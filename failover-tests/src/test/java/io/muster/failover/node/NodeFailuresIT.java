@@ -2,9 +2,12 @@ package io.muster.failover.node;
 
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeSpec;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.FailoverTest;
-import io.muster.failover.JavaScriptPlayerTest;
+import io.muster.failover.MusterProcess;
+import io.muster.node.Await;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -13,7 +16,14 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * Stopped, killed and attacked nodes of a cluster whose leases expire. After a test its players log out, and the nodes
@@ -26,6 +36,9 @@ class NodeFailuresIT
     private static LocalCluster processes;
     private static TestCluster cluster;
 
+    @TempDir
+    private Path folder;
+
     @BeforeAll
     static void start()
     {
@@ -33,7 +46,9 @@ class NodeFailuresIT
         final ClusterPlan plan = ClusterPlan.temporary()
             .with(ProcessKind.MASTER, "master.leaderTimeout", "2s")
             .with(ProcessKind.MASTER, "master.canvassTimeout", "4s");
-        JavaScriptPlayerTest.prepare(plan);
+        // All session nodes name the first one, as if it were a load balancer.
+        plan.nodes().stream().filter((node) -> node.kind() == ProcessKind.SESSION).findFirst().ifPresent((first) ->
+            plan.with(ProcessKind.SESSION, "session.playerWebSocketUrl", "\"" + urlOf(first) + "\""));
         processes = new LocalCluster(plan, true);
         processes.start();
         cluster = new TestCluster(processes);
@@ -53,18 +68,28 @@ class NodeFailuresIT
         CloseHelper.closeAll(cluster, processes);
     }
 
-    @Nested
-    @Order(1)
-    class JavaScriptPlayer extends JavaScriptPlayerTest
+    private static String urlOf(final NodeSpec node)
     {
-        JavaScriptPlayer()
-        {
-            super(processes);
-        }
+        return "ws://" + node.host() + ":" + node.webSocketPort() + "/play";
+    }
+
+    @Test
+    void shouldSendTheBrowsersOfAStoppedNodeToTheUrlOfTheOthers()
+    {
+        MusterProcess.assumeInstalled("node");
+        final String url = urlOf(processes.node(ProcessKind.SESSION, 1).spec());
+        final LocalNode second = processes.node(ProcessKind.SESSION, 2);
+        final MusterProcess player = MusterProcess.start(folder, List.of("node", "--experimental-websocket",
+            System.getProperty("muster.root") + "/client/typescript/test/node-urls.mjs", urlOf(second.spec())));
+        Await.until(60, player::text, () -> player.out().contains("nodes: " + url + " " + url + "."));
+
+        processes.stop(second);
+
+        assertEquals(0, player.awaitEnd(60).exitStatus(), player::text);
     }
 
     @Nested
-    @Order(2)
+    @Order(1)
     class GameNodeLost extends GameNodeLostTest
     {
         GameNodeLost()
@@ -74,7 +99,7 @@ class NodeFailuresIT
     }
 
     @Nested
-    @Order(3)
+    @Order(2)
     class SessionNodeLost extends SessionNodeLostTest
     {
         SessionNodeLost()
@@ -84,7 +109,7 @@ class NodeFailuresIT
     }
 
     @Nested
-    @Order(4)
+    @Order(3)
     class MalformedMessages extends MalformedMessagesTest
     {
         MalformedMessages()
@@ -94,7 +119,7 @@ class NodeFailuresIT
     }
 
     @Nested
-    @Order(5)
+    @Order(4)
     class Failover extends FailoverTest
     {
         Failover()

@@ -9,6 +9,10 @@ import io.muster.client.Trust;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.local.PortBlock;
 import io.muster.failover.MusterProcess;
+import io.muster.failover.operate.Operator;
+import io.muster.failover.sdk.Driver;
+import io.muster.failover.sdk.Sdks;
+import io.muster.failover.shared.TavernJar;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.node.Await;
@@ -107,6 +111,23 @@ class TlsIT
     {
         assertEquals(RefusalCode.CERTIFICATE_UNTRUSTED, login("127.0.0.1:" + securePort, Trust.system()));
         assertEquals(RefusalCode.CERTIFICATE_UNTRUSTED, login("localhost:" + securePort, Trust.of(certificate)));
+    }
+
+    @Test
+    void shouldConnectFromCSharpOnlyWithATrustedCertificate() throws IOException
+    {
+        MusterProcess.assumeInstalled("dotnet");
+        final Sdks sdks = new Sdks(dir, new Operator(dir), TavernJar.writeTo(dir), "dotnet");
+        assertTrue(sdks.isBuilt("dotnet"));
+        for (final String url : List.of("tls://127.0.0.1:" + securePort, "wss://127.0.0.1:" + ports.port(WSS_OFFSET)))
+        {
+            try (Driver trusting = sdks.cSharp("cs", url, certificate.toString()); Driver wary = sdks.cSharp("cs", url))
+            {
+                assertEquals("", trusting.execute("ada visitor cs-" + url.substring(0, 3)));
+                assertEquals("", trusting.execute("ada find 1"));
+                assertEquals("!CERTIFICATE_UNTRUSTED", wary.execute("bob visitor cs-bob"));
+            }
+        }
     }
 
     @Test

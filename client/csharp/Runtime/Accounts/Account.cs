@@ -1,0 +1,76 @@
+using System.Collections.Generic;
+using System.Linq;
+using System.Text;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>The account of the player. docs/accounts.md has the rules.</summary>
+    public sealed class Account
+    {
+        private readonly Session _session;
+
+        internal Account(Session session) => _session = session;
+
+        /// <summary>The permanent id; 0 for a visitor.</summary>
+        public long Id => _session.Login.AccountId;
+
+        public Task<AccountDescribed> DescribeAsync() => CallAsync(new DescribeAccount());
+
+        /// <summary>Adds a way to log in, such as an e-mail address for a guest.</summary>
+        public async Task<AccountDescribed> LinkAsync(Credential credential)
+        {
+            LoginAccount proof = await credential.ProveAsync(_session.Loop);
+            return await CallAsync(
+                new LinkCredential { Kind = proof.Kind, Subject = proof.Subject, Secret = proof.Secret });
+        }
+
+        public Task<AccountDescribed> UnlinkAsync(long credentialId) =>
+            CallAsync(new UnlinkCredential { CredentialId = credentialId });
+
+        /// <summary>Closes all clients of the account, this one too.</summary>
+        public Task ChangePasswordAsync(string oldPassword, string newPassword) => CloseAsync(
+            RefusalCode.AccountLoggedOut, new ChangePassword
+            {
+                OldPassword = Encoding.UTF8.GetBytes(oldPassword),
+                NewPassword = Encoding.UTF8.GetBytes(newPassword),
+            });
+
+        public Task LogOutEverywhereAsync() => CloseAsync(RefusalCode.AccountLoggedOut, new LogOutEverywhere());
+
+        public Task DeleteAsync() => CloseAsync(RefusalCode.OwnerDeleted, new DeleteAccount());
+
+        private Task<AccountDescribed> CallAsync(Message call) => _session.CallAsync<AccountDescribed>(call);
+
+        private async Task CloseAsync(RefusalCode closing, Message call)
+        {
+            try
+            {
+                await CallAsync(call);
+            }
+            catch (RefusalException refusal) when (refusal.Code == closing)
+            {
+                // The closing that the call causes has overtaken its reply.
+            }
+        }
+    }
+
+    /// <summary>The public names of accounts.</summary>
+    public sealed class Profiles
+    {
+        private readonly Session _session;
+
+        internal Profiles(Session session) => _session = session;
+
+        /// <summary>Leaves out the accounts that do not exist.</summary>
+        public async Task<IReadOnlyList<ProfilesReadProfilesEntry>> ReadAsync(params long[] accountIds) =>
+            (await _session.CallAsync<ProfilesRead>(new ReadProfiles
+            {
+                Accounts = accountIds.Select(id => new ReadProfilesAccountsEntry { AccountId = id }).ToList(),
+            })).Profiles;
+
+        public async Task<ProfilesReadProfilesEntry?> FindAsync(string name) =>
+            (await _session.CallAsync<ProfilesRead>(new FindProfile { Name = name })).Profiles.FirstOrDefault();
+    }
+}

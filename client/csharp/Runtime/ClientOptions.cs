@@ -1,0 +1,37 @@
+using System.Collections.Generic;
+using System.Net.Security;
+
+namespace Muster
+{
+    /// <summary>Keeps the login across a restart, as Unity's PlayerPrefs can. Protect it like a password.</summary>
+    public interface IStorage
+    {
+        /// <summary>Returns null or an empty text for an unknown key.</summary>
+        string? Load(string key);
+
+        void Save(string key, string value);
+    }
+
+    /// <summary>The cluster of a client, and its player.</summary>
+    public sealed class ClientOptions
+    {
+        /// <param name="auth">The player.</param>
+        /// <param name="addresses">
+        /// One or more session nodes, which name the others: tcp://host:port, tls://host:port, ws://… or wss://….
+        /// </param>
+        public ClientOptions(Auth auth, params string[] addresses) => (Auth, Addresses) = (auth, addresses);
+
+        public Auth Auth { get; }
+
+        public IReadOnlyList<string> Addresses { get; }
+
+        /// <summary>With a storage, a restart keeps the account of a guest, the seat and the ticket.</summary>
+        public IStorage? Storage { get; set; }
+
+        /// <summary>The beginning of the keys in the storage, for an application with several clusters.</summary>
+        public string StorageKey { get; set; } = "muster";
+
+        /// <summary>Decides on the certificate of a node. Without it, the system's authorities are trusted.</summary>
+        public RemoteCertificateValidationCallback? ValidateCertificate { get; set; }
+    }
+}

@@ -1,0 +1,173 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Net.Security;
+using System.Security.Authentication;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>The connection to some session node: heartbeats, the clock, and the choice of the next node.</summary>
+    internal sealed class Connection
+    {
+        private const double WelcomeMs = 10_000;
+        private const int SilentHeartbeatsMax = 3;
+        private const double RetryMinMs = 50;
+        private const double RetryMaxMs = 2_000;
+        private const int ClockSamples = 8;
+
+        /// <summary>
+        /// All players of a stopping node are disconnected at once, so each waits for a part of this.
+        /// </summary>
+        private const double StopSpreadMs = 1_000;
+
+        private readonly Session _session;
+        private readonly RemoteCertificateValidationCallback? _validate;
+        private readonly Random _random = new(Guid.NewGuid().GetHashCode());
+        private readonly Queue<(double RoundTripMs, double OffsetMs)> _clock = new();
+        private Uri _url;
+        private Transport? _transport;
+        private MoveToNode? _move;
+        private double _connectMs = double.MaxValue;
+        private double _receivedMs;
+        private double _beatMs;
+        private double _heartbeatMs;
+
+        internal Connection(Session session, ClientOptions options)
+        {
+            _session = session;
+            _validate = options.ValidateCertificate;
+            Nodes = options.Addresses.Select(SessionNode.Parse).ToList();
+            _url = Nodes.Count > 0 ? Nodes[_random.Next(Nodes.Count)].Url :
+                throw new ArgumentException("a client needs the address of a session node");
+        }
+
+        /// <summary>True from Welcome until the socket is closed.</summary>
+        internal bool IsAttached { get; private set; }
+
+        /// <summary>The attempts in a row that have not reached a Welcome.</summary>
+        internal int Failures { get; private set; }
+
+        internal List<SessionNode> Nodes { get; private set; }
+
+        internal double RoundTripMs { get; private set; }
+
+        /// <summary>The epoch time of the session node, by the recent heartbeat with the shortest round trip.</summary>
+        internal long ServerMs => _clock.Count == 0 ? DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() :
+            (long)(Loop.NowMs + _clock.OrderBy(sample => sample.RoundTripMs).First().OffsetMs);
+
+        internal void Connect()
+        {
+            _connectMs = double.MaxValue;
+            _receivedMs = Loop.NowMs;
+            _transport = Transport.Open(_url, _validate);
+            Enter(new CheckIn { SdkVersion = 1 });
+            _session.OnConnecting();
+        }
+
+        /// <summary>Sends a message of the login, which does not wait for Welcome.</summary>
+        internal void Enter(Message message) => _transport?.Send(message.Encode());
+
+        /// <summary>Sends a message, or drops it if the player is not attached.</summary>
+        internal void Send(Message message)
+        {
+            if (IsAttached)
+            {
+                Enter(message);
+            }
+        }
+
+        /// <summary>Passes one message to the session. Returns false if none has arrived.</summary>
+        internal bool ReceiveNext()
+        {
+            if (_transport == null || !_transport.Incoming.TryDequeue(out (byte[] Bytes, double Ms) frame))
+            {
+                return false;
+            }
+            _receivedMs = Loop.NowMs;
+            Message? message = Message.Decode(frame.Bytes);
+            switch (message)
+            {
+                case SessionNodes list: OnNodes(SessionNode.Listed(list, _url)); break;
+                case MoveToNode move: _move = move; break;
+                case Welcome welcome:
+                    (IsAttached, Failures, _heartbeatMs, _beatMs) = (true, 0, welcome.HeartbeatMs, 0);
+                    break;
+                case SessionHeartbeat { ClientNs: > 0 } heartbeat: OnHeartbeat(heartbeat, frame.Ms); break;
+            }
+            if (message != null)
+            {
+                _session.Receive(message);
+            }
+            return true;
+        }
+
+        internal void Poll()
+        {
+            double nowMs = Loop.NowMs;
+            double silenceMaxMs = IsAttached ? SilentHeartbeatsMax * _heartbeatMs : WelcomeMs;
+            if (nowMs >= _connectMs)
+            {
+                Connect();
+            }
+            else if (_transport?.Failure != null && _transport.Incoming.IsEmpty)
+            {
+                _session.OnLoss(_transport.WasOpened ? RefusalCode.None : CodeOf(_transport.Failure),
+                    $"{_url}: {_transport.Failure.GetBaseException().Message}");
+            }
+            else if (_transport != null && nowMs - _receivedMs > silenceMaxMs)
+            {
+                _session.OnLoss(RefusalCode.None, $"{_url} has sent nothing for {silenceMaxMs} ms");
+            }
+            else if (IsAttached && nowMs >= _beatMs)
+            {
+                _beatMs = nowMs + _heartbeatMs / 2;
+                Send(new PlayerHeartbeat { ClientNs = (long)(nowMs * 1e6) });
+            }
+        }
+
+        /// <summary>
+        /// Connects again after a pause. If the network has ended a connection, its node is tried first.
+        /// </summary>
+        internal void Reconnect(RefusalCode code)
+        {
+            List<SessionNode> others = Nodes.FindAll(node => node.Url != _url);
+            if (others.Count > 0 && (code != RefusalCode.None || !IsAttached))
+            {
+                _url = (others.Find(node => node.NodeId == _move?.NodeId) ?? others[_random.Next(others.Count)]).Url;
+            }
+            double pauseMs = IsAttached ?
+                (code == RefusalCode.NodeStopping ? StopSpreadMs : RetryMinMs) * _random.NextDouble() :
+                Math.Min(RetryMaxMs, RetryMinMs * Math.Pow(2, Failures++)) * (1 + _random.NextDouble()) / 2;
+            Close();
+            _connectMs = Loop.NowMs + (_move?.DelayMs ?? pauseMs);
+            _move = null;
+        }
+
+        internal void Close()
+        {
+            _transport?.Dispose();
+            _transport = null;
+            _connectMs = double.MaxValue;
+            IsAttached = false;
+        }
+
+        private static RefusalCode CodeOf(Exception? failure) => failure == null ? RefusalCode.ConnectionFailed :
+            failure is AuthenticationException ? RefusalCode.CertificateUntrusted : CodeOf(failure.InnerException);
+
+        private void OnNodes(List<SessionNode> listed) => Nodes = listed.Count > 0 ? listed : Nodes;
+
+        private void OnHeartbeat(SessionHeartbeat heartbeat, double arrivedMs)
+        {
+            RoundTripMs = Math.Max(0, arrivedMs - heartbeat.ClientNs / 1e6);
+            if (heartbeat.ServerMs > 0)
+            {
+                _clock.Enqueue((RoundTripMs, heartbeat.ServerMs + RoundTripMs / 2 - arrivedMs));
+            }
+            if (_clock.Count > ClockSamples)
+            {
+                _clock.Dequeue();
+            }
+        }
+    }
+}

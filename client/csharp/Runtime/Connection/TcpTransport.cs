@@ -1,0 +1,72 @@
+using System;
+using System.Buffers.Binary;
+using System.IO;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Threading;
+using System.Threading.Tasks;
+
+namespace Muster
+{
+    /// <summary>TCP, with or without TLS. Each message has a Simple Open Framing Header.</summary>
+    internal sealed class TcpTransport : Transport
+    {
+        private const int HeaderBytes = 6;
+        private const ushort SbeLittleEndian = 0xEB50;
+
+        private readonly TcpClient _socket = new() { NoDelay = true };
+        private readonly byte[] _header = new byte[HeaderBytes];
+        private Stream _stream = Stream.Null;
+
+        public override void Dispose()
+        {
+            base.Dispose();
+            _socket.Dispose();
+            _stream.Dispose();
+        }
+
+        protected override async Task ConnectAsync(
+            Uri url, RemoteCertificateValidationCallback? validate, CancellationToken end)
+        {
+            await _socket.ConnectAsync(url.IdnHost, url.Port);
+            _stream = _socket.GetStream();
+            if (SessionNode.IsSecure(url))
+            {
+                var tls = new SslStream(_stream, false, validate);
+                _stream = tls;
+                await tls.AuthenticateAsClientAsync(url.IdnHost);
+            }
+        }
+
+        protected override async Task<byte[]> ReadAsync(CancellationToken end)
+        {
+            await FillAsync(_header, end);
+            int length = BinaryPrimitives.ReadInt32BigEndian(_header) - HeaderBytes;
+            if (length < 0 || length > MessageBytesMax ||
+                BinaryPrimitives.ReadUInt16BigEndian(_header.AsSpan(4)) != SbeLittleEndian)
+            {
+                throw new IOException("the server is no session node, or it expects TLS or WebSocket");
+            }
+            return await FillAsync(new byte[length], end);
+        }
+
+        protected override Task WriteAsync(byte[] message, CancellationToken end)
+        {
+            byte[] frame = new byte[HeaderBytes + message.Length];
+            BinaryPrimitives.WriteInt32BigEndian(frame, frame.Length);
+            BinaryPrimitives.WriteUInt16BigEndian(frame.AsSpan(4), SbeLittleEndian);
+            message.CopyTo(frame, HeaderBytes);
+            return _stream.WriteAsync(frame, 0, frame.Length, end);
+        }
+
+        private async Task<byte[]> FillAsync(byte[] bytes, CancellationToken end)
+        {
+            for (int at = 0; at < bytes.Length;)
+            {
+                int count = await _stream.ReadAsync(bytes.AsMemory(at), end);
+                at += count > 0 ? count : throw new EndOfStreamException("the node has closed the connection");
+            }
+            return bytes;
+        }
+    }
+}

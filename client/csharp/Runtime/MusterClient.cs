@@ -1,0 +1,130 @@
+using System;
+using System.Collections.Generic;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    public enum ConnectionState
+    {
+        Online,
+        Reconnecting,
+        Closed,
+    }
+
+    /// <summary>
+    /// One player. Call <see cref="Poll"/> in each frame: events are raised and tasks end only there. All members of
+    /// the SDK belong to that thread. The client reconnects by itself.
+    /// </summary>
+    public sealed class MusterClient : IDisposable
+    {
+        private readonly Session _session;
+        private NewSeat? _seat;
+
+        /// <summary>Begins to connect and to log in.</summary>
+        /// <exception cref="ArgumentException">An address is malformed.</exception>
+        public MusterClient(ClientOptions options)
+        {
+            _session = new Session(options);
+            Loop loop = _session.Loop;
+            _session.Seated += seat =>
+            {
+                NewSeat granted = _seat = new NewSeat(_session, seat);
+                loop.Post(() => Seated?.Invoke(granted));
+            };
+            _session.StateChanged += (state, cause) => loop.Post(() => StateChanged?.Invoke(state, cause));
+            _session.Received += message =>
+            {
+                if (message is Outages outages)
+                {
+                    loop.Post(() => OutagesChanged?.Invoke(outages));
+                }
+            };
+            Rooms = new Rooms(_session, () => _seat);
+            Tickets = new Tickets(_session, () => _seat);
+            Party = new Party(_session, () => _seat, Tickets);
+            (Account, Profiles, Store) = (new Account(_session), new Profiles(_session), new Store(_session));
+            (Guild, Friends, Chat) = (new Guild(_session), new Friends(_session), new Chat(_session));
+            Leaderboards = new Leaderboards(_session);
+            _session.Connection.Connect();
+        }
+
+        /// <summary>Raised with the cause of a lost connection or of the end.</summary>
+        public event Action<ConnectionState, RefusalException?>? StateChanged;
+
+        /// <summary>
+        /// Raised for each new seat, also one without a request: from a party, a ticket, or a transfer.
+        /// </summary>
+        public event Action<NewSeat>? Seated;
+
+        public event Action<Outages>? OutagesChanged;
+
+        /// <summary>Ends with the first login, or fails with its <see cref="RefusalException"/>.</summary>
+        public Task LoggedIn => _session.Welcomed.Task;
+
+        /// <summary>Ends with the cause when the client has ended for good.</summary>
+        public Task<RefusalException> Closed => _session.Ended.Task;
+
+        public ConnectionState State => _session.State;
+
+        /// <summary>Identifies the player until it logs out.</summary>
+        public long UserId => _session.UserId;
+
+        public string Name => _session.Login.Name;
+
+        /// <summary>The session nodes that the cluster has named last.</summary>
+        public IReadOnlyList<SessionNode> SessionNodes => _session.Connection.Nodes;
+
+        /// <summary>The round trip of the last heartbeat.</summary>
+        public double RoundTripMs => _session.Connection.RoundTripMs;
+
+        /// <summary>The present epoch time of the session node.</summary>
+        public long ServerMs => _session.Connection.ServerMs;
+
+        public Rooms Rooms { get; }
+
+        public Tickets Tickets { get; }
+
+        public Party Party { get; }
+
+        public Account Account { get; }
+
+        public Profiles Profiles { get; }
+
+        public Store Store { get; }
+
+        public Guild Guild { get; }
+
+        public Friends Friends { get; }
+
+        public Chat Chat { get; }
+
+        public Leaderboards Leaderboards { get; }
+
+        /// <summary>
+        /// Handles what has arrived, and never waits. An exception of an event handler leaves this method, and the next
+        /// call continues with the following event.
+        /// </summary>
+        public void Poll() => _session.Poll();
+
+        /// <summary>Drops the connection as a failing network would, to test a game.</summary>
+        public void Interrupt() => _session.Interrupt();
+
+        /// <summary>Frees the seat and ends the user. The game gets all earlier inputs first.</summary>
+        public Task LogOutAsync()
+        {
+            _session.LogOut();
+            return Closed;
+        }
+
+        /// <summary>
+        /// Ends the client without a logout, and fails its open tasks. The player keeps its seat and its ticket for the
+        /// grace time.
+        /// </summary>
+        public void Dispose()
+        {
+            _session.End(RefusalCode.NotLoggedIn, "The application has closed the client");
+            _session.Loop.Run();
+        }
+    }
+}

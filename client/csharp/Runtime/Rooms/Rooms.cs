@@ -1,0 +1,61 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>Finds and enters rooms and areas. docs/rooms.md and docs/areas.md have the rules.</summary>
+    public sealed class Rooms : Entries
+    {
+        internal Rooms(Session session, Func<NewSeat?> latest) : base(session, latest, false)
+        {
+        }
+
+        /// <summary>Returns the room of a game in which the player has a seat, as after a restart; or null.</summary>
+        public async Task<Room<TState>?> CurrentAsync<TState>(Game<TState> game) where TState : class =>
+            Session.Seat?.Grant.GameType == game.Name ? await Latest!.AsAsync(game) : null;
+
+        /// <summary>Watches a room without a seat.</summary>
+        public Task<Room<TState>> SpectateAsync<TState>(Game<TState> game, long roomId) where TState : class =>
+            AskAsync(game, new JoinRoom { InstanceId = roomId, IsSpectator = true });
+
+        public async Task<Room<TState>> SpectateAsync<TState>(Game<TState> game, string code) where TState : class =>
+            await AskAsync(game, new JoinRoom { Code = CodeOf(code), IsSpectator = true });
+
+        /// <summary>Enters an area. A player that has a seat is transferred, if its game agrees.</summary>
+        public Task<Room<TState>> EnterAsync<TState>(Game<TState> game, string area, byte[]? joinData = null)
+            where TState : class => AskAsync(game, new Travel { Area = area, JoinData = OrEmpty(joinData) });
+
+        /// <summary>Travels to a room, such as that of a friend.</summary>
+        public Task<Room<TState>> EnterAsync<TState>(Game<TState> game, long roomId, byte[]? joinData = null)
+            where TState : class => AskAsync(game, new Travel { InstanceId = roomId, JoinData = OrEmpty(joinData) });
+
+        /// <summary>Reads the list of the rooms of a game once, oldest first.</summary>
+        public async Task<IReadOnlyList<RoomListing>> FindAsync(string game, RoomFilter? filter = null)
+        {
+            filter ??= new RoomFilter();
+            var rooms = new List<RoomListing>();
+            for (bool hasMore = true; hasMore && rooms.Count < filter.RoomsMax;)
+            {
+                RoomsFound page = await Session.CallAsync<RoomsFound>(new FindRooms
+                {
+                    GameType = game,
+                    IncludesFull = filter.IncludesFull,
+                    RoomsMax = filter.RoomsMax - rooms.Count,
+                    AfterInstanceId = rooms.LastOrDefault()?.Id ?? 0,
+                    Conditions = filter.Conditions.ConvertAll(it =>
+                        new FindRoomsConditionsEntry { Field = it.Field, Test = it.Test, Low = it.Low,
+                            High = it.High }),
+                });
+                rooms.AddRange(page.Rooms.Select(it => new RoomListing(it.Room)));
+                hasMore = page.HasMore && page.Rooms.Count > 0;
+            }
+            return rooms;
+        }
+
+        public RoomWatch Watch(string game, RoomFilter? filter = null) =>
+            new(Session, game, filter ?? new RoomFilter());
+    }
+}

@@ -1,0 +1,70 @@
+using System;
+using System.Text;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>A proof of an account. docs/accounts.md has the rules.</summary>
+    public sealed class Credential
+    {
+        private readonly CredentialKind _kind;
+        private readonly string _subject;
+        private readonly byte[] _secret;
+        private readonly Func<Task<string>>? _token;
+
+        private Credential(CredentialKind kind, string subject, byte[] secret, Func<Task<string>>? token = null) =>
+            (_kind, _subject, _secret, _token) = (kind, subject, secret, token);
+
+        internal string Who => $"{_kind} {_subject}";
+
+        public static Credential Email(string address, string password) =>
+            new(CredentialKind.Email, address, Encoding.UTF8.GetBytes(password));
+
+        public static Credential Name(string name, string password) =>
+            new(CredentialKind.Name, name, Encoding.UTF8.GetBytes(password));
+
+        /// <summary>A JWT of an issuer that the cluster trusts. The function is called for each login.</summary>
+        public static Credential Token(Func<Task<string>> token) =>
+            new(CredentialKind.Jwt, "", Array.Empty<byte>(), token);
+
+        public static Credential Steam(string ticket) => new(CredentialKind.Steam, "", Encoding.UTF8.GetBytes(ticket));
+
+        public static Credential Device(byte[] secret) => new(CredentialKind.Device, "", secret);
+
+        internal async Task<LoginAccount> ProveAsync(Loop loop) => new()
+        {
+            Kind = _kind,
+            Name = _kind == CredentialKind.Name ? _subject : "",
+            Subject = _kind == CredentialKind.Name ? "" : _subject,
+            Secret = _token == null ? _secret : Encoding.UTF8.GetBytes(await loop.Adopt(_token())),
+        };
+    }
+
+    /// <summary>The player that connects.</summary>
+    public sealed class Auth
+    {
+        private Auth(string who, string? name, bool isVisitor, Credential? credential) =>
+            (Who, Name, IsVisitor, Credential) = (who, name, isVisitor, credential);
+
+        /// <summary>Tells the stored logins of different players apart.</summary>
+        internal string Who { get; }
+
+        /// <summary>The name of a visitor or of a new account; null if no account may be created.</summary>
+        internal string? Name { get; }
+
+        internal bool IsVisitor { get; }
+
+        internal Credential? Credential { get; }
+
+        /// <summary>A player without an account.</summary>
+        public static Auth Visitor(string name) => new("visitor " + name, name, true, null);
+
+        /// <summary>An account whose secret is in the storage. With an empty name the cluster chooses one.</summary>
+        public static Auth Guest(string name = "") => new("guest", name, false, null);
+
+        /// <summary>The account of a credential. With <paramref name="create"/>, a new one gets that name.</summary>
+        public static Auth With(Credential credential, string? create = null) =>
+            new(credential.Who, create, false, credential);
+    }
+}

@@ -1,0 +1,130 @@
+using System;
+using System.Linq;
+using System.Security.Cryptography;
+using System.Text;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>
+    /// The stored proofs of a player's identity, and the message with which a connection presents them.
+    /// </summary>
+    internal sealed class Login
+    {
+        private const int SecretBytes = 32;
+
+        private readonly Auth _auth;
+        private readonly IStorage? _storage;
+        private readonly string _item;
+        private byte[] _secret = RandomBytes(SecretBytes);
+        private byte[] _key = Array.Empty<byte>();
+        private byte[] _token = Array.Empty<byte>();
+        private string _name = "";
+
+        internal Login(ClientOptions options)
+        {
+            (_auth, _storage, _item) = (options.Auth, options.Storage, $"{options.StorageKey} {options.Auth.Who}");
+            Restore((_storage?.Load(_item) ?? "").Split(' '));
+            Save();
+        }
+
+        /// <summary>The LoginAccount that has no reply yet.</summary>
+        internal LoginAccount? Call { get; private set; }
+
+        /// <summary>0 for a visitor.</summary>
+        internal long AccountId { get; private set; }
+
+        internal string Name => _auth.IsVisitor ? _auth.Name! : _name;
+
+        internal bool HasKey => _key.Length > 0;
+
+        /// <summary>Returns a positive number that leaves room to count on.</summary>
+        internal static long RandomId() => (long)(BitConverter.ToUInt64(RandomBytes(8)) >> 12) + 1;
+
+        /// <summary>Returns the first message of a connection.</summary>
+        internal async Task<Message> MessageAsync(Loop loop, long eventSeq, long callId)
+        {
+            Call = null;
+            if (HasKey)
+            {
+                return new Resume { EventSeq = eventSeq, Key = _key };
+            }
+            if (_auth.IsVisitor)
+            {
+                return new Protocol.Login { Name = Name, ClientId = BitConverter.ToInt64(_secret) };
+            }
+            var call = new LoginAccount { Kind = CredentialKind.Token, Secret = _token };
+            if (_token.Length == 0)
+            {
+                call = await (_auth.Credential ?? Credential.Device(_secret)).ProveAsync(loop);
+                call.MayCreate = _auth.Name != null;
+                call.Name = call.Name.Length > 0 ? call.Name : _auth.Name ?? "";
+            }
+            call.CallId = callId;
+            return Call = call;
+        }
+
+        internal void OnWelcome(Welcome welcome)
+        {
+            _key = welcome.Key;
+            Save();
+        }
+
+        internal void OnAccepted(AccountAccepted accepted)
+        {
+            (Call, AccountId, _name, _token) = (null, accepted.AccountId, accepted.Name, accepted.Token);
+            Save();
+        }
+
+        /// <summary>Discards a key that is refused or ended, so that the next attempt is a login.</summary>
+        internal void OnLoss(RefusalCode code)
+        {
+            if (code is RefusalCode.KeyExpired or RefusalCode.KeyForged or RefusalCode.UserUnknown or RefusalCode.Kicked
+                or RefusalCode.LoggedOut || EndsAccount(code))
+            {
+                _key = Array.Empty<byte>();
+                Save();
+            }
+        }
+
+        internal static bool EndsAccount(RefusalCode code) => code is RefusalCode.AccountRequired
+            or RefusalCode.AccountUnknown or RefusalCode.AccountBanned or RefusalCode.AccountLoggedOut;
+
+        /// <summary>Discards a token that is refused. Returns true if the credential is still worth a try.</summary>
+        internal bool DropToken()
+        {
+            _token = Array.Empty<byte>();
+            Save();
+            return Call?.Kind == CredentialKind.Token;
+        }
+
+        private static byte[] RandomBytes(int count)
+        {
+            byte[] bytes = new byte[count];
+            RandomNumberGenerator.Fill(bytes);
+            return bytes;
+        }
+
+        private void Restore(string[] words)
+        {
+            try
+            {
+                byte[][] parts = words.Select(Convert.FromBase64String).ToArray();
+                if (parts.Length >= 5 && parts[0].Length == SecretBytes && parts[3].Length == sizeof(long))
+                {
+                    (_secret, _key, _token) = (parts[0], parts[1], parts[2]);
+                    (AccountId, _name) = (BitConverter.ToInt64(parts[3]), Encoding.UTF8.GetString(parts[4]));
+                }
+            }
+            catch (FormatException)
+            {
+                // A damaged login is like none.
+            }
+        }
+
+        private void Save() => _storage?.Save(_item, string.Join(" ",
+            new[] { _secret, _key, _token, BitConverter.GetBytes(AccountId), Encoding.UTF8.GetBytes(_name) }
+                .Select(part => Convert.ToBase64String(part))));
+    }
+}

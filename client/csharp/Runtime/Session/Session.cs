@@ -1,0 +1,375 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>The user of a player, over one connection after another. Nothing is lost, or applied twice.</summary>
+    internal sealed class Session
+    {
+        /// <summary>The first login gives up after so many attempts for each address. Later ones never do.</summary>
+        private const int FirstAttempts = 4;
+        private const double RepeatMs = 100;
+        private const int RepeatsPerSecond = 10;
+        private const double LogoutMs = 10_000;
+
+        /// <summary>Keeps the writes of this client apart from those of other clients.</summary>
+        private readonly long _writer = Login.RandomId();
+        private readonly Requests _requests;
+        private long _lastWrite;
+        private double _repeatMs;
+        private long _repeats;
+
+        /// <summary>The last event that was received.</summary>
+        private long _eventSeq;
+
+        /// <summary>The last event in the Welcome that gave the seat. Events up to it do not change the seat.</summary>
+        private long _restoredSeq;
+        private bool _isSeatUnknown = true;
+        private double? _logoutUntilMs;
+        private bool _isLogoutSent;
+
+        internal Session(ClientOptions options)
+        {
+            (Login, Connection) = (new Login(options), new Connection(this, options));
+            (_requests, Calls) = (new Requests(this), new Calls(this));
+            (Welcomed, Ended) = (new Deferred<bool>(Loop), new Deferred<RefusalException>(Loop));
+        }
+
+        /// <summary>Raised for each new message. These events are for the facets, and do not pass the loop.</summary>
+        internal event Action<Message>? Received;
+
+        internal event Action<ConnectionState, RefusalException?>? StateChanged;
+
+        internal event Action<Seat>? Seated;
+
+        internal event Action? SecondPassed;
+
+        /// <summary>Precedes the closing, and a new user of the player.</summary>
+        internal event Action<RefusalException>? UserGone;
+
+        internal Loop Loop { get; } = new();
+
+        internal Login Login { get; }
+
+        internal Connection Connection { get; }
+
+        internal Calls Calls { get; }
+
+        internal Deferred<bool> Welcomed { get; }
+
+        internal Deferred<RefusalException> Ended { get; }
+
+        internal ConnectionState State { get; private set; } = ConnectionState.Reconnecting;
+
+        internal long UserId { get; private set; }
+
+        internal Seat? Seat { get; private set; }
+
+        /// <summary>The last event whose effect the player has.</summary>
+        internal long EventSeq => Math.Max(_eventSeq, _restoredSeq);
+
+        /// <summary>Sends a request, which the master applies once.</summary>
+        internal async Task<Message> RequestAsync(Message request) => await _requests.Add(Checked(request));
+
+        /// <summary>Sends a call or a query, which changes nothing or may be applied twice.</summary>
+        internal async Task<T> CallAsync<T>(Message call) where T : Message =>
+            As<T>(await Calls.Add(new[] { Checked(call) }, false));
+
+        /// <summary>
+        /// Sends the parts of a write, which have its writer and number. It is applied once, in order.
+        /// </summary>
+        internal async Task<T> WriteAsync<T>(Func<long, long, IEnumerable<Message>> parts) where T : Message
+        {
+            List<Message> messages = parts(_writer, ++_lastWrite).Select(Checked).ToList();
+            return Login.AccountId == 0 ? throw new RefusalException(RefusalCode.AccountRequired) :
+                As<T>(await Calls.Add(messages, true));
+        }
+
+        internal void Interrupt()
+        {
+            if (Connection.IsAttached)
+            {
+                OnLoss(RefusalCode.None, "The connection was interrupted");
+            }
+        }
+
+        internal void LogOut()
+        {
+            _logoutUntilMs ??= Loop.NowMs + LogoutMs;
+            if (Seat != null)
+            {
+                Seat.IsLeaving = true;
+            }
+            Repeat();
+        }
+
+        internal void End(RefusalCode code, string sentence)
+        {
+            if (State != ConnectionState.Closed)
+            {
+                var refusal = new RefusalException(code, sentence);
+                Connection.Close();
+                Become(ConnectionState.Closed, refusal);
+                Calls.OnClosed(refusal);
+                ForgetUser(refusal);
+                Welcomed.Reject(refusal);
+                Ended.Resolve(refusal);
+            }
+        }
+
+        /// <summary>
+        /// The application's code runs after each message, so it sees the state that belongs to an event.
+        /// </summary>
+        internal void Poll()
+        {
+            Loop.Run();
+            while (Connection.ReceiveNext())
+            {
+                Loop.Run();
+            }
+            Connection.Poll();
+            if (State != ConnectionState.Closed && Loop.NowMs >= _repeatMs)
+            {
+                _repeatMs = Loop.NowMs + RepeatMs;
+                Repeat();
+                if (++_repeats % RepeatsPerSecond == 0)
+                {
+                    RepeatLogin();
+                    SecondPassed?.Invoke();
+                }
+            }
+            Loop.Run();
+        }
+
+        internal void OnConnecting() => _ = EnterAsync();
+
+        /// <summary>Returns false if a request must wait. One that closes the seat follows the inputs.</summary>
+        internal bool Transmit(Message request)
+        {
+            Seat? seat = request is Logout || request is Leave && Seat?.IsLeaving == true ? Seat : null;
+            if (!Connection.IsAttached || seat?.Flush() == false)
+            {
+                return false;
+            }
+            switch (request)
+            {
+                case Logout logout: logout.InputSeq = seat?.InputSeq ?? 0; break;
+                case Leave leave: leave.InputSeq = seat?.InputSeq ?? 0; break;
+            }
+            Connection.Send(request);
+            return true;
+        }
+
+        internal void Receive(Message message)
+        {
+            if (message.EventSeq > 0 && message is not (Welcome or TicketRestored))
+            {
+                bool isNew = message.EventSeq > _eventSeq;
+                _eventSeq = Math.Max(_eventSeq, message.EventSeq);
+                Connection.Send(new EventAck { EventSeq = _eventSeq });
+                if (!isNew)
+                {
+                    return;
+                }
+            }
+            Apply(message);
+            Received?.Invoke(message);
+            if (message.RequestSeq > 0 && message is not (Welcome or Resync))
+            {
+                _requests.OnReply(message);
+            }
+            if (message.CallId > 0)
+            {
+                Calls.OnReply(message);
+            }
+        }
+
+        internal void OnLoss(RefusalCode code, string sentence)
+        {
+            Login.OnLoss(code);
+            bool isRefusedKey = code == RefusalCode.Kicked && UserId == 0 && Connection.Failures == 0;
+            if (IsFinal(code) && !isRefusedKey || _logoutUntilMs != null && !Login.HasKey ||
+                UserId == 0 && Connection.Failures >= FirstAttempts * Connection.Nodes.Count)
+            {
+                End(code == RefusalCode.None ? RefusalCode.ConnectionFailed : code, sentence);
+                return;
+            }
+            Connection.Reconnect(code);
+            if (State == ConnectionState.Online)
+            {
+                Become(ConnectionState.Reconnecting, new RefusalException(code, sentence));
+            }
+        }
+
+        /// <summary>
+        /// True if a reconnect would not help, would undo a decision, or would evict another connection.
+        /// </summary>
+        private static bool IsFinal(RefusalCode code) => Login.EndsAccount(code) ||
+            code is RefusalCode.LoggedOut or RefusalCode.Kicked or RefusalCode.UserMoved or RefusalCode.UsersFull
+                or RefusalCode.OwnerDeleted or RefusalCode.TlsMismatch or RefusalCode.NameEmpty
+                or RefusalCode.NameTooLong or RefusalCode.NameMalformed or RefusalCode.NameTaken
+                or RefusalCode.NameTooShort or RefusalCode.NameSymbol or RefusalCode.NameMarks
+                or RefusalCode.NameScripts or RefusalCode.NameReserved;
+
+        private static T As<T>(Message reply) where T : Message => reply as T ??
+            throw new RefusalException(RefusalCode.FrameMalformed, $"The reply has the template {reply.TemplateId}");
+
+        /// <summary>Wrong values throw here, and not when the message is due.</summary>
+        private Message Checked(Message message)
+        {
+            _ = message.Encode();
+            return State == ConnectionState.Closed || _logoutUntilMs != null ?
+                throw new RefusalException(RefusalCode.NotLoggedIn) : message;
+        }
+
+        private async Task EnterAsync()
+        {
+            int attempt = Connection.Failures;
+            try
+            {
+                Message message = await Login.MessageAsync(Loop, _eventSeq, Calls.NextId());
+                if (attempt == Connection.Failures && !Connection.IsAttached)
+                {
+                    Connection.Enter(message);
+                }
+            }
+            catch (Exception failure) when (State != ConnectionState.Closed)
+            {
+                Welcomed.Reject(failure);
+                OnLoss(UserId == 0 ? RefusalCode.LoggedOut : RefusalCode.ConnectionFailed, failure.Message);
+            }
+        }
+
+        private void Repeat()
+        {
+            Seat?.Poll();
+            _requests.Send();
+            Calls.Send();
+            if (Loop.NowMs > _logoutUntilMs)
+            {
+                End(RefusalCode.LoggedOut, "No session node has confirmed the logout");
+            }
+            else if (_logoutUntilMs != null && !_isLogoutSent && _requests.IsAllSent)
+            {
+                _isLogoutSent = Transmit(new Logout());
+            }
+        }
+
+        private void RepeatLogin()
+        {
+            if (Login.Call is LoginAccount call)
+            {
+                call.Attempt = (call.Attempt + 1) & 0x7F;
+                Connection.Enter(call);
+            }
+        }
+
+        private void Apply(Message message)
+        {
+            long? seatId = Seat?.Grant.InstanceId;
+            switch (message)
+            {
+                case Welcome welcome: OnWelcome(welcome); break;
+                case Resync resync: OnResync(resync); break;
+                case Closing closing: OnLoss(closing.Code, closing.Sentence); break;
+                case Refused refused when !Connection.IsAttached: OnLoss(refused.Code, refused.Sentence); break;
+                case AccountAccepted accepted: Login.OnAccepted(accepted); break;
+                case CallRefused refused when refused.CallId == Login.Call?.CallId: OnLoginRefused(refused); break;
+                case SeatGranted grant when grant.EventSeq > _restoredSeq: Take(grant, true); break;
+                case SeatClosed closed when closed.EventSeq > _restoredSeq && closed.InstanceId == seatId:
+                    CloseSeat(closed);
+                    break;
+                case Attached attached when attached.InstanceId == seatId: Seat!.OnAttached(attached); break;
+                case Output output when output.InstanceId == seatId: Seat!.OnOutput(output); break;
+                case Protocol.State state when state.InstanceId == seatId: Seat!.OnState(state); break;
+            }
+        }
+
+        private void OnWelcome(Welcome welcome)
+        {
+            if (UserId != 0 && welcome.UserId != UserId)
+            {
+                ForgetUser(new RefusalException(
+                    RefusalCode.UserUnknown, "The player was disconnected for longer than the grace time"));
+            }
+            UserId = welcome.UserId;
+            Login.OnWelcome(welcome);
+            if (_isSeatUnknown)
+            {
+                (_isSeatUnknown, _restoredSeq) = (false, welcome.EventSeq);
+                if (welcome.InstanceId != Seat?.Grant.InstanceId || welcome.Seat != Seat.Grant.Seat)
+                {
+                    Take(GrantOf(welcome), false);
+                }
+            }
+            _isLogoutSent = false;
+            _requests.OnWelcome(welcome.RequestSeq);
+            Calls.OnWelcome();
+            Seat?.OnWelcome();
+            Become(ConnectionState.Online, null);
+            Repeat();
+            Welcomed.Resolve(true);
+        }
+
+        private static SeatGranted GrantOf(Welcome it) =>
+            new() { InstanceId = it.InstanceId, GameType = it.GameType, Seat = it.Seat, SeatsMax = it.SeatsMax };
+
+        private void Become(ConnectionState state, RefusalException? cause) =>
+            StateChanged?.Invoke(State = state, cause);
+
+        private void Take(SeatGranted grant, bool isNew)
+        {
+            CloseSeat(new SeatClosed { Reason = SeatReason.UserGone });
+            if (grant.InstanceId != 0)
+            {
+                Seat = new Seat(this, grant, isNew);
+                Seated?.Invoke(Seat);
+            }
+        }
+
+        private void CloseSeat(SeatClosed closed)
+        {
+            Seat? seat = Seat;
+            Seat = null;
+            seat?.OnClosed(closed);
+        }
+
+        private void ForgetUser(RefusalException refusal)
+        {
+            CloseSeat(new SeatClosed { Reason = SeatReason.UserGone });
+            (_isSeatUnknown, _eventSeq) = (true, 0);
+            _requests.OnUserGone(refusal);
+            UserGone?.Invoke(refusal);
+        }
+
+        /// <summary>The master has dropped messages. The Welcome of a new connection has the seat.</summary>
+        private void OnResync(Resync resync)
+        {
+            _requests.OnResync(resync.RequestSeq);
+            if (resync.EventSeq > _restoredSeq)
+            {
+                _isSeatUnknown = true;
+                Interrupt();
+            }
+        }
+
+        /// <summary>
+        /// An application that waits for its first login learns of an outage; a later login outlasts it.
+        /// </summary>
+        private void OnLoginRefused(CallRefused refused)
+        {
+            if (refused.Code == RefusalCode.TokenExpired && Login.DropToken())
+            {
+                OnConnecting();
+            }
+            else if (!Calls.IsTemporary(refused.Code, refused.UntilMs) &&
+                (refused.Code != RefusalCode.AccountsAway || UserId == 0))
+            {
+                End(refused.Code, refused.Detail);
+            }
+        }
+    }
+}

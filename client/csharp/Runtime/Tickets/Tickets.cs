@@ -1,0 +1,206 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Threading.Tasks;
+using Muster.Protocol;
+
+namespace Muster
+{
+    /// <summary>
+    /// The ticket of the player in matchmaking. The seat of a ticket that <see cref="MatchAsync"/> has not submitted,
+    /// as after a restart, arrives by <see cref="MusterClient.Seated"/>.
+    /// </summary>
+    public sealed class Tickets
+    {
+        private readonly Session _session;
+        private readonly Func<NewSeat?> _latest;
+        private Ticket? _ticket;
+
+        internal Tickets(Session session, Func<NewSeat?> latest)
+        {
+            (_session, _latest) = (session, latest);
+            session.Received += Receive;
+            session.SecondPassed += Send;
+            session.UserGone += refusal => End(refusal.Code, refusal.Message);
+            session.Seated += _ =>
+            {
+                if (session.EventSeq > _ticket?.Request.EventSeq)
+                {
+                    _ticket!.Outcome.Resolve(true);
+                    _ticket = null;
+                }
+            };
+        }
+
+        /// <summary>Answer the state Proposed with <see cref="Answer"/>.</summary>
+        public event Action<TicketStatus>? StatusChanged;
+
+        public event Action<MatchFound>? Found;
+
+        /// <summary>Raised when a ticket has ended without a seat.</summary>
+        public event Action<RefusalException>? Ended;
+
+        /// <summary>The queues of the open ticket; empty if there is none.</summary>
+        public IReadOnlyList<string> Queues => _ticket?.Request.Queues.ConvertAll(it => it.Queue) ?? new List<string>();
+
+        /// <summary>Submits a ticket to one queue, or up to four, and returns the room of its match.</summary>
+        public async Task<Room<TState>> MatchAsync<TState>(
+            Game<TState> game, TicketOptions options, params string[] queues)
+            where TState : class
+        {
+            await Submit(queues, options.Encode(), Array.Empty<long>(), Login.RandomId());
+            return await NewSeat.TakeAsync(_latest(), game);
+        }
+
+        /// <summary>Ends the ticket, unless a match comes first.</summary>
+        public void Cancel()
+        {
+            if (_ticket != null)
+            {
+                _ticket.IsCancelled = true;
+                Send();
+            }
+        }
+
+        /// <summary>Answers the match of the last status with the state Proposed.</summary>
+        public void Answer(bool isAccepted)
+        {
+            if (_ticket != null && _ticket.ProposedMatchId != 0)
+            {
+                _ticket.Answer = isAccepted;
+                Send();
+            }
+        }
+
+        /// <summary>Submits this player's part of the ticket of its party, in place of an earlier part.</summary>
+        internal void Follow(IEnumerable<string> queues, byte[] attributes, IEnumerable<long> party, long ticketId)
+        {
+            if (_ticket?.Request.TicketId != ticketId)
+            {
+                End(RefusalCode.TicketCancelled, "The party has submitted another ticket");
+                _ = Submit(queues, attributes, party, ticketId);
+            }
+        }
+
+        private Task<bool> Submit(IEnumerable<string> queues, byte[] attributes, IEnumerable<long> party, long ticketId)
+        {
+            if (_session.State == ConnectionState.Closed || _ticket != null)
+            {
+                throw new RefusalException(_ticket != null ? RefusalCode.TicketOpen : RefusalCode.NotLoggedIn);
+            }
+            return Open(new SubmitTicket
+            {
+                TicketId = ticketId,
+                EventSeq = _session.EventSeq,
+                Attributes = attributes,
+                Queues = queues.Select(queue => new SubmitTicketQueuesEntry { Queue = queue }).ToList(),
+                Party = party.Select(userId => new SubmitTicketPartyEntry { UserId = userId }).ToList(),
+            });
+        }
+
+        private void Restore(TicketRestored restored) => Open(new SubmitTicket
+        {
+            TicketId = restored.TicketId,
+            EventSeq = restored.EventSeq,
+            CreatedMs = restored.CreatedMs,
+            Proof = restored.Proof,
+            Attributes = restored.Attributes,
+            Queues = restored.Queues.ConvertAll(it => new SubmitTicketQueuesEntry { Queue = it.Queue }),
+            Party = restored.Party.ConvertAll(it => new SubmitTicketPartyEntry { UserId = it.UserId }),
+        });
+
+        private Task<bool> Open(SubmitTicket request)
+        {
+            _ = request.Encode();
+            _ticket = new Ticket(request, new Deferred<bool>(_session.Loop));
+            Send();
+            return _ticket.Outcome.Task;
+        }
+
+        private void Receive(Message message)
+        {
+            switch (message)
+            {
+                case Welcome when _ticket != null:
+                    (_ticket.IsConfirmed, _ticket.ProposedMatchId, _ticket.Answer) = (false, 0, null);
+                    Send();
+                    break;
+                case Resync when _ticket != null: _ticket.MayHaveMissedEnd = true; break;
+                case TicketRestored restored when _ticket == null: Restore(restored); break;
+                case TicketStatus status when status.TicketId == _ticket?.Request.TicketId:
+                    OnStatus(status, _ticket);
+                    break;
+                case MatchFound match: _session.Loop.Post(() => Found?.Invoke(match)); break;
+                case TicketEnded ended when ended.EventSeq > _ticket?.Request.EventSeq:
+                    End(ended.Code, ended.Text);
+                    break;
+            }
+        }
+
+        private void OnStatus(TicketStatus status, Ticket ticket)
+        {
+            _session.Loop.Post(() => StatusChanged?.Invoke(status));
+            if (status.State != TicketState.Refused)
+            {
+                long matchId = status.State == TicketState.Proposed ? status.MatchId : 0;
+                ticket.Answer = matchId == ticket.ProposedMatchId ? ticket.Answer : null;
+                (ticket.IsConfirmed, ticket.MayHaveMissedEnd, ticket.ProposedMatchId) = (true, false, matchId);
+                (ticket.Request.CreatedMs, ticket.Request.Proof) = (status.CreatedMs, status.Proof);
+            }
+            else if (status.Code == RefusalCode.TicketStale && ticket.MayHaveMissedEnd &&
+                status.TicketEpoch <= _session.EventSeq)
+            {
+                End(status.Code, "");
+            }
+        }
+
+        private void End(RefusalCode code, string sentence)
+        {
+            if (_ticket != null)
+            {
+                var refusal = new RefusalException(code, sentence);
+                _ticket.Outcome.Reject(refusal);
+                _ticket = null;
+                _session.Loop.Post(() => Ended?.Invoke(refusal));
+            }
+        }
+
+        /// <summary>
+        /// Each message may be repeated, so the present one is sent every second until it has an effect.
+        /// </summary>
+        private void Send()
+        {
+            Message? message = _ticket switch
+            {
+                { IsCancelled: true, Request: var it } =>
+                    new CancelTicket { TicketId = it.TicketId, EventSeq = it.EventSeq },
+                { IsConfirmed: false } => _ticket.Request,
+                { Answer: bool answer } => new AnswerMatch { MatchId = _ticket.ProposedMatchId, IsAccepted = answer },
+                _ => null,
+            };
+            if (message != null)
+            {
+                _session.Connection.Send(message);
+            }
+        }
+
+        private sealed class Ticket
+        {
+            internal Ticket(SubmitTicket request, Deferred<bool> outcome) => (Request, Outcome) = (request, outcome);
+
+            internal SubmitTicket Request { get; }
+
+            internal Deferred<bool> Outcome { get; }
+
+            internal bool IsConfirmed { get; set; }
+
+            internal bool IsCancelled { get; set; }
+
+            internal bool MayHaveMissedEnd { get; set; }
+
+            internal long ProposedMatchId { get; set; }
+
+            internal bool? Answer { get; set; }
+        }
+    }
+}

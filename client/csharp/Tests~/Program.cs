@@ -1,0 +1,73 @@
+using System;
+using System.Collections.Generic;
+using System.Linq;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Threading.Tasks;
+
+namespace Muster.Driver
+{
+    /// <summary>
+    /// Replies to each line of its input with the result of that step of client/scenarios.txt. Its arguments are the
+    /// address of a session node, and for TLS a file with the node's certificate.
+    /// </summary>
+    internal static class Program
+    {
+        private static readonly Dictionary<string, Player> Players = new();
+
+        private static void Main(string[] arguments)
+        {
+            Console.InputEncoding = Console.OutputEncoding = new UTF8Encoding(false);
+            while (Finish(Task.Run(Console.ReadLine)) is string line)
+            {
+                Console.WriteLine(Finish(ExecuteAsync(arguments, line.Split(' '))));
+            }
+        }
+
+        /// <summary>Polls all clients on this thread until a task has ended, as the loop of a game would.</summary>
+        private static T Finish<T>(Task<T> task)
+        {
+            while (!task.IsCompleted)
+            {
+                Players.Values.ToList().ForEach(player => player.Poll());
+                ((IAsyncResult)task).AsyncWaitHandle.WaitOne(10);
+            }
+            return task.Result;
+        }
+
+        private static async Task<string> ExecuteAsync(string[] arguments, string[] words)
+        {
+            int thread = Environment.CurrentManagedThreadId;
+            try
+            {
+                if (words[0] == "end")
+                {
+                    await Task.WhenAll(Players.Values.Select(player => player.RunAsync("logout", "", "")));
+                    Players.Clear();
+                    return "";
+                }
+                Players.TryAdd(words[0], new Player(arguments[0], arguments.ElementAtOrDefault(1)));
+                object? result = await Players[words[0]]
+                    .RunAsync(words[1], words.ElementAtOrDefault(2) ?? "", words.ElementAtOrDefault(3) ?? "");
+                return thread == Environment.CurrentManagedThreadId ? TextOf(result) :
+                    "!a task has ended on another thread";
+            }
+            catch (Exception failure)
+            {
+                return "!" + (failure is RefusalException refusal ? TextOf(refusal.Code) :
+                    failure is ArgumentException ? "RANGE" : failure.ToString().ReplaceLineEndings(" "));
+            }
+        }
+
+        /// <summary>Spells values as the other drivers do.</summary>
+        internal static string TextOf(object? value) => value switch
+        {
+            null => "",
+            string text => text,
+            bool flag => flag ? "true" : "false",
+            Enum => Regex.Replace(value.ToString()!, "(?<=.)(?=[A-Z])", "_").ToUpperInvariant(),
+            System.Collections.IEnumerable all => string.Join(" ", all.Cast<object>().Select(TextOf)),
+            _ => value.ToString()!,
+        };
+    }
+}

@@ -1,0 +1,203 @@
+// Plays the steps of client/scenarios.txt with the packed SDK, in Node.js and in browsers.
+
+import { ABSENT, connect } from '@muster/client';
+import { Mirror } from './node_modules/@muster/client/dist/typed/mirror.js';
+import tavern from './tavern.js';
+
+const NOTES = 'hall.notes';
+const ECHO = {
+    text: 'é<😀>', ratio: -0.5, big: -(2n ** 62n) - 1n, exact: Math.PI, flag: true,
+    cards: [{ suit: 'CUPS', rank: -3 }, { suit: 'SWORDS', rank: 0 }]
+};
+
+const players = new Map();
+const cardsOf = cards => cards.map(({ suit, rank }) => suit + rank).join(',');
+const viewOf = ({ guests }) =>
+    [...guests].sort(([a], [b]) => a - b).map(([seat, { x, hand }]) => `${seat}@${x}[${cardsOf(hand)}]`).join(' ');
+const hashOf = ({ tiles }) => tiles.reduce((hash, tile) => Math.imul(31, hash) + tile | 0, 0);
+const seatsOf = (rooms, id) => rooms.filter(it => it.id === id).map(it => `${it.seatsTaken}/${it.seatsMax}`);
+const channelOf = id => id === 'inbox' ? 'INBOX' : { guild: id };
+const hexOf = bytes => [...bytes].map(byte => byte.toString(16).padStart(2, '0')).join('');
+const bytesOf = hex => Uint8Array.from(hex.match(/../g), pair => parseInt(pair, 16));
+
+/** Its methods are the verbs. */
+class Player {
+    #url;
+    #options;
+    #client;
+    #room;
+    #mirror;
+    #watch;
+    #closed;
+    #ticket;
+    #wasDisconnected = false;
+    #events = [];
+    #changes = [];
+    #heard = [];
+
+    constructor(url) {
+        this.#url = url;
+    }
+
+    guest = name => this.#login({ guest: name });
+    visitor = name => this.#login({ visitor: name });
+    email = (email, password) => this.#login({ email, password });
+    logout = () => this.#client?.logout();
+    interrupt = () => this.#client.interrupt();
+    user = () => this.#client.userId;
+    account = () => this.#client.account.id;
+    name = () => this.#client.name;
+    nodes = () => this.#client.sessionNodes.length;
+    wasDisconnected = () => this.#wasDisconnected;
+    clock = () => this.#client.roundTripMs > 0 && Math.abs(this.#client.serverMs - Date.now()) < 60_000;
+
+    async restart() {
+        this.#client.close();
+        await this.#connect();
+        await this.#take(this.#client.room(tavern));
+    }
+
+    create = () => this.#take(this.#client.create(tavern, { hasCode: true }));
+    createWithStones = () => this.#client.create({ ...tavern, shape: tavern.shape.replace(' tiles ', ' stones ') });
+    createWithoutFields = () => this.#take(this.#client.create(
+        { ...tavern, shape: 'record 3 state - record 0 inputs - record 0 events - record 0' }));
+    joinOrCreate = sdk => this.#take(this.#client.joinOrCreate(tavern, { seatsMax: 3, attributes: { sdk } }));
+    join = code => this.#take(this.#client.join(tavern, { code: code.toUpperCase() }));
+    spectate = id => this.#take(this.#client.spectate(tavern, { id }));
+    enter = area => this.#take(this.#client.enter(tavern, { area }));
+    leave = () => this.#room.leave();
+    room = () => this.#room?.id ?? 0;
+    code = () => this.#room.code;
+    closed = () => this.#closed;
+    watch = () => void (this.#watch = this.#client.rooms(tavern).watch());
+    watched = id => seatsOf(this.#watch.rooms, id);
+    find = async id => seatsOf(await this.#client.rooms(tavern).find(), id);
+
+    walk = steps => Array.from({ length: steps }).forEach(() => this.#room.send('walk', { dx: 1 }));
+    walkFar = () => this.#room.send('walk', { dx: 2 });
+    pave = factor => this.#room.send('pave', { factor: Number(factor) });
+    work = () => this.#room.send('work', {});
+    echo = () => this.#room.send('echo', ECHO);
+    garbage = () => this.#room.raw.send(Uint8Array.of(99, 0, 0));
+    view = () => this.#room && viewOf(this.#room.state);
+    tiles = () => hashOf(this.#room.state);
+    events = () => this.#events.join('; ');
+    smooth = seat => this.#room.smooth(state => state.guests.get(Number(seat))?.x);
+    guestChanges = () => this.#changes;
+    watchGuests = () => void this.#room.watch(state => state.guests, {
+        add: ({ x }, id) => this.#changes.push(`+${id}`, ...x ? [id] : []),
+        change: (_, id) => this.#changes.push(id),
+        remove: (_, id) => this.#changes.push(`-${id}`)
+    });
+
+    predict(steps) {
+        const own = state => state.guests.get(this.#room.seat);
+        this.walk(steps);
+        return [own(this.#room.state).x, this.#room.predict(own, { walk: (it, { dx }) => ({ x: it.x + dx }) }).x];
+    }
+
+    coins = async () => (await this.#client.store.balances()).get('coins');
+    score = async () => (await this.#client.leaderboards.read('tavern', { view: 'AROUND' })).entries
+        .filter(it => it.accountId === this.account()).map(it => it.value);
+    write = (name, length) => this.#client.store.write(NOTES, name, 'ä'.repeat(length), ABSENT);
+    read = async name => (await this.#client.store.read(NOTES, name))?.text.match(/ä/g).length;
+    documents = async () => (await this.#client.store.list(NOTES)).map(it => it.name);
+    delete = name => this.#client.store.delete(NOTES, name);
+    link = async (email, password) => (await this.#client.account.link({ email, password })).credentials.length;
+    deleteAccount = () => this.#client.account.delete();
+    profile = async name => (await this.#client.profiles.find(name))?.accountId;
+
+    partyCreate = () => this.#client.party.create();
+    partyInvite = userId => this.#client.party.invite({ userId });
+    invitation = () => this.#client.party.invitations[0]?.partyId;
+    partyAccept = id => this.#client.party.accept(id);
+    partyPromote = userId => this.#client.party.promote(userId);
+    party = () => [this.#client.party.current?.members.length, this.#client.party.current?.leaderId];
+    partyRoom = () => this.#take(this.#client.party.rooms.create(tavern));
+    partyQueue = queue => this.#client.party.submitTicket(queue);
+    cancel = () => this.#client.tickets.cancel();
+    ticket = () => this.#ticket;
+
+    /** So many UUIDs fit a ticket only if they are packed. */
+    queue(queue) {
+        const blocked = Array.from({ length: 30 }, (_, i) => `00000000-0000-0000-0000-0000000000${10 + i}`);
+        this.#client.match(tavern, { queue, blocked, onStatus: ({ state }) => this.#ticket = state })
+            .catch(error => this.#ticket = error.code ?? error);
+    }
+
+    friends = async () => (await this.#client.friends.list()).friends;
+    befriend = async id => (await this.#client.friends.request(id)).friends;
+    accept = async id => (await this.#client.friends.accept(id)).friends;
+    away = () => this.#client.friends.setStatus('AWAY');
+    presence = id => this.#client.friends.presences.get(id)?.state;
+
+    guild = () => this.#client.guild.membership?.guildId;
+    guildCreate = name => this.#client.guild.create(name);
+    guildSearch = async name => (await this.#client.guild.search(name)).items.map(it => it.guildId);
+    guildInvite = id => this.#client.guild.invite(id);
+    guildAccept = id => this.#client.guild.answerInvitation(id, true);
+    members = async () => (await this.#client.guild.roster()).members.length;
+    deposit = amount => this.#client.guild.deposit('coins', Number(amount));
+    treasury = async () => (await this.#client.guild.balances()).get('coins');
+    guildWrite = text => this.#client.guild.write('board', text);
+    guildRead = async () => (await this.#client.guild.read('board'))?.text;
+    disband = () => this.#client.guild.disband();
+
+    listen = async id => void (await this.#client.chat.join(channelOf(id))).on('message', it => this.#heard.push(it));
+    say = (id, text) => this.#client.chat.send(channelOf(id), text);
+    whisper = (account, text) => this.#client.chat.send({ account }, text);
+    heard = () => this.#heard.map(it => it.text);
+    history = async id => (await this.#client.chat.history(channelOf(id))).messages.map(it => it.text);
+    report = () => this.#client.chat.report(this.#heard[0], 'a test');
+
+    mirrorReset = () => void (this.#mirror = new Mirror({ onShape() {}, onState() {}, onEvent() {} }));
+    mirrorAck = () => this.#mirror.isAckDue ? hexOf(this.#mirror.input()) : '';
+    mirrorWalk = () => this.#mirror.tick > 0 ? hexOf(this.#mirror.input('walk', { dx: 1 })) : '';
+
+    mirrorState(key, hex) {
+        this.#mirror.onState(Number(key), bytesOf(hex));
+        const { tick, state } = this.#mirror;
+        return tick > 0 ? [tick, hashOf(state), viewOf(state)] : '';
+    }
+
+    #login(auth) {
+        const items = new Map();
+        this.#options = { auth, storage: { getItem: key => items.get(key) ?? null, setItem: items.set.bind(items) } };
+        return this.#connect();
+    }
+
+    async #connect() {
+        this.#room = undefined;
+        this.#client = await connect(this.#url, this.#options);
+        this.#client.on('connection', state => this.#wasDisconnected ||= state === 'reconnecting');
+        // A seat that this player has asked for has its types by then.
+        this.#client.on('room', room => setTimeout(() => this.#take(room.as(tavern)).catch(() => undefined)));
+    }
+
+    async #take(promise) {
+        const room = await promise;
+        if (room !== this.#room) {
+            this.#room = room;
+            room.on('InputRefused', ({ reason }) => this.#events.push(reason));
+            room.on('Echo', it =>
+                this.#events.push([it.text, it.ratio, it.big, it.exact, it.flag, cardsOf(it.cards)].join(' ')));
+            room.closed.then(({ reason }) => this.#closed = reason);
+        }
+    }
+}
+
+/** Returns the result of a step as one line. The step `end` logs all players out. */
+export async function execute(url, line) {
+    const [name, verb, ...words] = line.split(' ');
+    try {
+        if (name === 'end') {
+            await Promise.all([...players.values()].map(player => player.logout()));
+            players.clear();
+            return '';
+        }
+        players.set(name, players.get(name) ?? new Player(url));
+        return [await players.get(name)[verb](...words) ?? []].flat().join(' ');
+    } catch (error) {
+        return `!${error instanceof RangeError ? 'RANGE' : error.code ?? JSON.stringify(error.stack)}`;
+    }
+}

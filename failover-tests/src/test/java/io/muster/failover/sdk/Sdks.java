@@ -1,0 +1,86 @@
+package io.muster.failover.sdk;
+
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.MusterProcess;
+import io.muster.failover.operate.Operator;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Checks and builds copies of the SDKs outside the checkout, with the generated types of the game Tavern. */
+public final class Sdks
+{
+    private static final Path CLIENT = Path.of(System.getProperty("muster.root"), "client");
+    private static final int BUILD_S = 900;
+
+    private final Path folder;
+    private final Map<String, MusterProcess> builds = new HashMap<>();
+
+    /** Starts the builds side by side, for the programs among npm and dotnet that are given and installed. */
+    public Sdks(final Path folder, final Operator operator, final Path tavernJar, final String... programs)
+    {
+        this.folder = folder;
+        operator.run("generate " + tavernJar + " --typescript " + app() + " --csharp " + folder.resolve("dotnet"));
+        Stream.of(programs).filter(MusterProcess::isInstalled).forEach((program) ->
+            builds.put(program, MusterProcess.start(folder, List.of("bash",
+            CLIENT.resolve(program.equals("npm") ? "typescript/test/install.sh" : "csharp/Tests~/build.sh").toString(),
+            folder.resolve(program).toString()))));
+    }
+
+    /** Returns the folder in which the packed SDK for TypeScript is installed. */
+    public Path app()
+    {
+        return folder.resolve("npm");
+    }
+
+    /** Waits for a build. Returns false if its program is not installed. */
+    public boolean isBuilt(final String program)
+    {
+        final MusterProcess build = builds.get(program);
+        if (build != null)
+        {
+            assertEquals(0, build.awaitEnd(BUILD_S).exitStatus(), build::text);
+        }
+        return build != null;
+    }
+
+    /** Returns a driver for each SDK that can run here, and for each transport of C#. */
+    public List<Driver> drivers(final LocalCluster cluster)
+    {
+        final String endpoint = cluster.playerEndpoints().get(0);
+        final List<Driver> drivers = new ArrayList<>(List.of(new JavaDriver(endpoint)));
+        if (isBuilt("npm"))
+        {
+            drivers.add(new ProcessDriver("ts", new ProcessBuilder("node", "--experimental-websocket", "--no-warnings",
+                app().resolve("node-driver.mjs").toString(), webSocketUrl(cluster))));
+        }
+        if (isBuilt("dotnet"))
+        {
+            drivers.addAll(List.of(cSharp("cs", "tcp://" + endpoint), cSharp("csws", webSocketUrl(cluster))));
+        }
+        return drivers;
+    }
+
+    /** @param arguments the address of a session node, and for TLS the file of its certificate. */
+    public Driver cSharp(final String name, final String... arguments)
+    {
+        final ProcessBuilder command =
+            new ProcessBuilder("dotnet", folder.resolve("dotnet/Muster.Driver.dll").toString());
+        command.command().addAll(List.of(arguments));
+        return new ProcessDriver(name, command);
+    }
+
+    public static String webSocketUrl(final LocalCluster cluster)
+    {
+        final NodeSpec node = cluster.nodes(ProcessKind.SESSION).get(0).spec();
+        return "ws://" + node.host() + ":" + node.webSocketPort() + "/";
+    }
+}

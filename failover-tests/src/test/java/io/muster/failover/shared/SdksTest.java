@@ -1,0 +1,91 @@
+package io.muster.failover.shared;
+
+import io.muster.failover.MusterProcess;
+import io.muster.failover.operate.Operator;
+import io.muster.failover.sdk.Driver;
+import io.muster.failover.sdk.LossyGame;
+import io.muster.failover.sdk.Scenario;
+import io.muster.failover.sdk.Sdks;
+import io.muster.game.GameType;
+import io.muster.node.error.ErrorCode;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+/** Runs the linters of the SDKs, their scenarios on the shared cluster, and their property tests. */
+@OnSharedCluster
+class SdksTest
+{
+    @TempDir
+    private static Path folder;
+    private static Sdks sdks;
+    private List<Driver> drivers = List.of();
+
+    @BeforeAll
+    static void build(final SharedCluster cluster)
+    {
+        sdks = new Sdks(folder, cluster.operator, cluster.tavernJar, "npm", "dotnet");
+    }
+
+    @AfterEach
+    void stop()
+    {
+        CloseHelper.closeAll(drivers);
+    }
+
+    /** The other tests leave out an SDK whose tools are missing. This test reports that as a skip. */
+    @ParameterizedTest
+    @ValueSource(strings = { "npm", "dotnet" })
+    void shouldBuildWithoutWarnings(final String program)
+    {
+        MusterProcess.assumeInstalled(program);
+
+        assertTrue(sdks.isBuilt(program));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldPlayEachScenario(final SharedCluster cluster) throws IOException
+    {
+        drivers = sdks.drivers(cluster.operator.cluster());
+        return Scenario.all().stream().filter((it) -> !it.isLong())
+            .map((it) -> dynamicTest(it.title(), () -> it.play(drivers, cluster.operator)));
+    }
+
+    @Test
+    void shouldShowTheViewOfTheSeatAfterLossesAndReloads(final SharedCluster cluster) throws Exception
+    {
+        drivers = sdks.drivers(cluster.operator.cluster());
+        try (URLClassLoader loader = new URLClassLoader(new URL[]{ cluster.tavernJar.toUri().toURL() }))
+        {
+            final GameType tavern =
+                (GameType)loader.loadClass("games.tavern.TavernType").getConstructor().newInstance();
+            drivers.forEach((it) -> LongStream.of(1, 2, 3).forEach((seed) -> new LossyGame(tavern, it, seed).check()));
+        }
+    }
+
+    @Test
+    void shouldGenerateNoTypesForAGameOfBytes(final SharedCluster cluster)
+    {
+        final Operator.CommandOutput output =
+            cluster.operator.execute("generate " + cluster.puppetJar + " --typescript " + folder);
+
+        assertTrue(output.hasError(ErrorCode.GAME_JAR_UNUSABLE), output::toString);
+    }
+}
