@@ -650,7 +650,7 @@ paths:
   /v1/instances/{id}/messages:
     get:
       operationId: getInstanceMessages
-      summary: The latest entries in the journal of an instance, from the captures in admin.dataDir.
+      summary: The latest entries in the journal of an instance, and the state of a typed game, from admin.dataDir.
       x-role: operator
       parameters:
         - {$ref: "#/components/parameters/id"}

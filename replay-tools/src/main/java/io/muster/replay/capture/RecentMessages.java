@@ -20,6 +20,7 @@ import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.UserDescribedDecoder;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.node.capture.CaptureReader;
 import io.muster.replay.text.MessagePrinter;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,8 +48,13 @@ public final class RecentMessages
         GameTimerDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID, UserDescribedDecoder.TEMPLATE_ID);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final StringBuilder text = new StringBuilder();
+    private final MessagePrinter printer = new MessagePrinter(text, true);
     private final List<CopiedMessage> events = new ArrayList<>();
     private final List<CopiedMessage> packets = new ArrayList<>();
+    /** Of a typed game: its types, and its latest snapshot. */
+    private CopiedMessage types;
+    private CopiedMessage snapshot;
     private long firstReadNs = Long.MAX_VALUE;
     /** Earlier events may be missing, because their file was not read or the list was full. */
     private long omittedUntilNs;
@@ -94,16 +100,28 @@ public final class RecentMessages
     {
         final int template = reader.length() < MessageHeaderDecoder.ENCODED_LENGTH ?
             0 : header.wrap(reader.buffer(), reader.offset()).templateId();
-        if (OMITTED.contains(template))
+        if (OMITTED.contains(template) && (template != GameStateDecoder.TEMPLATE_ID || types == null))
         {
             return;
         }
         final byte[] bytes = new byte[reader.length()];
         reader.buffer().getBytes(reader.offset(), bytes);
         final CapturedDecoder captured = reader.captured();
+        final CopiedMessage message = new CopiedMessage(
+            captured.timeNs(), captured.position(), reader.nodeId(), captured.peer(), captured.way(), bytes);
+        if (template == GameStateDecoder.TEMPLATE_ID)
+        {
+            snapshot = snapshot == null || snapshot.timeNs < message.timeNs ? message : snapshot;
+            return;
+        }
+        if (template == GameStateSentDecoder.TEMPLATE_ID && new GameStateSentDecoder()
+            .wrapAndApplyHeader(reader.buffer(), reader.offset(), header).key() == GameShape.SHAPE_KEY)
+        {
+            types = message;
+        }
+
         final List<CopiedMessage> list = PACKETS.contains(template) ? packets : events;
-        list.add(0, new CopiedMessage(captured.timeNs(), captured.position(), reader.nodeId(), captured.peer(),
-            captured.way(), bytes));
+        list.add(0, message);
         list.sort(Comparator.comparingLong(CopiedMessage::timeNs).reversed());
         if (list.size() > MESSAGES_MAX)
         {
@@ -117,7 +135,7 @@ public final class RecentMessages
 
     /**
      * Returns the messages, newest first. The printer hides keys. {@code sinceMs} is the time from which no event is
-     * omitted; it is missing if nothing was captured.
+     * omitted; it is missing if nothing was captured. {@code state} is the latest snapshot of a typed game.
      */
     public ObjectNode toJson()
     {
@@ -126,17 +144,22 @@ public final class RecentMessages
         {
             json.put("sinceMs", TimeUnit.NANOSECONDS.toMillis(Math.max(firstReadNs, omittedUntilNs)));
         }
-        json.putArray("events").addAll(events.stream().map(RecentMessages::toJson).toList());
-        json.putArray("packets").addAll(packets.stream().map(RecentMessages::toJson).toList());
+        json.putArray("events").addAll(events.stream().map(this::toJson).toList());
+        json.putArray("packets").addAll(packets.stream().map(this::toJson).toList());
+        if (snapshot != null)
+        {
+            toJson(types); // The printer learns them.
+            json.set("state", toJson(snapshot));
+        }
         return json;
     }
 
-    private static ObjectNode toJson(final CopiedMessage message)
+    private ObjectNode toJson(final CopiedMessage message)
     {
-        final StringBuilder text = new StringBuilder();
+        text.setLength(0);
         if (message.bytes.length > 0)
         {
-            new MessagePrinter(text, true).print(new UnsafeBuffer(message.bytes), 0, message.bytes.length);
+            printer.print(new UnsafeBuffer(message.bytes), 0, message.bytes.length);
         }
         return JSON.createObjectNode().put("timeMs", TimeUnit.NANOSECONDS.toMillis(message.timeNs))
             .put("position", message.position).put("node", message.nodeId).put("peer", message.peer)

@@ -179,7 +179,7 @@ public final class InstanceCommand implements Callable<Integer>
         return 0;
     }
 
-    private static void print(final PrintWriter out, final InstanceReplay replay)
+    private void print(final PrintWriter out, final InstanceReplay replay)
     {
         final JournalReplay rerun = replay.rerun();
         replay.notes().forEach((note) -> out.println("-- " + note));
@@ -190,6 +190,7 @@ public final class InstanceCommand implements Callable<Integer>
         {
             out.printf(Locale.ROOT, "%,d writes to the store compared%n", rerun.writesCompared());
         }
+        replay.state().forEach((field, value) -> out.println("state." + field + " = " + mapper.valueToTree(value)));
         if (replay.failure() != null)
         {
             out.println(NodeLog.withTrace(
@@ -237,6 +238,10 @@ public final class InstanceCommand implements Callable<Integer>
         if (rerun.type().usesStore())
         {
             root.put("writes", rerun.writesCompared());
+        }
+        if (!replay.state().isEmpty())
+        {
+            root.set("state", mapper.valueToTree(replay.state()));
         }
         if (isListingWrites)
         {

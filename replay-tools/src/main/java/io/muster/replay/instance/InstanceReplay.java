@@ -4,6 +4,7 @@ import io.muster.codecs.GameTickedDecoder;
 import io.muster.game.GameType;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
+import io.muster.game.typed.TypedGame;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -261,6 +263,12 @@ public final class InstanceReplay
     public List<String> nondeterministicFields()
     {
         return determinismCheck == null ? List.of() : determinismCheck.fields();
+    }
+
+    /** Returns the state of a typed game after the last tick, by field. It is empty for a game of bytes or a crash. */
+    public Map<String, Object> state()
+    {
+        return failure() == null && rerun.game() instanceof final TypedGame<?> typed ? typed.fields() : Map.of();
     }
 
     /** Returns remarks about missing steps. */

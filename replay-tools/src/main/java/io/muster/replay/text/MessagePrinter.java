@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.MessageVisitor;
+import io.muster.game.typed.wire.GameShape;
 import io.muster.master.engine.schema1.RetiredMessage;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
@@ -18,7 +19,8 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 /**
  * Prints a message as text or as JSON, and records the user, instance, node and connection that it names. Opaque bytes
  * are printed as hexadecimal digits, or in quotes if they are text. JSON always has the digits, and the text in a
- * further field, such as {@code payloadText}. A nested message is printed as a message.
+ * further field, such as {@code payloadText}. A nested message is printed as a message. The snapshot of a typed game is
+ * printed as {@code fields}, once the printer has seen the types of that game.
  */
 public final class MessagePrinter implements MessageVisitor
 {
@@ -41,7 +43,9 @@ public final class MessagePrinter implements MessageVisitor
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Map<String, LongHashSet> named = Map.of(USER, new LongHashSet(), INSTANCE, new LongHashSet(),
         NODE, new LongHashSet(), GAME_NODE, new LongHashSet());
+    private final TypedSnapshots typedSnapshots = new TypedSnapshots();
     private String type = "";
+    private long stateKey;
     private int depth;
     private boolean isFirst;
     private long userId;
@@ -189,6 +193,7 @@ public final class MessagePrinter implements MessageVisitor
             case USER -> userId = value;
             case INSTANCE -> instanceId = value;
             case CONNECTION -> connectionId = value;
+            case "key" -> stateKey = value;
             default ->
             {
             }
@@ -259,7 +264,17 @@ public final class MessagePrinter implements MessageVisitor
         final byte[] bytes = bytes(buffer, index, length);
         final String words = new String(bytes, StandardCharsets.UTF_8);
         final boolean isText = isText(bytes, words);
-        if (isJson || !isText)
+        if (type.equals("GameStateSent") && stateKey == GameShape.SHAPE_KEY)
+        {
+            typedSnapshots.learn(words);
+        }
+        final String fields = type.equals("GameState") && field.equals("state") ? typedSnapshots.jsonOf(bytes) : null;
+        if (fields != null)
+        {
+            begin("fields");
+            text.append(fields);
+        }
+        if (isJson || !isText && fields == null)
         {
             begin(field);
             printQuoted(HexFormat.of().formatHex(bytes));

@@ -8,9 +8,9 @@ import { icon, shape } from './icons.mjs';
 import { here, href, opening, route } from './route.mjs';
 
 const STATES = {
-    ok: ['up', 'follower', 'running', 'seated', 'done', 'open', 'attached'],
+    ok: ['up', 'follower', 'running', 'seated', 'done', 'open', 'online'],
     leader: ['leader'],
-    busy: ['starting', 'draining', 'offered', 'accepted', 'connecting'],
+    busy: ['starting', 'draining', 'offered', 'accepted'],
     warn: ['refused', 'paused', 'reconnecting'],
     bad: ['down', 'unreachable', 'unhealthy', 'failed'],
     wait: ['away', 'waiting']

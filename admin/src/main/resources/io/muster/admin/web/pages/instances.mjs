@@ -2,12 +2,12 @@
 
 import { read, world } from '../lib/api.mjs';
 import { nodes } from '../lib/cluster.mjs';
-import { plural, span } from '../lib/format.mjs';
+import { plain, plural, span } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { messageList, story } from '../lib/messages.mjs';
 import {
-    button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, meter, nodeLink, quiet, state,
-    withDetail
+    button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, meter, nodeLink, playerText, quiet,
+    state, withDetail
 } from '../lib/parts.mjs';
 import { here, href, opening } from '../lib/route.mjs';
 import { search, sortable, withRecord } from '../lib/search.mjs';
@@ -48,11 +48,20 @@ function describe(id, isWatched)
 {
     const journal = part =>
         forOperators(() => loaded(read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), part));
-    const watched = isWatched &&
-        html`<h3>Inputs and outputs</h3>${journal(all => messageList(all.packets.slice(0, PACKETS_SHOWN)))}`;
+    const watched = isWatched && journal(all => html`${all.state?.message.fields && typedState(all.state.message)}
+        <h3>Inputs and outputs</h3>${messageList(all.packets.slice(0, PACKETS_SHOWN))}`);
     return html`${withRecord('/v1/instances', id, instance => instance ? running(instance, watched) :
         html`<p>This instance has ended, or has never existed.</p>${watched}`)}
         <h3>Story ${quiet('newest first')}</h3>${journal(story)}`;
+}
+
+/** A row for each field of a typed game, and for each entity or member of a field. */
+function typedState({ tick, fields })
+{
+    const rows = Object.entries(fields).flatMap(([name, value]) => value instanceof Object && !Array.isArray(value) ?
+        Object.entries(value).map(([key, inner]) => [`${name}.${key}`, inner]) : [[name, value]]);
+    return html`<h3>State ${quiet('at tick ' + tick)}</h3>
+        ${facts(rows.map(([name, value]) => [name, playerText(plain(value))]))}`;
 }
 
 /** Below feature level 5 an instance has none of these facts. */
