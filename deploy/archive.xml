@@ -168,12 +168,17 @@
                 <include>docs/**</include>
                 <!-- For the projects of muster new. -->
                 <include>.mvn/wrapper/maven-wrapper.properties</include>
+                <!-- The SDKs. -->
+                <include>client/csharp/*</include>
+                <include>client/csharp/Runtime/**</include>
+                <include>client/typescript/*</include>
+                <include>client/typescript/bundle/*</include>
+                <include>client/typescript/src/**</include>
                 <!-- What the pages link to. -->
                 <include>benchmarks/results/**</include>
                 <include>client/src/main/java/io/muster/client/package-info.java</include>
                 <include>client/src/main/js/*</include>
                 <include>deploy/monitoring/*</include>
-                <include>failover-tests/src/test/js/*</include>
                 <include>game/src/main/java/io/muster/game/samples/*</include>
                 <include>replay-tools/src/test/resources/releases/README.md</include>
             </includes>

@@ -66,7 +66,8 @@ class FirstHourIT
     {
         jar = folder.resolve("my-game/target/my-game.jar");
         final MusterProcess created = MusterProcess.start(folder,
-            MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
+            MusterProcess.inShell(
+            "export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game", "--bytes"));
         assertEquals(0, created.awaitEnd(ENDS_S).exitStatus(), created::text);
         useLibrary();
         build();

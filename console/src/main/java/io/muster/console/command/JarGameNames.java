@@ -17,7 +17,6 @@ public final class JarGameNames
 {
     private static final String GAME_TYPE = "io.muster.game.GameType";
     private static final String MISSING_CLASSES = "io.muster.game.jar.MissingClasses";
-    private static final String CLIENT_TYPES = "io.muster.game.jar.ClientTypes";
 
     private interface Naming
     {
@@ -38,11 +37,15 @@ public final class JarGameNames
         return read(jar, (gameType, type) -> (String)gameType.getMethod("name").invoke(type));
     }
 
-    /** Returns the types of each game of {@link #of} as TypeScript; an empty text for a game of bytes. */
-    public static List<String> typeScript(final Path jar)
+    /**
+     * Returns the types of each game of {@link #of} as source code; an empty text for a game of bytes.
+     *
+     * @param language TypeScript or CSharp.
+     */
+    public static List<String> types(final Path jar, final String language)
     {
-        return read(jar, (gameType, type) ->
-            (String)Class.forName(CLIENT_TYPES).getMethod("typeScript", gameType).invoke(null, type));
+        return read(jar, (gameType, type) -> (String)Class.forName("io.muster.game.jar." + language + "Types")
+            .getMethod("of", gameType).invoke(null, type));
     }
 
     /** Returns the classes that the games of a jar use, and that neither the jar nor a game node has. */

@@ -39,22 +39,49 @@ final class GameProject
             .collect(Collectors.joining());
     }
 
-    void write() throws IOException
+    /** @param isTyped true for a typed game with a page, false for a game of bytes. */
+    void write(final boolean isTyped) throws IOException
     {
         for (final String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar"))
         {
             copyApi(suffix);
         }
         final String path = packageName.replace('.', '/');
+        final String kind = isTyped ? "typed/" : "bytes/";
         write("pom.txt", "pom.xml");
-        write("README.txt", "README.md");
-        write("Game.txt", "src/main/java/" + path + "/" + className + ".java");
-        write("GameTest.txt", "src/test/java/" + path + "/" + className + "Test.java");
-        write("src/main/resources/META-INF/services/io.muster.game.GameType", (packageName + "." + className +
-            "$Type\n").getBytes(StandardCharsets.UTF_8));
+        write("gitignore.txt", ".gitignore");
+        write(kind + "README.txt", "README.md");
+        write(kind + "Game.txt", "src/main/java/" + path + "/" + className + ".java");
+        write(kind + "GameTest.txt", "src/test/java/" + path + "/" + className + "Test.java");
+        if (isTyped)
+        {
+            writePage();
+        }
+        else
+        {
+            write("src/main/resources/META-INF/services/io.muster.game.GameType", (packageName + "." + className +
+                "$Type\n").getBytes(StandardCharsets.UTF_8));
+        }
         write(WRAPPER, Files.readAllBytes(home.resolve(WRAPPER)));
         write("mvnw", Files.readAllBytes(home.resolve("mvnw")));
         root.resolve("mvnw").toFile().setExecutable(true);
+    }
+
+    private void writePage() throws IOException
+    {
+        for (final String file :
+            List.of("package.json", "tsconfig.json", "public/index.html", "src/main.ts", "src/field.ts"))
+        {
+            write("typed/" + Path.of(file).getFileName() + ".txt", "web/" + file);
+        }
+        final Path sdk = home.resolve("client/typescript/src");
+        try (Stream<Path> files = Files.walk(sdk))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).toList())
+            {
+                write("lib/muster-client/" + sdk.relativize(file), Files.readAllBytes(file));
+            }
+        }
     }
 
     /** A copy in the project needs no repository, and cannot be mistaken for another build of the same version. */

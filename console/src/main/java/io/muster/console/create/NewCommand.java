@@ -4,6 +4,7 @@ import io.muster.console.command.MusterCommand;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -18,12 +19,12 @@ import java.util.stream.Stream;
     name = "new",
     header = "Create the project of a new game.",
     description = {
-        "A Maven project with a small game, a test and a README. It contains the game API with sources and Javadoc," +
-            " and bundles the libraries that you add."
+        "A Maven project with a small typed game, a test and a web page. It contains the game API with sources and" +
+            " Javadoc, and bundles the libraries that you add."
     },
     footer = {
         "  ./muster new my-game",
-        "  ./muster up --games my-game/target/my-game.jar"
+        "  ./muster dev my-game"
     })
 public final class NewCommand implements MusterCommand
 {
@@ -37,6 +38,9 @@ public final class NewCommand implements MusterCommand
         paramLabel = "DIRECTORY",
         description = "directory to create; its last part is the game's name: 1 to 16 of a-z, 0-9 and -")
     private Path folder;
+
+    @Option(names = "--bytes", description = "a game that encodes its own inputs and outputs, without a page")
+    private boolean isBytes;
 
     @Override
     public Integer call()
@@ -54,13 +58,13 @@ public final class NewCommand implements MusterCommand
         }
         try
         {
-            new GameProject(root, name).write();
+            new GameProject(root, name).write(!isBytes);
         }
         catch (final IOException ex)
         {
             throw ErrorCode.FILE_UNWRITABLE.exception("cannot write in " + folder + ": " + ex, ex);
         }
-        spec.commandLine().getOut().println(folder + " is created; its README.md describes how to build and run it.");
+        spec.commandLine().getOut().println(folder + " is created, with a README.md. Next: ./muster dev " + folder);
         return 0;
     }
 

@@ -1,0 +1,121 @@
+package io.muster.console.dev;
+
+import io.muster.node.Await;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the script {@code dev} of a project's page, which bundles and serves the page. */
+final class PageServer implements AutoCloseable
+{
+    private static final long READY_MS = 60_000;
+    private static final String HOST = "127.0.0.1";
+
+    private final Path folder;
+    private final int port;
+    private volatile Process process;
+
+    PageServer(final Path folder, final int port)
+    {
+        this.folder = folder;
+        this.port = port;
+    }
+
+    /** A project may have its client elsewhere. */
+    boolean exists()
+    {
+        return Files.exists(folder.resolve("package.json"));
+    }
+
+    Path typesFolder()
+    {
+        return folder.resolve("src/generated");
+    }
+
+    /** Installs the tools of the page, unless they are there. */
+    void install(final PrintWriter out)
+    {
+        if (!Files.exists(folder.resolve("node_modules/.package-lock.json")))
+        {
+            out.println("Installing the tools of the page, once ...");
+            out.flush();
+            if (start(npm("install", "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"))
+                .onExit().join().exitValue() != 0)
+            {
+                throw ErrorCode.BUILD_FAILED.exception("npm install has failed in " + folder);
+            }
+        }
+    }
+
+    /** The input of the script is a pipe from this process, so esbuild ends with it. */
+    void start(final String sessionUrl)
+    {
+        if (isListening())
+        {
+            throw ErrorCode.PORTS_TAKEN.exception("port " + port + " is in use; choose another --first-port");
+        }
+        final ProcessBuilder command = npm("run", "--silent", "dev");
+        command.environment().put("PORT", String.valueOf(port));
+        command.environment().put("MUSTER_URL", sessionUrl);
+        process = start(command);
+    }
+
+    /** Returns the address of the page as soon as it is served. */
+    String awaitUrl()
+    {
+        if (!Await.within(READY_MS, () -> !process.isAlive() || isListening()) || !process.isAlive())
+        {
+            throw ErrorCode.BUILD_FAILED.exception("`npm run dev` in " + folder + " does not serve port " + port);
+        }
+        return "http://" + HOST + ":" + port + "/";
+    }
+
+    private boolean isListening()
+    {
+        try (Socket socket = new Socket(HOST, port))
+        {
+            return socket.isConnected();
+        }
+        catch (final IOException notYet)
+        {
+            return false;
+        }
+    }
+
+    private ProcessBuilder npm(final String... arguments)
+    {
+        final ProcessBuilder command = new ProcessBuilder("npm").directory(folder.toFile())
+            .redirectOutput(ProcessBuilder.Redirect.INHERIT).redirectError(ProcessBuilder.Redirect.INHERIT);
+        command.command().addAll(List.of(arguments));
+        return command;
+    }
+
+    private static Process start(final ProcessBuilder command)
+    {
+        try
+        {
+            return command.start();
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.BUILD_FAILED,
+                "the page needs Node.js with npm on the PATH; --no-page runs the game without the page");
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        if (process != null)
+        {
+            process.descendants().forEach(ProcessHandle::destroy);
+            process.destroy();
+        }
+    }
+}

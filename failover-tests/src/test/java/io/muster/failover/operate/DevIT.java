@@ -1,0 +1,161 @@
+package io.muster.failover.operate;
+
+import com.microsoft.playwright.Page;
+import io.muster.console.local.JvmCommandLine;
+import io.muster.console.local.PortBlock;
+import io.muster.failover.MusterProcess;
+import io.muster.node.Await;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The first steps of a new user: {@code muster new}, {@code muster dev}, two tabs, and changes of the game. */
+@Tag("browser")
+class DevIT
+{
+    private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();
+    private static final int ENDS_S = 240;
+
+    private final PortBlock ports = PortBlock.claim();
+
+    @TempDir
+    private Path folder;
+    private MusterProcess dev;
+
+    @AfterEach
+    void stop()
+    {
+        if (dev != null)
+        {
+            stopDev();
+        }
+        ports.close();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldPlayAndChangeTheNewGame() throws IOException
+    {
+        MusterProcess.assumeInstalled("npm");
+        succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
+        final String url = startDev();
+        try (Chromium browser = new Chromium(); ConsoleTab ann = browser.open(url); ConsoleTab bob = browser.open(url))
+        {
+            ann.enter("name", "Ann").click("#create").expect("#notice", "Ann has arrived");
+            bob.enter("name", "Bob").expect("#rooms", "1 of 8 players").click("#rooms button");
+            ann.expect("#notice", "Bob has arrived");
+            screenshot(ann, bob);
+            bob.page.reload();
+            bob.page.locator("#leave").waitFor();
+            bob.check("game").click("#leave").expect("#rooms", "1 of 8 players");
+
+            shouldOutlastAMistake(ann);
+            final String coins = earnCoins(ann);
+            stopDev();
+            startDev();
+            ann.page.reload();
+            assertEquals(coins, ann.click("#create").expect("#coins", coins).page.textContent("#coins"));
+        }
+        shouldPassTheChecksOfTheProject();
+    }
+
+    private void shouldOutlastAMistake(final ConsoleTab tab) throws IOException
+    {
+        save("String name;", "String name; Thread worker;");
+        Await.until(ENDS_S, dev::text, () -> dev.out().contains("Correct it and save"));
+
+        assertTrue(dev.err().matches("(?s).*MyGame.java:\\d+: error: .*Thread.*"), dev::text);
+        assertTrue(tab.page.isVisible("#leave"));
+    }
+
+    /** The new version has a further field, so the page reloads. Each move of it reaches all coins. */
+    private String earnCoins(final ConsoleTab tab) throws IOException
+    {
+        tab.page.evaluate("() => window.isOld = true");
+        save("Thread worker;", "int level;", "REACH = 20", "REACH = 2000", "runner.steps--;",
+            "if (runner.level++ > 0) { return; }");
+        Await.until(ENDS_S, dev::text, () -> dev.out().contains("Rebuilt after"));
+        assertTrue(Files.readString(folder.resolve("my-game/web/src/generated/my-game.ts")).contains("level: number"));
+        tab.page.waitForFunction("() => !window.isOld");
+
+        tab.click("#create").expect("#coins", "Coins: \\d+");
+        final String coins = "Coins: " + (Integer.parseInt(tab.page.textContent("#coins").split(" ")[1]) + 6);
+        tab.page.keyboard().down("ArrowLeft");
+        tab.expect("#coins", coins).page.keyboard().up("ArrowLeft");
+        return coins;
+    }
+
+    private void shouldPassTheChecksOfTheProject() throws IOException
+    {
+        stopDev();
+        save("REACH = 2000", "REACH = 20", "if (runner.level++ > 0) { return; }", "runner.steps--;");
+        succeed(List.of("env", "MUSTER_URL=wss://play.example.com/", "npm", "--prefix", "my-game/web", "run", "build"));
+        succeed(List.of("env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
+            "my-game/mvnw", "-o", "-q", "-B", "-f", "my-game/pom.xml", "package"));
+
+        assertTrue(Files.readString(folder.resolve("my-game/web/public/js/main.js")).contains("play.example.com"));
+        assertTrue(Files.exists(folder.resolve("my-game/target/my-game.jar")));
+    }
+
+    /** With {@code -Dscreenshots}, the picture of the README. */
+    private static void screenshot(final ConsoleTab ann, final ConsoleTab bob)
+    {
+        if (Boolean.getBoolean("screenshots"))
+        {
+            ann.page.keyboard().down("ArrowLeft");
+            bob.page.keyboard().down("ArrowDown");
+            Await.delay(600);
+            ann.page.keyboard().up("ArrowLeft");
+            bob.page.keyboard().up("ArrowDown");
+            ann.page.setViewportSize(700, 570);
+            Await.delay(600);
+            ann.page.screenshot(new Page.ScreenshotOptions().setPath(ROOT.resolve("docs/img/new-game.png")));
+        }
+    }
+
+    /** @param changes pairs of a text and its replacement. */
+    private void save(final String... changes) throws IOException
+    {
+        final Path file = folder.resolve("my-game/src/main/java/games/mygame/MyGame.java");
+        String source = Files.readString(file);
+        for (int i = 0; i < changes.length; i += 2)
+        {
+            assertTrue(source.contains(changes[i]), changes[i]);
+            source = source.replace(changes[i], changes[i + 1]);
+        }
+        Files.move(Files.writeString(folder.resolve("draft"), source), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private String startDev()
+    {
+        final String url = "http://127.0.0.1:" + ports.adminPort() + "/";
+        dev = MusterProcess.start(folder, "dev", "my-game", "--first-port", String.valueOf(ports.port(0)));
+        Await.until(ENDS_S, dev::text, () -> dev.out().contains("Ctrl-C") || !dev.process().isAlive());
+        assertTrue(dev.out().contains("Open " + url), dev::text);
+        return url;
+    }
+
+    private void stopDev()
+    {
+        dev.process().destroy();
+        dev.awaitEnd(ENDS_S);
+    }
+
+    private void succeed(final List<String> command)
+    {
+        final MusterProcess run = MusterProcess.start(folder, command).awaitEnd(ENDS_S);
+        assertEquals(0, run.exitStatus(), run::text);
+    }
+}
