@@ -45,7 +45,7 @@ public final class PlayerSimulation implements AutoCloseable
     /** Games whose rules the players know. */
     public static final List<String> KNOWN_GAMES = List.of("connect-four", "arena");
 
-    /** The samples that need a character, which these players do not have. */
+    /** The samples that are played only on request: they need a character, or repeat another sample. */
     public static final List<String> UNPLAYED_SAMPLES = List.of("hero-hall", "realm", "typed-arena");
 
     /** Each check visits all players, which costs more than their messages if it is done at each call. */
