@@ -6,6 +6,7 @@ import { Refusal, type Code } from './refusal.js';
 import type { Session } from './session.js';
 
 const PAGE_MESSAGES = 50;
+const NEWEST = Number.MAX_SAFE_INTEGER;
 const EARLY_MAX = 256;
 const RETRY_MS = 1_000;
 const PASSING_CODES: Code[] = ['STORE_AWAY', 'NO_WORLD_NODE', 'CALL_TIMED_OUT', 'CALLS_TOO_MANY'];
@@ -208,8 +209,8 @@ export class Chat {
         return stored.then(({ number }) => number);
     }
 
-    /** Reads earlier messages. @param before 0 for the newest. */
-    async history(channel: Channel, before = 0, messagesMax = PAGE_MESSAGES): Promise<ChatPage> {
+    /** Reads earlier messages. @param before by default the page has the newest. */
+    async history(channel: Channel, before = NEWEST, messagesMax = PAGE_MESSAGES): Promise<ChatPage> {
         const { entries, channelId, reached, hasMore, last, seen } =
             await this.session.call('ReadChat', { ...addressOf(channel), number: before, messagesMax }, 'ChatRead');
         const messages = entries.filter(({ kind }) => kind !== 'REMOVAL').map(entry => ({ ...entry, channelId }));

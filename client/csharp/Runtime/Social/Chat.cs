@@ -75,7 +75,7 @@ namespace Muster
         /// <summary>
         /// Reads earlier messages, newest first. Pass Reached of a page that HasMore for the next one.
         /// </summary>
-        public async Task<ChatRead> HistoryAsync(Channel channel, long before = 0, int messagesMax = PageMessages)
+        public async Task<ChatRead> HistoryAsync(Channel channel, long before = long.MaxValue, int messagesMax = PageMessages)
         {
             ChatRead page = await _session.CallAsync<ChatRead>(channel.Page(before, false, messagesMax));
             page.Entries.RemoveAll(entry => entry.Kind == ChatEntryKind.Removal);
