@@ -9,6 +9,7 @@ import io.muster.node.error.ErrorCode;
 import org.agrona.DirectBuffer;
 
 import java.util.Map;
+import java.util.SplittableRandom;
 
 /**
  * One round of a player in the typed arena. The players share the cores with the servers, so a state counts as showing
@@ -18,10 +19,10 @@ final class TypedArenaSeat
 {
     private static final int ENVELOPE_BYTES =
         MessageHeaderDecoder.ENCODED_LENGTH + StateDecoder.BLOCK_LENGTH + StateDecoder.payloadHeaderLength();
-    private static final Map<String, Integer> MOVE = Map.of("dx", 1, "dy", -1);
 
     private final Mirror mirror = new Mirror();
     private final ArenaPlayer arena;
+    private SplittableRandom random;
     private int lastTick;
 
     /** The bytes since the last state that was complete, such as the types of the game. */
@@ -42,6 +43,7 @@ final class TypedArenaSeat
         if (lastTick == 0)
         {
             lastTick = mirror.tick() + (Integer)mirror.state().get("ticksLeft");
+            random = new SplittableRandom(player.seat());
             arena.onSeated(player.seat(), (ignored) -> move(player));
         }
 
@@ -58,9 +60,11 @@ final class TypedArenaSeat
         }
     }
 
+    /** The size of a delta depends on the moves. These are random steps, as in the reference for that size. */
     private boolean move(final Player player)
     {
-        final DirectBuffer input = mirror.input("move", MOVE, 0);
+        final DirectBuffer input =
+            mirror.input("move", Map.of("dx", random.nextInt(-1, 2), "dy", random.nextInt(-1, 2)), 0);
         return player.input(input, 0, input.capacity()) != 0;
     }
 }
