@@ -1,0 +1,63 @@
+package io.muster.deploy;
+
+import io.muster.console.local.PortBlock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The archive has all that a new game and its page need. */
+@Tag("packages")
+class ArchiveDevIT
+{
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldServeTheNewGame() throws IOException
+    {
+        Execution.assumeInstalled("npm");
+        final String project = folder.resolve("my-game").toString();
+        Execution.of(Archive.path("muster"), "new", project).requireSuccess();
+        try (PortBlock ports = PortBlock.claim())
+        {
+            final Process dev =
+                new ProcessBuilder(Archive.path("muster"), "dev", project, "--first-port", "" + ports.port(0))
+                .redirectErrorStream(true).start();
+            try
+            {
+                final List<String> lines = new ArrayList<>();
+                assertTrue(dev.inputReader().lines().peek(lines::add).anyMatch((line) -> line.startsWith("Open ")),
+                    lines::toString);
+
+                final String script = read("http://127.0.0.1:" + ports.adminPort() + "/js/main.js");
+                assertTrue(script.contains("ws://127.0.0.1:") && script.contains("runners"), lines::toString);
+            }
+            finally
+            {
+                dev.destroy();
+                dev.onExit().join();
+            }
+        }
+    }
+
+    private static String read(final String url) throws IOException
+    {
+        try (InputStream in = URI.create(url).toURL().openStream())
+        {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
