@@ -3,6 +3,7 @@ package io.muster.failover.fault.disk;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
@@ -28,7 +29,6 @@ public final class ClockJump implements Fault
     private static final long WARNING_MAX_MS = 10_000;
     /** Several times the lease of a node. */
     private static final long EXPIRY_MAX_MS = 20_000;
-    private static final int ELECTIONS_MAX = 10;
 
     @Override
     public String name()
@@ -71,7 +71,7 @@ public final class ClockJump implements Fault
         cluster.restartIfStopped(leader);
         final LocalNode ahead = restartADayAhead(cluster);
         final long warnings = cluster.errors(ahead, ErrorCode.CLOCK_DIFFERS);
-        elect(cluster, ahead);
+        promote(cluster, ahead);
         if (!Await.within(WARNING_MAX_MS, () -> cluster.errors(ahead, ErrorCode.CLOCK_DIFFERS) > warnings))
         {
             cluster.addViolation(ahead + " leads with a clock a day ahead, and logs no warning");
@@ -95,19 +95,12 @@ public final class ClockJump implements Fault
         return follower;
     }
 
-    /** Kills leaders until the given master is elected. */
-    private static void elect(final FaultyCluster cluster, final LocalNode master)
+    /** Killing leaders is not enough: the other two masters can win ten elections in turn. */
+    private static void promote(final FaultyCluster cluster, final LocalNode master)
     {
-        LocalNode leader = cluster.awaitLeader();
-        for (int i = 0; i < ELECTIONS_MAX && !leader.equals(master); i++)
-        {
-            cluster.kill(leader);
-            final LocalNode next = cluster.awaitLeaderOtherThan(leader);
-            cluster.restart(leader);
-            cluster.awaitAllHealthy();
-            leader = next;
-        }
-        IneffectiveFaultException.unless(leader.equals(master), master + " was never elected");
+        final LeaderChangeRequest request = LeaderChangeRequest.promote(cluster.processes(), master, "drill");
+        request.begin();
+        IneffectiveFaultException.unless(request.awaitLeader().equals(master.name()), master + " was not elected");
     }
 
     /** Checks that the time of the log passes although its timestamps are a day behind earlier ones. */
