@@ -21,6 +21,7 @@ import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResumeEncoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.StateDecoder;
 import io.muster.codecs.TicketEndedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
@@ -54,6 +55,7 @@ final class Ledger implements FrameListener
     private final SeatClosedDecoder seatClosed = new SeatClosedDecoder();
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final OutputDecoder output = new OutputDecoder();
+    private final StateDecoder state = new StateDecoder();
     private final List<String> sentences = new ArrayList<>();
     final LedgerCounts counts = new LedgerCounts();
     final InputTimer inputs;
@@ -131,6 +133,7 @@ final class Ledger implements FrameListener
             case PartyRequestAppliedDecoder.TEMPLATE_ID, GuildRequestAppliedDecoder.TEMPLATE_ID ->
                 onEvent(numberAt(frame, 1), numberAt(frame, 0));
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);
+            case StateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(frame, 0, header), nowNs);
             default ->
             {
                 // Contains no state to compare.
@@ -316,7 +319,21 @@ final class Ledger implements FrameListener
             addProblem("input " + message.ackedInputSeq() + " was acknowledged, but only " + lastInputSeq +
                 " were sent");
         }
-        final long acked = Math.min(message.ackedInputSeq(), lastInputSeq);
+        onInputsAcked(message.ackedInputSeq(), nowNs);
+    }
+
+    /** A typed game may reply with states alone. */
+    private void on(final StateDecoder message, final long nowNs)
+    {
+        if (message.instanceId() == instanceId)
+        {
+            onInputsAcked(message.ackedInputSeq(), nowNs);
+        }
+    }
+
+    private void onInputsAcked(final long seq, final long nowNs)
+    {
+        final long acked = Math.min(seq, lastInputSeq);
         while (ackedInputSeq < acked)
         {
             ackedInputSeq++;

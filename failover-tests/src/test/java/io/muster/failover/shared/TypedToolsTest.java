@@ -5,8 +5,9 @@ import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,20 +22,26 @@ class TypedToolsTest
     void shouldPlayWithBotsAndShowTheStateByField(final SharedCluster cluster)
     {
         final Operator operator = cluster.operator;
-        operator.run("bots --game typed-arena --players 1 --seconds 3");
+        final String bots = "bots --game typed-arena --players 1 --seconds 3";
 
-        final String node = operator.execute("replay instance data/game-1").out().contains("typed-arena") ?
-            "data/game-1" : "data/game-2";
-        final String list = operator.run("replay instance " + node);
-        final Matcher listed = LISTED.matcher(list);
-        assertTrue(listed.find(), list);
-        final String instance = node + " --instance " + listed.group(1);
-        final String dump = "log dump " + instance;
-        Await.until(60, () -> operator.run(dump), () -> MOVED.matcher(operator.run(dump)).find());
+        // On a slow machine, a run may end before the first move.
+        Await.until(Operator.COMMAND_S, () -> operator.execute(bots).toString(),
+            () -> operator.execute(bots).exitStatus() == 0 && movedInstance(operator).isPresent());
 
+        final String instance = movedInstance(operator).orElseThrow();
         final String replay = operator.run("replay instance " + instance);
         assertTrue(replay.matches("(?s).*state\\.ticksLeft = \\d+\\s+state\\.avatars = \\{.*"), replay);
-        final JsonNode messages = operator.awaitApi().get("/v1/instances/" + listed.group(1) + "/messages");
+        final String id = instance.substring(instance.lastIndexOf(' ') + 1);
+        final JsonNode messages = operator.awaitApi().get("/v1/instances/" + id + "/messages");
         assertTrue(messages.at("/state/message/fields/ticksLeft").isInt(), messages::toString);
+    }
+
+    /** Returns the arguments that name an instance whose dump shows a move. */
+    private static Optional<String> movedInstance(final Operator operator)
+    {
+        return Stream.of("data/game-1", "data/game-2")
+            .flatMap((node) -> LISTED.matcher(operator.run("replay instance " + node)).results()
+                .map((listed) -> node + " --instance " + listed.group(1)))
+            .filter((instance) -> MOVED.matcher(operator.run("log dump " + instance)).find()).findFirst();
     }
 }
