@@ -258,7 +258,7 @@ test(i))throw new RangeError(`a name is 1 to 12 of a-z 0-9 - _ . and not '${i}'`
 Se)e=ye[Number(t%Se)]+e;return e}var ft=8,It=new Map(Object.entries(W).map(([i,[e]])=>[e,i])),bt=new TextEncoder,Et=new TextDecoder("\
 utf-8",{ignoreBOM:!0});function E(i){return typeof i=="string"?bt.encode(i):i}function f(i){return Et.
 decode(i)}function Te(i){let e=new Uint8Array(i.reduce((t,n)=>t+n.length,0));return i.reduce((t,n)=>(e.
-set(n,t),t+n.length),0),e}function I(i,e){let[t,n]=W[i],s=[Ae(n[0],t,901,5)];return We(n,e,s),Te(s)}
+set(n,t),t+n.length),0),e}function I(i,e){let[t,n]=W[i],s=[Ae(n[0],t,901,6)];return We(n,e,s),Te(s)}
 function Ae(...i){return Uint8Array.from(i.flatMap(e=>[e&255,e>>8]))}function We([i,e,t,n],s,r){let o=new Uint8Array(
 i);for(let[a,d,u,c]of e)s[a]!==void 0&&St(o.subarray(d,d+u),c,s[a],a);r.push(o);for(let[a,d,u]of t){
 let c=s[a]??[];r.push(Ae(u[0],B(c.length,d,a))),c.forEach(l=>We(u,l,r))}for(let[a,d]of n){let u=E(s[a]??

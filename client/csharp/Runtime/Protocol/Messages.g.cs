@@ -4619,7 +4619,7 @@ namespace Muster.Protocol
     internal static class Schema
     {
         internal const int Id = 901;
-        internal const int Version = 5;
+        internal const int Version = 6;
 
         internal static Message? Create(int templateId) => templateId switch
         {

@@ -23,7 +23,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.muster.codecs"
                    id="901"
-                   version="5"
+                   version="6"
                    semanticVersion="0.1"
                    description="Players, session nodes, game nodes and the master"
                    byteOrder="littleEndian">
@@ -230,6 +230,7 @@
             <validValue name="MUTES_MAX" sinceVersion="5" description="master.mutesMax">19</validValue>
             <validValue name="RECLAIM_MS" sinceVersion="5" description="master.reclaim, in milliseconds">20</validValue>
             <validValue name="STANDBYS_MAX" sinceVersion="5" description="Instances that have a standby or a move">21</validValue>
+            <validValue name="STRICT" sinceVersion="6" description="master.strict: 1 for on, 0 for off">22</validValue>
         </enum>
         <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
             <validValue name="PROMOTE" description="A named master becomes the leader">1</validValue>
@@ -1232,6 +1233,12 @@
     </sbe:message>
     <sbe:message name="NodeRegistered" id="71" semanticType="master>node" description="The node is registered; NodeUp events for the other nodes follow">
         <field name="leaseMs" id="1" type="int64" description="The node is declared down if it sends nothing for this time"/>
+        <field name="featureLevel" id="2" type="uint16" sinceVersion="6" description="The level in force"/>
+        <field name="isStrict" id="3" type="BooleanType" sinceVersion="6" description="master.strict"/>
+    </sbe:message>
+    <sbe:message name="RulesChanged" id="800" semanticType="master>node" sinceVersion="6" description="The feature level has risen, or master.strict has changed. Sent before any event that follows from the change">
+        <field name="featureLevel" id="1" type="uint16" description="The level in force"/>
+        <field name="isStrict" id="2" type="BooleanType" description="master.strict"/>
     </sbe:message>
     <sbe:message name="CommandsApplied" id="72" semanticType="master>node" description="Acknowledges commands that produced no other event">
         <field name="commandSeq" id="1" type="int64"/>

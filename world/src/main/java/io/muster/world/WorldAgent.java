@@ -13,6 +13,7 @@ import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.link.LinkListener;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Outbox;
@@ -127,6 +128,12 @@ public final class WorldAgent implements Agent, LinkListener
         {
             counters.malformed.incrementRelease();
         }
+    }
+
+    @Override
+    public void onRules(final ClusterRules rules)
+    {
+        outbox.rules(rules);
     }
 
     /** The master names all peers again. */

@@ -322,8 +322,9 @@ public final class Engine
         {
             beginEntry(timestampMs, position);
             final int levelBefore = settings().level().inForce();
+            final boolean wasStrict = settings().inForce().isStrict();
             settingsCommands.apply();
-            notifyIfRaised(levelBefore);
+            notifyOfRules(levelBefore, wasStrict);
         }
         return outcome;
     }
@@ -349,7 +350,7 @@ public final class Engine
             final int levelBefore = settings().level().inForce();
             levelCommands.apply(command);
             settingsCommands.enforce();
-            notifyIfRaised(levelBefore);
+            notifyOfRules(levelBefore, settings().inForce().isStrict());
         }
         return outcome;
     }
@@ -367,13 +368,19 @@ public final class Engine
     }
 
     /** The first settings of a new log raise the level too. */
-    private void notifyIfRaised(final int levelBefore)
+    private void notifyOfRules(final int levelBefore, final boolean wasStrict)
     {
-        if (settings().level().inForce() > levelBefore)
+        final boolean isRaised = settings().level().inForce() > levelBefore;
+        if (!isRaised && settings().inForce().isStrict() == wasStrict)
         {
-            features.onLevelRaised();
-            nodeCommands.declareOverflowedDown();
+            return;
         }
+        levelCommands.sendRules(events.nodes());
+        if (isRaised)
+        {
+            features.onLevelRaised(levelBefore);
+        }
+        nodeCommands.declareOverflowedDown();
     }
 
     private ApplyResult applyOperation(

@@ -5,6 +5,7 @@ import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.LaterLevelException;
 
@@ -46,5 +47,17 @@ final class LevelCommands
     void apply(final RaiseFeatureLevelDecoder command)
     {
         settings.raise(command.featureLevel());
+    }
+
+    /** Sends the level and {@code master.strict} to all nodes that are up. */
+    void sendRules(final NodeEvents events)
+    {
+        if (settings.level().hasFairPlay())
+        {
+            for (Node node = nodes.first(); node != null; node = nodes.next(node))
+            {
+                events.rulesChanged(node, settings);
+            }
+        }
     }
 }

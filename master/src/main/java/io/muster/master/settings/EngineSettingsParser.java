@@ -59,6 +59,8 @@ public final class EngineSettingsParser
             "master.mutesMax", base.mutesMax(), 1, 1 << 22, "mutes of all accounts");
         values[ClusterSetting.STANDBYS_MAX.value()] = settings.count(
             "master.standbysMax", base.standbysMax(), 1, 1 << 26, "instances that have a standby or a move");
+        values[ClusterSetting.STRICT.value()] = settings.flag(
+            "master.strict", base.isStrict(), "the safe rules for accounts, assets and sample games") ? 1 : 0;
         return EngineSettings.of(values)
             .with(ClusterSetting.USERS_MAX, usersMax)
             .with(ClusterSetting.INSTANCES_MAX, instancesMax)

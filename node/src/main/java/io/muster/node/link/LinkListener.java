@@ -13,6 +13,11 @@ public interface LinkListener
      */
     void onRegistered(long leaseMs);
 
+    /** The rules of the cluster: before each {@link #onRegistered}, and after each change. */
+    default void onRules(final ClusterRules rules)
+    {
+    }
+
     /**
      * True if the node can process more events. Otherwise the link drops them, and the master sends them again later.
      * While many are unacknowledged, the master gives the node no new instances or players.

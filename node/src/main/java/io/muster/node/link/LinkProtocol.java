@@ -1,5 +1,6 @@
 package io.muster.node.link;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.DeregisterNodeEncoder;
@@ -11,6 +12,7 @@ import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeRegisteredDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RulesChangedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.node.metrics.CommandLatency;
@@ -65,6 +67,7 @@ public final class LinkProtocol
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NodeRegisteredDecoder nodeRegistered = new NodeRegisteredDecoder();
+    private final RulesChangedDecoder rulesChanged = new RulesChangedDecoder();
     private final CommandsWantedDecoder commandsWanted = new CommandsWantedDecoder();
     private final NodeDownDecoder nodeDown = new NodeDownDecoder();
     private final LinkRefusedDecoder linkRefused = new LinkRefusedDecoder();
@@ -343,8 +346,15 @@ public final class LinkProtocol
             counters.waitsForFinalize.setRelease(0);
             commands.onLease(TimeUnit.MILLISECONDS.toNanos(event.leaseMs()));
             become(State.REGISTERED);
+            listener.onRules(event.featureLevel() == NodeRegisteredDecoder.featureLevelNullValue() ?
+                ClusterRules.NONE : new ClusterRules(event.featureLevel(), event.isStrict() == BooleanType.TRUE));
             listener.onRegistered(event.leaseMs());
         }
+    }
+
+    private void on(final RulesChangedDecoder event)
+    {
+        listener.onRules(new ClusterRules(event.featureLevel(), event.isStrict() == BooleanType.TRUE));
     }
 
     /** Handles events that concern the link, and passes the others to the node. */
@@ -371,6 +381,7 @@ public final class LinkProtocol
             {
                 case NodeRegisteredDecoder.TEMPLATE_ID ->
                     on(nodeRegistered.wrapAndApplyHeader(buffer, offset, header));
+                case RulesChangedDecoder.TEMPLATE_ID -> on(rulesChanged.wrapAndApplyHeader(buffer, offset, header));
                 case CommandsAppliedDecoder.TEMPLATE_ID ->
                 {
                     // The batch itself contains this number.

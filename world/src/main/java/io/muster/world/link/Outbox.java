@@ -4,6 +4,7 @@ import io.muster.codecs.CallRefusedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerReplyEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.node.link.ClusterRules;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -25,6 +26,7 @@ public final class Outbox
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Runnable wake;
     private final ReplicaQueries queries;
+    private volatile ClusterRules rules = ClusterRules.NONE;
 
     /** A message that is written on the agent's thread. */
     @FunctionalInterface
@@ -43,6 +45,17 @@ public final class Outbox
     {
         this.wake = wake;
         queries = new ReplicaQueries(wake);
+    }
+
+    /** Returns the rules that the master has sent last. A node serves no request before it has them. */
+    public ClusterRules rules()
+    {
+        return rules;
+    }
+
+    public void rules(final ClusterRules newRules)
+    {
+        rules = newRules;
     }
 
     /** Returns the way to the replicas for queries. */

@@ -4,6 +4,7 @@ import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeRegisteredDecoder;
+import io.muster.codecs.RulesChangedDecoder;
 import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.model.ModelNode;
 import io.muster.failover.simulation.model.ModelNode.OutboxEvent;
@@ -52,6 +53,7 @@ final class EventsDeliveredOnceInOrder implements Invariant
     private static boolean isOfLink(final int template)
     {
         return template == NodeRegisteredDecoder.TEMPLATE_ID || template == CommandsAppliedDecoder.TEMPLATE_ID ||
-            template == CommandsWantedDecoder.TEMPLATE_ID || template == NodeDownDecoder.TEMPLATE_ID;
+            template == CommandsWantedDecoder.TEMPLATE_ID || template == NodeDownDecoder.TEMPLATE_ID ||
+            template == RulesChangedDecoder.TEMPLATE_ID;
     }
 }

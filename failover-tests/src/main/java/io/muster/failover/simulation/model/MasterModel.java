@@ -163,6 +163,7 @@ public final class MasterModel
         }
         enter(entry);
         featureLevel = level;
+        batches.finishEntry();
         return ApplyResult.APPLIED;
     }
 

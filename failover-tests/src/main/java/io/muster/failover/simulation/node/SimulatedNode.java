@@ -15,6 +15,7 @@ import io.muster.failover.simulation.runtime.SimulationScheduler;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.link.Ingress;
 import io.muster.node.link.LinkCounters;
 import io.muster.node.link.LinkListener;
@@ -320,6 +321,12 @@ public abstract class SimulatedNode extends NodeEndpoint
         public void onRegistered(final long leaseMs)
         {
             agent.onRegistered(leaseMs);
+        }
+
+        @Override
+        public void onRules(final ClusterRules rules)
+        {
+            agent.onRules(rules);
         }
 
         @Override

@@ -135,7 +135,7 @@ public final class NodeCommands
     /** Confirms a registration, and exchanges NodeUp between the node and those that need each other. */
     public void announce(final Node node)
     {
-        nodeEvents.nodeRegistered(node, settings.inForce().leaseMs());
+        nodeEvents.nodeRegistered(node, settings);
         for (Node other = nodes.first(); other != null; other = nodes.next(other))
         {
             if (other.isUp() && roles.isNotifiedOf(node, other))

@@ -61,7 +61,7 @@ public final class MailboxEvents implements Feature
 
     /** Counts the replies again, because they may have other lengths in the new level. */
     @Override
-    public void onLevelRaised()
+    public void onLevelRaised(final int levelBefore)
     {
         countReplies();
     }

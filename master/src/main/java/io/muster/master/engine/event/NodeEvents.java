@@ -10,7 +10,9 @@ import io.muster.codecs.NodeGoneEncoder;
 import io.muster.codecs.NodeRegisteredEncoder;
 import io.muster.codecs.NodeUpEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RulesChangedEncoder;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.settings.ClusterSettings;
 
 /** Sends events about links and nodes to any node. */
 public final class NodeEvents
@@ -18,6 +20,7 @@ public final class NodeEvents
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final NodeRegisteredEncoder nodeRegistered = new NodeRegisteredEncoder();
+    private final RulesChangedEncoder rulesChanged = new RulesChangedEncoder();
     private final CommandsAppliedEncoder commandsApplied = new CommandsAppliedEncoder();
     private final CommandsWantedEncoder commandsWanted = new CommandsWantedEncoder();
     private final NodeDownEncoder nodeDown = new NodeDownEncoder();
@@ -31,10 +34,21 @@ public final class NodeEvents
         this.outboxes = outboxes;
     }
 
-    public void nodeRegistered(final Node node, final long leaseMs)
+    public void nodeRegistered(final Node node, final ClusterSettings settings)
     {
-        nodeRegistered.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).leaseMs(leaseMs);
+        nodeRegistered.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
+            .leaseMs(settings.inForce().leaseMs())
+            .featureLevel(settings.level().inForce())
+            .isStrict(settings.inForce().isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
         outboxes.send(node, HEADER_BYTES + nodeRegistered.encodedLength());
+    }
+
+    public void rulesChanged(final Node node, final ClusterSettings settings)
+    {
+        rulesChanged.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
+            .featureLevel(settings.level().inForce())
+            .isStrict(settings.inForce().isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
+        outboxes.send(node, HEADER_BYTES + rulesChanged.encodedLength());
     }
 
     public void commandsApplied(final Node node)

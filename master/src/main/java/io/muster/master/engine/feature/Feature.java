@@ -20,7 +20,7 @@ public interface Feature
     }
 
     /** The feature level has risen. The tables and indexes of the new level exist already. */
-    default void onLevelRaised()
+    default void onLevelRaised(final int levelBefore)
     {
     }
 

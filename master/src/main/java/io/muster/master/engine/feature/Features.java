@@ -38,11 +38,11 @@ public final class Features implements SeatFeature
     }
 
     @Override
-    public void onLevelRaised()
+    public void onLevelRaised(final int levelBefore)
     {
         for (final Feature feature : features)
         {
-            feature.onLevelRaised();
+            feature.onLevelRaised(levelBefore);
         }
     }
 

@@ -91,9 +91,12 @@ public final class SeatAssigner implements Feature
     }
 
     @Override
-    public void onLevelRaised()
+    public void onLevelRaised(final int levelBefore)
     {
-        instances.openRooms();
+        if (levelBefore < FeatureLevel.ROOMS)
+        {
+            instances.openRooms();
+        }
     }
 
     /** Closes the instances whose games did not end in time. */

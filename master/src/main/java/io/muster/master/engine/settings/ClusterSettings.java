@@ -152,6 +152,10 @@ public final class ClusterSettings
     /** Returns the number after that of the last {@link ClusterSetting} that exists at a feature level. */
     public static int endAt(final long featureLevel)
     {
+        if (featureLevel >= FeatureLevel.FAIR_PLAY)
+        {
+            return ClusterSetting.STRICT.value() + 1;
+        }
         return (featureLevel < 5 ? ClusterSetting.FEATURE_LEVEL : ClusterSetting.STANDBYS_MAX).value() + 1;
     }
 

@@ -28,6 +28,7 @@ import io.muster.codecs.ClusterSetting;
  * @param mutesMax       mutes of all accounts.
  * @param reclaimMs      time after its lease for which a silent game node keeps its instances.
  * @param standbysMax    instances that have a standby or a move. Further instances run alone.
+ * @param isStrict       true for the safe rules that would stop a released program; from feature level 6 on.
  */
 public record EngineSettings(
     int nodesMax,
@@ -48,7 +49,8 @@ public record EngineSettings(
     int blocksMax,
     int mutesMax,
     long reclaimMs,
-    int standbysMax)
+    int standbysMax,
+    boolean isStrict)
 {
     /** Highest valid nodesMax. */
     public static final int NODES_MAX = 4_096;
@@ -68,7 +70,7 @@ public record EngineSettings(
     /** The default values. */
     public static final EngineSettings DEFAULT = new EngineSettings(
         256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
-        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000, 60_000, 5_000);
+        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000, 60_000, 5_000, false);
 
     /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
@@ -103,6 +105,7 @@ public record EngineSettings(
      */
     public static EngineSettings of(final long[] values)
     {
+        check(values[ClusterSetting.STRICT.value()] >>> 1 == 0, "isStrict is 0 or 1");
         return new EngineSettings(
             Math.toIntExact(values[ClusterSetting.NODES_MAX.value()]),
             Math.toIntExact(values[ClusterSetting.USERS_MAX.value()]),
@@ -122,7 +125,8 @@ public record EngineSettings(
             Math.toIntExact(values[ClusterSetting.BLOCKS_MAX.value()]),
             Math.toIntExact(values[ClusterSetting.MUTES_MAX.value()]),
             values[ClusterSetting.RECLAIM_MS.value()],
-            Math.toIntExact(values[ClusterSetting.STANDBYS_MAX.value()]));
+            Math.toIntExact(values[ClusterSetting.STANDBYS_MAX.value()]),
+            values[ClusterSetting.STRICT.value()] == 1);
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. The cluster id and the feature level are 0. */
@@ -147,7 +151,11 @@ public record EngineSettings(
             guildMembersMax,
             guildSizeMax,
             scoresMax,
-            blocksMax, mutesMax, reclaimMs, standbysMax };
+            blocksMax,
+            mutesMax,
+            reclaimMs,
+            standbysMax,
+            isStrict ? 1 : 0 };
     }
 
     /**

@@ -31,9 +31,13 @@ public final class FeatureLevel
     public static final int ROOMS = 5;
     /** The first level at which instances survive the silence or the loss of their node. */
     public static final int SURVIVAL = 5;
+    /** The first level with {@code master.strict}, secret random numbers, and sanctions in every feature. */
+    public static final int FAIR_PLAY = 6;
 
     /** The highest level that this build supports. */
     public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
+
+    private static final int FIRST_CODE_OF_FAIR_PLAY = 400;
 
     private final ExpandableArrayBuffer entry = new ExpandableArrayBuffer();
     private final int supported;
@@ -85,6 +89,12 @@ public final class FeatureLevel
         return inForce >= ROOMS;
     }
 
+    /** True if the level in force is at least {@link #FAIR_PLAY}. */
+    public boolean hasFairPlay()
+    {
+        return inForce >= FAIR_PLAY;
+    }
+
     /** True if the level in force has a kind of node. Converting a message keeps the values of its enums. */
     public boolean has(final NodeKind kind)
     {
@@ -106,7 +116,8 @@ public final class FeatureLevel
     /** True if the level in force has a code. */
     public boolean has(final RefusalCode code)
     {
-        return inForce >= WORLD || code.value() <= RefusalCode.USER_DETACHED.value();
+        return inForce >= FAIR_PLAY || inForce >= WORLD && code.value() < FIRST_CODE_OF_FAIR_PLAY ||
+            code.value() <= RefusalCode.USER_DETACHED.value();
     }
 
     /** Returns the code that a node has sent, or the default if that is NONE or unknown at the level in force. */
