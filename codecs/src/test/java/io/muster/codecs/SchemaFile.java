@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A schema file, read by SBE's own parser.
@@ -26,8 +28,15 @@ record SchemaFile(String name, MessageSchema schema)
     static final Path ROOT = Path.of(System.getProperty("muster.root", ".."));
 
     private static final Path SCHEMAS = ROOT.resolve("codecs/src/main/sbe");
+    /** Parsing takes seconds. */
+    private static final Map<String, SchemaFile> PARSED = new ConcurrentHashMap<>();
 
     static SchemaFile of(final String name)
+    {
+        return PARSED.computeIfAbsent(name, SchemaFile::parse);
+    }
+
+    private static SchemaFile parse(final String name)
     {
         final ParserOptions strict = ParserOptions.builder().stopOnError(true).warningsFatal(true).build();
         try (InputStream xml = Files.newInputStream(SCHEMAS.resolve(name + ".xml")))
