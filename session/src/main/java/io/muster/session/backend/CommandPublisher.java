@@ -8,7 +8,7 @@ import io.muster.codecs.UserEnterEncoder;
 import io.muster.codecs.UserLeaveEncoder;
 import io.muster.codecs.UserRequestEncoder;
 import io.muster.node.link.MasterLink;
-import io.muster.session.name.CheckedName;
+import io.muster.node.playername.CheckedName;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.Player;
 import org.agrona.BitUtil;

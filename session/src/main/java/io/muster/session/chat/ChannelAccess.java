@@ -2,10 +2,10 @@ package io.muster.session.chat;
 
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.UserEnteredDecoder;
+import io.muster.node.playername.CheckedName;
+import io.muster.node.playername.NameRules;
 import io.muster.session.CycleClock;
 import io.muster.session.feature.Feature;
-import io.muster.session.name.CheckedName;
-import io.muster.session.name.NameRules;
 import io.muster.session.player.Player;
 import io.muster.session.player.Players;
 import org.agrona.concurrent.UnsafeBuffer;

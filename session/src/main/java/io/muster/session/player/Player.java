@@ -1,8 +1,8 @@
 package io.muster.session.player;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.node.playername.CheckedName;
 import io.muster.session.frame.RefusalPublisher;
-import io.muster.session.name.CheckedName;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

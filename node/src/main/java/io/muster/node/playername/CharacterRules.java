@@ -1,7 +1,7 @@
-package io.muster.session.name;
+package io.muster.node.playername;
 
-import static io.muster.session.name.CharacterTable.ZERO_WIDTH_NON_JOINER;
-import static io.muster.session.name.CharacterTable.isJoiner;
+import static io.muster.node.playername.CharacterTable.ZERO_WIDTH_NON_JOINER;
+import static io.muster.node.playername.CharacterTable.isJoiner;
 
 /** Rules for single characters of a name and their neighbours. A text is an array of code points. */
 final class CharacterRules

@@ -1,4 +1,4 @@
-package io.muster.session.name;
+package io.muster.node.playername;
 
 import io.muster.codecs.RefusalCode;
 import org.junit.jupiter.api.Test;

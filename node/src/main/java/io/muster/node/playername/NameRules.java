@@ -1,4 +1,4 @@
-package io.muster.session.name;
+package io.muster.node.playername;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
@@ -61,7 +61,7 @@ public final class NameRules
             return CheckedName.refused(NAME_MALFORMED);
         }
         final String text = clean(decoded);
-        final RefusalCode refusal = text == null ? NAME_MALFORMED : check(text);
+        final RefusalCode refusal = text == null ? NAME_MALFORMED : refusalOf(text);
         if (refusal != NONE)
         {
             return CheckedName.refused(refusal);
@@ -71,7 +71,14 @@ public final class NameRules
             CheckedName.refused(NAME_RESERVED) : CheckedName.valid(text, folded);
     }
 
-    private RefusalCode check(final String name)
+    /** Checks a name that is decoded already. */
+    public CheckedName check(final String given)
+    {
+        final byte[] bytes = given.getBytes(StandardCharsets.UTF_8);
+        return bytes.length > GIVEN_BYTES_MAX ? CheckedName.refused(NAME_TOO_LONG) : check(bytes, bytes.length);
+    }
+
+    private RefusalCode refusalOf(final String name)
     {
         final int[] text = name.codePoints().toArray();
         final int count = characters.count(text);

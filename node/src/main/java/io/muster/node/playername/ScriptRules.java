@@ -1,4 +1,4 @@
-package io.muster.session.name;
+package io.muster.node.playername;
 
 import java.lang.Character.UnicodeScript;
 import java.util.EnumSet;
