@@ -18,6 +18,7 @@ import io.muster.node.link.LinkListener;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
+import io.muster.world.sql.Schema;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.Agent;
@@ -91,6 +92,12 @@ public final class WorldAgent implements Agent, LinkListener
     public boolean wasAccepted()
     {
         return counters.slotEpoch.get() != 0;
+    }
+
+    /** Returns the feature level for migrations. A foreign database gets none. Any thread may call this. */
+    int databaseLevel()
+    {
+        return wasAccepted() ? Math.max(Schema.FIRST_LEVEL, outbox.rules().featureLevel()) : Schema.FIRST_LEVEL;
     }
 
     @Override

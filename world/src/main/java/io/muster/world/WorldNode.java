@@ -102,6 +102,8 @@ public final class WorldNode implements Node
             () -> new DatabaseIds(
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);
+        store.followLevel(agent::databaseLevel);
+        accounts.followLevel(agent::databaseLevel);
         resources.add(threads.run(agent));
         if (readApi.isOn())
         {

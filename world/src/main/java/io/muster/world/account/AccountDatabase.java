@@ -5,6 +5,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 import io.muster.world.sql.SqlDatabase;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -16,6 +17,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +44,7 @@ final class AccountDatabase implements AutoCloseable
     private final AtomicCounter away;
     private final Consumer<String> warnings;
 
+    private volatile IntSupplier level = () -> Schema.FIRST_LEVEL;
     private volatile long id;
     private volatile boolean isClosed;
     private boolean isReported;
@@ -52,7 +55,7 @@ final class AccountDatabase implements AutoCloseable
         this.warnings = warnings;
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
         final int writers = isSqlite ? 1 : SERVER_WRITERS;
-        database = new SqlDatabase(url, password, READERS + writers + 1);
+        database = new SqlDatabase(url, password, READERS + writers + 1, () -> level.getAsInt());
         away = counters.counter("accounts_away", "1 while the database of accounts cannot be reached");
         away.set(1);
         for (int i = 0; i < READERS + writers; i++)
@@ -62,6 +65,11 @@ final class AccountDatabase implements AutoCloseable
                 .newThread(() -> serve(isWriter)));
         }
         threads.forEach(Thread::start);
+    }
+
+    void followLevel(final IntSupplier inForce)
+    {
+        level = inForce;
     }
 
     /** Returns the id of the database, or 0 if it has never been reached. */

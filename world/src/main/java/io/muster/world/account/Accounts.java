@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** The accounts of one world node: creates their parts, and repeats each second what is unfinished. */
 public final class Accounts implements AutoCloseable
@@ -83,6 +84,12 @@ public final class Accounts implements AutoCloseable
             }
         }, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
         return this;
+    }
+
+    /** Sets the source of the feature level in force. Until then, the database gets no step of a later level. */
+    public void followLevel(final IntSupplier inForce)
+    {
+        database.followLevel(inForce);
     }
 
     /** Reconnects, and continues revocations and deletions. Its reads also notice an outage while nobody logs in. */

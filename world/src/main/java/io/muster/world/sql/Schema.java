@@ -10,11 +10,17 @@ import java.util.List;
  * The tables of one feature, as numbered steps. The version of a database is the number of steps that it has had. A
  * released step never changes; a change is a new step at the end. Both databases understand the types {@code bigint},
  * {@code integer}, {@code boolean}, {@code text} and {@code bytea}.
+ * <p>
+ * The previous release refuses a database with a step that it does not know. So a new step names the next feature level
+ * with {@link Step#from}, and waits until the upgrade is finalized. Code asks {@link Sql#has} before it uses the step.
  *
  * @param name such as {@code store}. A PostgreSQL database may hold several schemas, an SQLite file only one.
  */
 public record Schema(String name, List<Step> steps)
 {
+    /** The feature level that brought the databases. Its steps need no master. */
+    public static final int FIRST_LEVEL = 5;
+
     private static final long MIGRATION_LOCK = 0x4D55_5354_4552L;
     /** JSON can carry an id below this bound exactly. */
     private static final long ID_BOUND = 1L << 53;
@@ -24,6 +30,17 @@ public record Schema(String name, List<Step> steps)
     public interface Step
     {
         void apply(Sql sql) throws SQLException;
+
+        default int level()
+        {
+            return FIRST_LEVEL;
+        }
+
+        /** Returns a step that is applied only once a feature level is in force. */
+        static Step from(final int level, final Step step)
+        {
+            return new LaterStep(level, step);
+        }
 
         /** Returns a step that is the same in both databases. */
         static Step of(final String... statements)
@@ -38,8 +55,23 @@ public record Schema(String name, List<Step> steps)
         }
     }
 
-    /** Applies the missing steps in the caller's transaction. @return the id of the database. */
-    long migrate(final Sql sql, final DatabaseUrl url) throws SQLException
+    private record LaterStep(int level, Step step) implements Step
+    {
+        @Override
+        public void apply(final Sql sql) throws SQLException
+        {
+            step.apply(sql);
+        }
+    }
+
+    /** Returns the version of a database at a feature level. */
+    public int versionAt(final int level)
+    {
+        return (int)steps.stream().takeWhile((step) -> step.level() <= level).count();
+    }
+
+    /** Applies the missing steps up to a version in the caller's transaction. @return the id of the database. */
+    long migrate(final Sql sql, final DatabaseUrl url, final int dueVersion) throws SQLException
     {
         if (!sql.isSqlite())
         {
@@ -52,7 +84,7 @@ public record Schema(String name, List<Step> steps)
                 "(name text PRIMARY KEY, version integer NOT NULL, id bigint NOT NULL)");
             sql.update("INSERT INTO muster_schema VALUES (?, 0, ?)", name, new SecureRandom().nextLong(1, ID_BOUND));
         }
-        for (int step = version; step < steps.size(); step++)
+        for (int step = version; step < dueVersion; step++)
         {
             steps.get(step).apply(sql);
             sql.update("UPDATE muster_schema SET version = ? WHERE name = ?", step + 1, name);
@@ -65,8 +97,7 @@ public record Schema(String name, List<Step> steps)
     {
         final List<String> tables = sql.list(sql.isSqlite() ? "SELECT name FROM sqlite_schema" :
             "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()", (row) -> row.getString(1));
-        final Integer version = !tables.contains("muster_schema") ? null :
-            sql.first("SELECT version FROM muster_schema WHERE name = ?", (row) -> row.getInt(1), name);
+        final Integer version = !tables.contains("muster_schema") ? null : storedVersion(sql);
         if (version == null && sql.isSqlite() && !tables.isEmpty())
         {
             throw ErrorCode.DATABASE_UNUSABLE.exception(url + " has other contents than Muster's " + name);
@@ -77,5 +108,11 @@ public record Schema(String name, List<Step> steps)
                 ", and this build knows versions up to " + steps.size());
         }
         return version == null ? 0 : version;
+    }
+
+    /** Returns null if the database lacks this schema. */
+    Integer storedVersion(final Sql sql) throws SQLException
+    {
+        return sql.first("SELECT version FROM muster_schema WHERE name = ?", (row) -> row.getInt(1), name);
     }
 }

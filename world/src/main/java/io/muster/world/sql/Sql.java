@@ -16,6 +16,7 @@ public final class Sql
 
     private final Connection connection;
     private final boolean isSqlite;
+    private final Migration migration;
 
     /** Converts the present row of a result. */
     @FunctionalInterface
@@ -33,6 +34,12 @@ public final class Sql
 
     Sql(final Connection connection, final boolean isSqlite)
     {
+        this(connection, isSqlite, null);
+    }
+
+    Sql(final Connection connection, final boolean isSqlite, final Migration migration)
+    {
+        this.migration = migration;
         this.connection = connection;
         this.isSqlite = isSqlite;
     }
@@ -40,6 +47,15 @@ public final class Sql
     public boolean isSqlite()
     {
         return isSqlite;
+    }
+
+    /**
+     * True if the database has had a step of its schema. That is so in every transaction that begins after this node
+     * has learned of the step's feature level.
+     */
+    public boolean has(final Schema.Step step) throws SQLException
+    {
+        return migration.has(this, step);
     }
 
     /** Returns the clause that locks the rows of a query. SQLite needs none, because a writer locks the whole file. */

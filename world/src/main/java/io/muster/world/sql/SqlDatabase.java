@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 
 /**
@@ -27,6 +28,7 @@ public final class SqlDatabase implements AutoCloseable
     private final String password;
     private final int connectionsMax;
     private final boolean isSqlite;
+    private final IntSupplier level;
     /** Threads of this process queue here, because SQLite lets a writer wait for the file by polling. */
     private final Lock sqliteWriter = new ReentrantLock(true);
 
@@ -34,6 +36,7 @@ public final class SqlDatabase implements AutoCloseable
     private boolean isClosed;
     /** The file of SQLite since the first migration. */
     private volatile FileIdentity file;
+    private volatile Migration migration;
 
     /** The body of a transaction. It runs again after contention, so it must change nothing but the database. */
     @FunctionalInterface
@@ -42,12 +45,19 @@ public final class SqlDatabase implements AutoCloseable
         T run(Sql sql) throws SQLException;
     }
 
+    /** Creates connections that apply no step of a later feature level. */
+    public SqlDatabase(final DatabaseUrl url, final String password, final int connectionsMax)
+    {
+        this(url, password, connectionsMax, () -> Schema.FIRST_LEVEL);
+    }
+
     /**
      * @param password       empty for none.
      * @param connectionsMax the number of threads that use the database at the same time.
+     * @param level          returns the feature level in force, on any thread. Its steps precede the next transaction.
      * @throws CodedException DATABASE_URL_INVALID if the URL is not one of an SQL database.
      */
-    public SqlDatabase(final DatabaseUrl url, final String password, final int connectionsMax)
+    public SqlDatabase(final DatabaseUrl url, final String password, final int connectionsMax, final IntSupplier level)
     {
         if (url.product() == DatabaseUrl.Product.COUCHBASE)
         {
@@ -56,6 +66,7 @@ public final class SqlDatabase implements AutoCloseable
         this.url = url;
         this.password = password;
         this.connectionsMax = connectionsMax;
+        this.level = level;
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
     }
 
@@ -65,7 +76,7 @@ public final class SqlDatabase implements AutoCloseable
     }
 
     /**
-     * Creates the tables or brings them up to date, in one transaction. Several nodes may do so at the same time.
+     * Creates the tables of the first feature level, in one transaction. Several nodes may do so at the same time.
      *
      * @return the random id that the database got when it was created, from 1 to 2^53 - 1.
      * @throws CodedException    DATABASE_TOO_NEW, DATABASE_UNUSABLE or DATABASE_PASSWORD_WRONG; nothing was changed.
@@ -87,7 +98,10 @@ public final class SqlDatabase implements AutoCloseable
                 SqliteFile.useWriteAheadLog(new Sql(connection, true));
                 file = FileIdentity.of(url.file()).orElse(null);
             }
-            return transact(connection, true, (sql) -> schema.migrate(sql, url));
+            final int version = schema.versionAt(Schema.FIRST_LEVEL);
+            migration = transact(connection, true,
+                (sql) -> new Migration(schema, schema.migrate(sql, url, version), schema.storedVersion(sql)));
+            return migration.id();
         }
         catch (final SQLException ex)
         {
@@ -113,6 +127,7 @@ public final class SqlDatabase implements AutoCloseable
      */
     public <T> T read(final Work<T> work)
     {
+        applyDueSteps();
         return attempt(false, work);
     }
 
@@ -123,6 +138,25 @@ public final class SqlDatabase implements AutoCloseable
      * @throws DatabaseException if the database fails.
      */
     public <T> T write(final Work<T> work)
+    {
+        applyDueSteps();
+        return writeInTurn(work);
+    }
+
+    private void applyDueSteps()
+    {
+        final Migration last = migration;
+        if (last != null && last.version() < last.schema().steps().size())
+        {
+            final int dueVersion = last.schema().versionAt(level.getAsInt());
+            if (last.version() < dueVersion)
+            {
+                migration = writeInTurn((sql) -> last.advance(sql, url, dueVersion));
+            }
+        }
+    }
+
+    private <T> T writeInTurn(final Work<T> work)
     {
         if (!isSqlite)
         {
@@ -160,7 +194,7 @@ public final class SqlDatabase implements AutoCloseable
 
     private <T> T transact(final Connection connection, final boolean isWrite, final Work<T> work) throws SQLException
     {
-        final Sql sql = new Sql(connection, isSqlite);
+        final Sql sql = new Sql(connection, isSqlite, migration);
         boolean isCommitted = false;
         try
         {

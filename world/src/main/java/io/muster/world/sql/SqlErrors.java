@@ -69,7 +69,8 @@ final class SqlErrors
         {
             return Failure.PASSWORD_WRONG;
         }
-        if (state.matches("40001|40P01|55P03"))
+        // 0A000: a migration has added a column to the result of a prepared statement, which the driver prepares again.
+        if (state.matches("40001|40P01|55P03|0A000"))
         {
             return Failure.CONTENDED;
         }

@@ -2,9 +2,11 @@ package io.muster.world.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.Schema;
 
 import java.security.SecureRandom;
 import java.util.List;
@@ -14,11 +16,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 
 /** The whole store in one bucket of Couchbase. The operations of a group run in parallel, and each commits alone. */
 final class CouchbaseBackend implements Backend
 {
-    private static final int SCHEMA_VERSION = 1;
+    private static final int SCHEMA_VERSION = versionAt(Integer.MAX_VALUE);
     private static final String STORE_KEY = "muster:store";
     /** JSON can carry an id below this bound exactly. */
     private static final long ID_BOUND = 1L << 53;
@@ -34,14 +37,22 @@ final class CouchbaseBackend implements Backend
     private final DatabaseUrl url;
     private final CouchbaseBucket bucket;
     private final CouchbaseEventQueue events;
+    private final IntSupplier level;
 
     private volatile long id;
 
-    CouchbaseBackend(final DatabaseUrl url, final String password, final EventOutlets outlets)
+    CouchbaseBackend(final DatabaseUrl url, final String password, final EventOutlets outlets, final IntSupplier level)
     {
+        this.level = level;
         this.url = url;
         bucket = new CouchbaseBucket(url, password);
         events = new CouchbaseEventQueue(bucket, outlets);
+    }
+
+    /** Documents need no migration, but the version keeps older builds out. It rises with that of an SQL shard. */
+    private static int versionAt(final int level)
+    {
+        return 1 + StoreSchema.SCHEMA.versionAt(level) - StoreSchema.SCHEMA.versionAt(Schema.FIRST_LEVEL);
     }
 
     @Override
@@ -58,7 +69,7 @@ final class CouchbaseBackend implements Backend
         {
             final CouchbaseBucket.Versioned stored = bucket.get(STORE_KEY);
             final JsonNode json = stored.json() != null || id != 0 ? stored.json() : JsonNodeFactory.instance
-                .objectNode().put("schema", SCHEMA_VERSION).put("id", new SecureRandom().nextLong(1, ID_BOUND));
+                .objectNode().put("schema", 1).put("id", new SecureRandom().nextLong(1, ID_BOUND));
             final long found = idOf(json);
             // This write also shows that the bucket offers the durability. If another node is first, its id counts.
             id = bucket.set(STORE_KEY, stored.cas(), json) ? found : idOf(bucket.get(STORE_KEY).json());
@@ -87,7 +98,13 @@ final class CouchbaseBackend implements Backend
     @Override
     public void check()
     {
-        idOf(bucket.get(STORE_KEY).json());
+        final CouchbaseBucket.Versioned stored = bucket.get(STORE_KEY);
+        idOf(stored.json());
+        final int dueVersion = versionAt(level.getAsInt());
+        if (stored.json().path("schema").asLong() < dueVersion)
+        {
+            bucket.set(STORE_KEY, stored.cas(), ((ObjectNode)stored.json()).put("schema", dueVersion));
+        }
     }
 
     private long idOf(final JsonNode json)

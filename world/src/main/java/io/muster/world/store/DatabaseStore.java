@@ -7,6 +7,7 @@ import io.muster.node.metrics.MetricsText;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.Schema;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +41,7 @@ public final class DatabaseStore implements Store
     private final AtomicCounter shardsAway;
     private final ErrorHandler onFailure;
 
+    private volatile IntSupplier level = () -> Schema.FIRST_LEVEL;
     private volatile long storeId;
     private volatile long locationId;
     private boolean isClosed;
@@ -73,8 +76,19 @@ public final class DatabaseStore implements Store
         shardsAway = counters.counter("store_away", "shards of the store that this node cannot use");
         log = new StoreLog(lines, settings.slowAfterMs());
         startShard(0, settings.url(), isCouchbase() ?
-            new CouchbaseBackend(settings.url(), settings.password(), outlets) :
-            new SqlBackend(settings.url(), settings.password(), 0, 0, outlets));
+            new CouchbaseBackend(settings.url(), settings.password(), outlets, this::level) :
+            new SqlBackend(settings.url(), settings.password(), 0, 0, outlets, this::level));
+    }
+
+    /** Sets the source of the feature level in force. Until then, the databases get no step of a later level. */
+    public void followLevel(final IntSupplier inForce)
+    {
+        level = inForce;
+    }
+
+    private int level()
+    {
+        return level.getAsInt();
     }
 
     private boolean isCouchbase()
@@ -135,7 +149,8 @@ public final class DatabaseStore implements Store
             {
                 final ShardRow row = rows.get(number - 1);
                 final DatabaseUrl url = settings.url().resolve(row.url());
-                startShard(number, url, new SqlBackend(url, settings.password(), number, row.id(), outlets));
+                startShard(number, url,
+                    new SqlBackend(url, settings.password(), number, row.id(), outlets, this::level));
             }
         }
     }

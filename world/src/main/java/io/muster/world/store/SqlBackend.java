@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /** One shard in SQLite or PostgreSQL. A group of operations is one transaction. */
 final class SqlBackend implements Backend
@@ -32,13 +33,18 @@ final class SqlBackend implements Backend
 
     /** @param id from the list of shards; 0 for the first shard. */
     SqlBackend(
-        final DatabaseUrl url, final String password, final int number, final long id, final EventOutlets outlets)
+        final DatabaseUrl url,
+        final String password,
+        final int number,
+        final long id,
+        final EventOutlets outlets,
+        final IntSupplier level)
     {
         this.number = number;
         this.id = id;
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
         database = new SqlDatabase(url, password, writers() + Shard.READERS + SPARE_CONNECTIONS +
-            2 * outlets.sinks().size());
+            2 * outlets.sinks().size(), level);
         events = new SqlEventQueue(database, outlets);
     }
 

@@ -9,6 +9,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -139,7 +140,8 @@ class CouchbaseBackendIT
     void shouldResolveAnAmbiguousTimeoutByTheWriteId()
     {
         final Store store = open();
-        try (CouchbaseBackend backend = new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD, EventOutlets.NONE))
+        try (CouchbaseBackend backend =
+            new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD, EventOutlets.NONE, () -> Schema.FIRST_LEVEL))
         {
             until(() -> reaches(backend), (isOpen) -> isOpen);
 

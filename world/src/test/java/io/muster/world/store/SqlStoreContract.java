@@ -7,6 +7,7 @@ import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 import io.muster.world.sql.SqlDatabase;
 import org.agrona.CloseHelper;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -85,6 +87,33 @@ abstract class SqlStoreContract extends StoreContract
         assertEquals(ErrorCode.DATABASE_TOO_NEW, errorOf(() -> node(url)));
         assertEquals(99, valueOf(database, "SELECT version FROM muster_schema"));
         assertEquals(1, valueOf(database, "SELECT revision FROM store_shard"));
+    }
+
+    /** The second node has not learned of the level yet, and its statement is prepared for the old columns. */
+    @Test
+    void shouldApplyAStepOnlyOnceItsLevelIsInForce()
+    {
+        final Schema.Step first = Schema.Step.of("CREATE TABLE things (id bigint)", "INSERT INTO things VALUES (1)");
+        final Schema.Step named = Schema.Step.from(6, Schema.Step.of("ALTER TABLE things ADD name text DEFAULT 'a'"));
+        final Schema released = new Schema("things", List.of(first));
+        final SqlDatabase.Work<String> name = (sql) ->
+            sql.first("SELECT * FROM things", sql.has(named) ? (row) -> row.getString("name") : (row) -> "none");
+        final AtomicInteger level = new AtomicInteger(5);
+        final DatabaseUrl url = newDatabase();
+        try (SqlDatabase node = new SqlDatabase(url, password(), 1, level::get);
+            SqlDatabase second = new SqlDatabase(url, password(), 1);
+            SqlDatabase older = new SqlDatabase(url, password(), 1))
+        {
+            final long id = node.migrate(new Schema("things", List.of(first, named)));
+            second.migrate(new Schema("things", List.of(first, named)));
+            IntStream.range(0, 10).forEach((i) -> assertEquals("none none", node.read(name) + " " + second.read(name)));
+            assertEquals(id, older.migrate(released));
+
+            level.set(6);
+
+            assertEquals("a a", node.read(name) + " " + second.read(name));
+            assertEquals(ErrorCode.DATABASE_TOO_NEW, errorOf(() -> older.migrate(released)));
+        }
     }
 
     @Test
