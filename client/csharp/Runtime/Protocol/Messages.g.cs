@@ -394,6 +394,7 @@ namespace Muster.Protocol
         ScoreCursorInvalid = 319,
         FeedFull = 330,
         Muted = 350,
+        GuildMemberBanned = 440,
         MutesFull = 351,
         MutesTooMany = 352,
         MuteEnded = 353,

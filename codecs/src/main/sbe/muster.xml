@@ -812,6 +812,7 @@
             <validValue name="SCORE_CURSOR_INVALID" description="The cursor is not from a page of this season">319</validValue>
             <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
             <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
+            <validValue name="GUILD_MEMBER_BANNED" sinceVersion="6" description="A banned member cannot lead the guild">440</validValue>
             <validValue name="MUTES_FULL" description="The cluster has reached its limit of mutes">351</validValue>
             <validValue name="MUTES_TOO_MANY" description="The account is muted in 16 channels already">352</validValue>
             <validValue name="MUTE_ENDED" description="The end of the mute has passed">353</validValue>
@@ -2320,6 +2321,7 @@
         <field name="accountId" id="2" type="int64"/>
         <field name="keyEpoch" id="3" type="int32" description="Logins with a lower one are no longer valid"/>
         <field name="code" id="4" type="RefusalCode" description="The reason that the player receives"/>
+        <field name="banUntilMs" id="880" type="int64" sinceVersion="6" description="The epoch time at which the ban of the account ends; the largest number if it has no end; 0 without a ban"/>
     </sbe:message>
     <sbe:message name="AccountRevoked" id="305" semanticType="master>world" sinceVersion="5" description="The reply to RevokeAccount">
         <field name="commandId" id="1" type="int64"/>
@@ -2929,6 +2931,8 @@
         <field name="keyEpoch" id="7" type="int32" description="From Authenticated, of the login of the user"/>
         <field name="guildId" id="20" type="int64" description="The guild of the user, or 0"/>
         <field name="guildPermissions" id="21" type="uint16" description="A bit for each GuildPermission of its rank"/>
+        <field name="mutedUntilMs" id="880" type="int64" sinceVersion="6" description="The epoch time until which the user is muted everywhere; the largest number for no end; 0 if it is not"/>
+        <field name="guildMutedUntilMs" id="881" type="int64" sinceVersion="6" description="The same for the channel of its guild"/>
         <data name="message" id="6" type="varMessage" description="A whole player>world message"/>
     </sbe:message>
     <sbe:message name="PlayerReply" id="341" semanticType="world>session" sinceVersion="5" description="The reply to a call, forwarded to the player without decoding it">
@@ -3671,6 +3675,15 @@
         <field name="accountId" id="3" type="int64"/>
         <field name="action" id="4" type="GuildAction"/>
     </sbe:message>
+    <sbe:message name="RenameGuild" id="883" semanticType="world>master" sinceVersion="6" description="An operator replaces the name of a guild, its other texts, or both. The reply is GuildOverruled">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="nameKeyHigh" id="3" type="int64"/>
+        <field name="nameKeyLow" id="4" type="int64"/>
+        <field name="clearsTexts" id="5" type="BooleanType" description="TRUE to empty the description, and to give the ranks standard names"/>
+        <data name="name" id="6" type="nameString" description="Empty to keep the name"/>
+        <data name="folded" id="7" type="nameString"/>
+    </sbe:message>
     <sbe:message name="GuildOverruled" id="556" semanticType="master>world" sinceVersion="5" description="The reply to OverruleGuild">
         <field name="commandId" id="1" type="int64"/>
         <field name="code" id="2" type="RefusalCode"/>
@@ -3805,7 +3818,18 @@
         <field name="userId" id="6" type="int64"/>
         <field name="nodeId" id="7" type="int32"/>
         <field name="attempt" id="8" type="uint8"/>
+        <field name="senderKey" id="880" type="int64" sinceVersion="6" description="This field and the next three are as in CountChat"/>
+        <field name="contentHash" id="881" type="int64" sinceVersion="6"/>
+        <field name="timeMs" id="882" type="int64" sinceVersion="6"/>
+        <field name="intervalNs" id="883" type="int64" sinceVersion="6"/>
         <data name="text" id="9" type="sentChatText"/>
+    </sbe:message>
+    <sbe:message name="CountChat" id="882" semanticType="session>world" sinceVersion="6" description="Another world node gets a PostChat. Each node counts the message, since it may get the next one of the same sender">
+        <field name="senderKey" id="1" type="int64" description="The account, or the ratingKey of a visitor"/>
+        <field name="messageId" id="2" type="int64"/>
+        <field name="contentHash" id="3" type="int64" description="Of the channel and the text"/>
+        <field name="timeMs" id="4" type="int64" description="The epoch time at the session node"/>
+        <field name="intervalNs" id="5" type="int64" description="The mean time between two messages that session.chatRate permits"/>
     </sbe:message>
     <sbe:message name="FetchChat" id="622" semanticType="session>world" sinceVersion="5" description="A ReadChat that the session node has admitted">
         <field name="connectionId" id="1" type="int64"/>
@@ -3882,6 +3906,16 @@
         <field name="untilMs" id="3" type="int64"/>
         <field name="isInForce" id="4" type="BooleanType" description="FALSE if the mute was lifted"/>
         <data name="reason" id="5" type="reasonString"/>
+    </sbe:message>
+    <sbe:message name="RestateBan" id="880" semanticType="world>master" sinceVersion="6" description="A ban from the database of accounts, which may be older than the feature level or newer than a restored backup">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="untilMs" id="2" type="int64" description="As banUntilMs of RevokeAccount"/>
+        <field name="keyEpoch" id="3" type="int32" description="Of the account when the ban was read"/>
+    </sbe:message>
+    <sbe:message name="BanRecord" id="881" semanticType="master>master" sinceVersion="6" description="A ban that is recent, or whose account has scores or a guild">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="untilMs" id="2" type="int64" description="The epoch time at which the ban ends; 0 if it has no end"/>
+        <field name="dueMs" id="3" type="int64" description="The epoch time at which the master checks the record again"/>
     </sbe:message>
     <sbe:message name="MuteRecord" id="725" semanticType="master>master" sinceVersion="5" description="A mute, with the fields of its MuteAccount">
         <field name="recordId" id="1" type="int64"/>

@@ -1199,6 +1199,52 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/rename:
+    post:
+      operationId: renameGuild
+      summary: Gives a guild another name.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {type: string, minLength: 1, maxLength: 64}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {name: Larks, reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/clear-texts:
+    post:
+      operationId: clearGuildTexts
+      summary: Empties the description of a guild, and resets the names of its ranks.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/disband:
     post:
       operationId: disbandGuild

@@ -46,6 +46,7 @@ import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.node.link.ClusterRules;
 import io.muster.session.backend.BackendListener;
 import io.muster.session.player.Player;
 import org.agrona.DirectBuffer;
@@ -110,6 +111,12 @@ final class BackendMessageDispatcher implements BackendListener
     {
         this.features = features;
         this.unknown = unknown;
+    }
+
+    @Override
+    public void onRules(final ClusterRules rules)
+    {
+        features.world.onRules(rules);
     }
 
     @Override

@@ -96,7 +96,8 @@ final class SessionFeatures
         closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onClosed);
         logouts = new LogoutHandler(publisher, commands, closer, barrier);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
-        world = new WorldNodes(clock, players, publisher, backend, nodeId);
+        mutes = new MutedPlayers(clock, players, publisher);
+        world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
         logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
         calls = new CallForwarder(world, publisher, counters.calls, counters.messagesUnknown);
@@ -112,9 +113,8 @@ final class SessionFeatures
         watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
         guilds = new ConnectedMembers(players, publisher);
         guildNames = new GuildNames(logins.names(), publisher);
-        mutes = new MutedPlayers(clock, players, publisher);
         final ChannelAccess chatAccess = new ChannelAccess(clock, players, logins.names());
-        final SenderRates chatRates = new SenderRates(clock, publisher, settings.chatRate);
+        final SenderRates chatRates = new SenderRates(clock, players, publisher, settings.chatRate);
         chatReaders = new ChannelReaders(clock, publisher, world, chatAccess);
         chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes, settings.visitorChat);
         outages = new OutageNotices(clock, players, publisher, world);

@@ -221,6 +221,10 @@ public final class WorldAgent implements Agent, LinkListener
         isShipper = slots.nodeOf(0, 0) == nodeId;
         counters.slots.setRelease(slots.slotsOf(nodeId));
         counters.slotEpoch.setRelease(slots.epoch());
+        if (!isRegistered())
+        {
+            features.onAccepted();
+        }
         counters.registered.setRelease(1);
     }
 

@@ -9,6 +9,7 @@ import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckChatDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
+import io.muster.codecs.CountChatDecoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
@@ -149,7 +150,7 @@ public final class WorldFeatures
         reports = new ReportQueue(store, events);
         reportCalls = new ReportCalls(reports, chat, outbox);
         nodeRequests = new NodeRequests(store, outbox);
-        playerReads = new PlayerReads(store, outbox, collections);
+        playerReads = new PlayerReads(store, outbox, collections, accounts.profiles());
         guildCalls = new GuildCalls(store, outbox, playerReads);
         guildOperations = new GuildOperations(store, outbox);
         guildFeed = new GuildFeed(store, outbox, warnings);
@@ -162,6 +163,12 @@ public final class WorldFeatures
     boolean hasSinks()
     {
         return events.isOn();
+    }
+
+    /** The master has accepted the store of this incarnation. */
+    void onAccepted()
+    {
+        accounts.onAccepted();
     }
 
     /** Returns the channels, for the pages of operators. */
@@ -268,6 +275,8 @@ public final class WorldFeatures
                 gameEvents.on(new AppendEventsDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PostChatDecoder.TEMPLATE_ID ->
                 chatPackets.on(new PostChatDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CountChatDecoder.TEMPLATE_ID ->
+                chatPackets.on(new CountChatDecoder().wrapAndApplyHeader(buffer, offset, header));
             case FetchChatDecoder.TEMPLATE_ID ->
                 chatPackets.on(new FetchChatDecoder().wrapAndApplyHeader(buffer, offset, header));
             case StoreChatMarkDecoder.TEMPLATE_ID ->
@@ -304,7 +313,8 @@ public final class WorldFeatures
         }
         final long callId = call.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         onCall(new Caller(packet.nodeId(), packet.connectionId(), callId, packet.accountId(), packet.networkHigh(),
-            packet.networkLow(), packet.keyEpoch(), packet.guildId(), packet.guildPermissions()), call);
+            packet.networkLow(), packet.keyEpoch(), packet.guildId(), packet.guildPermissions(),
+            Math.max(0, packet.mutedUntilMs()), Math.max(0, packet.guildMutedUntilMs())), call);
         return true;
     }
 

@@ -23,6 +23,7 @@ import java.io.PrintWriter;
     description = "Each change is recorded; ./muster audit lists them. See docs/guilds.md.",
     subcommands = {
         GuildCommand.FindGuilds.class, GuildCommand.ShowGuild.class, GuildCommand.ListGuildAudit.class,
+        GuildCommand.RenameGuild.class, GuildCommand.ClearTexts.class,
         GuildCommand.KickMember.class, GuildCommand.SetLeader.class, GuildCommand.DisbandGuild.class
     },
     exitCodeList = {
@@ -141,6 +142,55 @@ public final class GuildCommand implements MusterCommand
             final ObjectNode range = after == null ? guild.arguments() : guild.arguments().put("after", after);
             options.print(options.call(WorldCall.GUILD_AUDIT, range), (page, out) ->
                 printPage(page, out, "entry time=@timeMs action actor=actorId account=accountId rank amount text"));
+            return 0;
+        }
+    }
+
+    @Command(name = "rename", header = "Give a guild another name.",
+        footer = "  ./muster guild rename 1798357000123 Larks --reason \"offensive name\"")
+    static final class RenameGuild implements MusterCommand
+    {
+        @Mixin
+        private WorldOptions options;
+
+        @Mixin
+        private GuildArgument guild;
+
+        @Mixin
+        private ReasonOption reason;
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "the new name, by the rules for names of players")
+        private String name;
+
+        @Override
+        public Integer call()
+        {
+            final ObjectNode change = reason.addTo(guild.arguments().put("name", name));
+            options.printChange(options.call(WorldCall.GUILD_RENAME, change), "Guild " + guild.id + " is renamed");
+
+            return 0;
+        }
+    }
+
+    @Command(name = "clear-texts", header = "Empty the description of a guild, and reset the names of its ranks.",
+        footer = "  ./muster guild clear-texts 1798357000123")
+    static final class ClearTexts implements MusterCommand
+    {
+        @Mixin
+        private WorldOptions options;
+
+        @Mixin
+        private GuildArgument guild;
+
+        @Mixin
+        private ReasonOption reason;
+
+        @Override
+        public Integer call()
+        {
+            options.printChange(options.call(WorldCall.GUILD_CLEAR, reason.addTo(guild.arguments())),
+                "The texts of guild " + guild.id + " are cleared");
+
             return 0;
         }
     }

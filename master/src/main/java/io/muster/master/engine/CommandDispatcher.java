@@ -31,6 +31,7 @@ import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReleaseSeasonDecoder;
+import io.muster.codecs.RenameGuildDecoder;
 import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.ReportFriendChangeDecoder;
@@ -38,6 +39,7 @@ import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RequestTransferDecoder;
+import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
@@ -77,6 +79,7 @@ import org.agrona.DirectBuffer;
 final class CommandDispatcher
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final RenameGuildDecoder renameGuild = new RenameGuildDecoder();
     private final OverruleGuildDecoder overruleGuild = new OverruleGuildDecoder();
     private final EndGuildTransferDecoder endGuildTransfer = new EndGuildTransferDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
@@ -113,6 +116,7 @@ final class CommandDispatcher
     private final ReleaseSeasonDecoder releaseSeason = new ReleaseSeasonDecoder();
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
+    private final RestateBanDecoder restateBan = new RestateBanDecoder();
     private final MuteAccountDecoder muteAccount = new MuteAccountDecoder();
     private final UnmuteAccountDecoder unmuteAccount = new UnmuteAccountDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
@@ -266,6 +270,7 @@ final class CommandDispatcher
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
             case AcknowledgeFeedDecoder.TEMPLATE_ID ->
                 feed.on(acknowledgeFeed.wrapAndApplyHeader(buffer, offset, header));
+            case RestateBanDecoder.TEMPLATE_ID -> world.on(restateBan.wrapAndApplyHeader(buffer, offset, header));
             case MuteAccountDecoder.TEMPLATE_ID ->
                 mutes.on(from, muteAccount.wrapAndApplyHeader(buffer, offset, header));
             case UnmuteAccountDecoder.TEMPLATE_ID ->
@@ -274,6 +279,8 @@ final class CommandDispatcher
                 friends.on(from, mirrorBlocks.wrapAndApplyHeader(buffer, offset, header));
             case ReportFriendChangeDecoder.TEMPLATE_ID ->
                 friends.on(reportFriendChange.wrapAndApplyHeader(buffer, offset, header));
+            case RenameGuildDecoder.TEMPLATE_ID ->
+                guilds.on(from, renameGuild.wrapAndApplyHeader(buffer, offset, header));
             case OverruleGuildDecoder.TEMPLATE_ID ->
                 guilds.on(from, overruleGuild.wrapAndApplyHeader(buffer, offset, header));
             case EndGuildTransferDecoder.TEMPLATE_ID ->

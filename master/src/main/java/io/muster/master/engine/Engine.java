@@ -37,6 +37,7 @@ import io.muster.master.engine.leaderboard.Leaderboards;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
+import io.muster.master.engine.moderation.Sanctions;
 import io.muster.master.engine.operation.LeaderChange;
 import io.muster.master.engine.operation.MovedUsers;
 import io.muster.master.engine.operation.NodeDrains;
@@ -166,12 +167,14 @@ public final class Engine
 
         final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, blocks, clock,
             store::nextFence, new ResultEvents(directories, stream, feed));
-        final Guilds guilds = new Guilds(directories, events, feed, blocks, presences, clock);
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
+        final Sanctions sanctions = new Sanctions(world.bans(), mutes, blocks);
+        final Guilds guilds = new Guilds(directories, events, feed, sanctions, presences, clock);
 
-        final Leaderboards leaderboards = new Leaderboards(directories, events, feed, clock, world::isDeleted);
-        final SeatRequests seatRequests = new SeatRequests(directories, events, placement, seats, codes, clock);
-        parties = new Parties(directories, events, matchmaking, seatRequests, blocks, presences, clock);
+        final Leaderboards leaderboards =
+            new Leaderboards(directories, events, feed, clock, world::isDeleted, world.bans());
+        final SeatRequests seatRequests = new SeatRequests(directories, events, placement, seats, codes, clock, blocks);
+        parties = new Parties(directories, events, matchmaking, seatRequests, sanctions, presences, clock);
 
         areas = new Areas(directories, events, placement, seatRequests, seats, parties, clock);
         final RequestDispatcher requests = new RequestDispatcher(
@@ -212,7 +215,8 @@ public final class Engine
             presenceChanges,
             feed,
             stream,
-            suspensions, standbys, areas);
+            suspensions, standbys, areas,
+            world.bans());
     }
 
     /**

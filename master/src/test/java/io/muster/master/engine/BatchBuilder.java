@@ -491,7 +491,8 @@ public final class BatchBuilder
     public BatchBuilder revoke(final long commandId, final long accountId, final int keyEpoch)
     {
         return add(new RevokeAccountEncoder().wrapAndApplyHeader(buffer, room(), header).commandId(commandId)
-            .accountId(accountId).keyEpoch(keyEpoch).code(RefusalCode.ACCOUNT_BANNED).encodedLength());
+            .accountId(accountId).keyEpoch(keyEpoch).code(RefusalCode.ACCOUNT_BANNED).banUntilMs(Long.MAX_VALUE)
+            .encodedLength());
     }
 
     /** Adds any command. @param encoding writes it into zeros at an offset, and returns its length without header. */

@@ -1,6 +1,7 @@
 package io.muster.session.backend;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.node.link.ClusterRules;
 import org.agrona.DirectBuffer;
 
 /**
@@ -15,6 +16,12 @@ public final class ForwardingListener implements BackendListener
     public void forwardTo(final BackendListener listener)
     {
         target = listener;
+    }
+
+    @Override
+    public void onRules(final ClusterRules rules)
+    {
+        target.onRules(rules);
     }
 
     @Override

@@ -97,8 +97,9 @@ public final class ChatCalls
         call.wrapText(text);
         final long callId = call.callId();
         final long channelId = writable(player, callId, call.kindRaw(), call.key());
+        final long contentHash = TextHash.of(text) + TextHash.mix(channelId);
         if (channelId == REFUSED || mutes.refuse(player, callId, channelId) ||
-            !rates.admit(player, callId, call.messageId(), TextHash.of(text) + TextHash.mix(channelId)))
+            !rates.admit(player, callId, call.messageId(), contentHash))
         {
             return;
         }
@@ -107,6 +108,7 @@ public final class ChatCalls
             .nodeId(world.ownNodeId()).attempt(call.attempt()).putText(text, 0, text.capacity());
         // The sender's own world node keeps its rate to strangers.
         final long owner = call.kind() == ChatKind.INBOX ? player.accountId : ChatChannels.ownerOf(channelId);
+        world.sendToOthers(owner, call.attempt(), rates.describe(player, call.messageId(), contentHash, post));
         world.send(owner, call.attempt(), buffer, post.limit());
     }
 

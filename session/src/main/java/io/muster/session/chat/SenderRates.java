@@ -1,45 +1,55 @@
 package io.muster.session.chat;
 
+import io.muster.codecs.CountChatEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.PostChatEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.UserEnteredDecoder;
+import io.muster.node.chat.ChatAllowance;
 import io.muster.session.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.limit.RateLimit;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.Players;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.TimeUnit;
 
-/** The rate of each connection's messages, and its repeated texts. Allocates once for a connection that sends. */
+/**
+ * The rate of each connection's messages, and its repeated texts. World nodes apply the same rate to each player, so
+ * that a new connection gains nothing. Allocates once for a connection that sends.
+ */
 public final class SenderRates implements Feature
 {
-    private static final int BURST_SECONDS = 5;
-    private static final int SAME_TEXTS_MAX = 2;
-    private static final long SAME_TEXT_NS = TimeUnit.SECONDS.toNanos(30);
-
     /** The SDK repeats a send at most once a second. */
     private static final RateLimit ATTEMPTS = RateLimit.perSecond(1);
 
     private final Int2ObjectHashMap<ChatSender> bySlot = new Int2ObjectHashMap<>();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final CountChatEncoder count = new CountChatEncoder();
+    private final UnsafeBuffer buffer =
+        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + CountChatEncoder.BLOCK_LENGTH]);
     private final CycleClock clock;
     private final PlayerPublisher publisher;
-    private final RateLimit rate;
+    private final long intervalNs;
+    private final long[] senderKeys;
 
     private static final class ChatSender
     {
-        long fullNs;
+        ChatAllowance allowance;
         long attemptsFullNs;
-        long messageId;
-        long contentHash;
-        long sentNs;
-        int sameTexts;
     }
 
-    public SenderRates(final CycleClock clock, final PlayerPublisher publisher, final int perSecond)
+    public SenderRates(
+        final CycleClock clock, final Players players, final PlayerPublisher publisher, final int perSecond)
     {
         this.clock = clock;
         this.publisher = publisher;
-        rate = new RateLimit(TimeUnit.SECONDS.toNanos(1) / perSecond, TimeUnit.SECONDS.toNanos(BURST_SECONDS));
+        intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        senderKeys = new long[players.slots()];
     }
 
     /**
@@ -55,36 +65,48 @@ public final class SenderRates implements Feature
         if (sender == null)
         {
             sender = new ChatSender();
-            sender.fullNs = nowNs;
+            sender.allowance = new ChatAllowance(nowNs);
             sender.attemptsFullNs = nowNs;
             bySlot.put(player.slot(), sender);
         }
-        final boolean isSame = sender.sameTexts > 0 && sender.contentHash == contentHash;
-        if (isSame && sender.messageId == messageId)
+
+        if (sender.allowance.isRetry(messageId, contentHash))
         {
             final boolean isAdmitted = ATTEMPTS.admits(sender.attemptsFullNs, nowNs);
             if (isAdmitted)
             {
                 sender.attemptsFullNs = ATTEMPTS.take(sender.attemptsFullNs, nowNs);
             }
+
             return isAdmitted;
         }
 
-        final long sameWaitNs = isSame ? sender.sentNs + SAME_TEXT_NS - nowNs : 0;
-        final boolean isRepeated = sameWaitNs > 0 && sender.sameTexts == SAME_TEXTS_MAX;
-        final long waitNs = isRepeated ? sameWaitNs : rate.waitNs(sender.fullNs, nowNs);
-        if (waitNs > 0)
+        final RefusalCode code = sender.allowance.take(messageId, contentHash, intervalNs, nowNs);
+        if (code != RefusalCode.NONE)
         {
-            publisher.callRefused(player, isRepeated ? RefusalCode.CHAT_REPEATED : RefusalCode.CHAT_TOO_FAST, callId,
-                clock.time() + TimeUnit.NANOSECONDS.toMillis(waitNs) + 1, PlayerPublisher.NO_DETAIL);
-            return false;
+            publisher.callRefused(
+                player, code, callId, clock.time() + sender.allowance.waitMs(), PlayerPublisher.NO_DETAIL);
         }
-        sender.fullNs = rate.take(sender.fullNs, nowNs);
-        sender.sameTexts = sameWaitNs > 0 ? sender.sameTexts + 1 : 1;
-        sender.messageId = messageId;
-        sender.contentHash = contentHash;
-        sender.sentNs = nowNs;
-        return true;
+
+        return code == RefusalCode.NONE;
+    }
+
+    /** Fills in the fields by which a world node counts a message. @return the CountChat for the other world nodes. */
+    DirectBuffer describe(final Player player, final long messageId, final long contentHash, final PostChatEncoder post)
+    {
+        final long senderKey = senderKeys[player.slot()];
+        post.senderKey(senderKey).contentHash(contentHash).timeMs(clock.time()).intervalNs(intervalNs);
+        count.wrapAndApplyHeader(buffer, 0, header).messageId(messageId)
+            .senderKey(senderKey).contentHash(contentHash).timeMs(clock.time()).intervalNs(intervalNs);
+
+        return buffer;
+    }
+
+    /** The rating key of a visitor outlasts its user, and so a logout. */
+    @Override
+    public void onUserEntered(final Player player, final UserEnteredDecoder event)
+    {
+        senderKeys[player.slot()] = player.accountId != 0 ? player.accountId : event.ratingKey();
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.List;
 public final class MutedPlayers implements Feature
 {
     /** The channel of a mute that holds in all channels and in private messages. */
-    private static final long EVERYWHERE = 0;
+    public static final long EVERYWHERE = 0;
 
     private final Int2ObjectHashMap<List<Mute>> bySlot = new Int2ObjectHashMap<>();
     private final CycleClock clock;
@@ -44,6 +44,26 @@ public final class MutedPlayers implements Feature
      */
     public boolean refuse(final Player player, final long callId, final long channelId)
     {
+        final Mute longest = longest(player, channelId);
+        if (longest != null)
+        {
+            publisher.callRefused(player, RefusalCode.MUTED, callId,
+                longest.untilMs == Long.MAX_VALUE ? 0 : longest.untilMs, longest.reason);
+        }
+
+        return longest != null;
+    }
+
+    /** Returns the epoch time until which a player is muted in a channel: 0 if it is not, or up to Long.MAX_VALUE. */
+    public long untilMs(final Player player, final long channelId)
+    {
+        final Mute longest = longest(player, channelId);
+
+        return longest == null ? 0 : longest.untilMs;
+    }
+
+    private Mute longest(final Player player, final long channelId)
+    {
         final List<Mute> mutes = bySlot.get(player.slot());
         Mute longest = null;
         for (int i = 0; mutes != null && i < mutes.size(); i++)
@@ -55,13 +75,8 @@ public final class MutedPlayers implements Feature
                 longest = mute;
             }
         }
-        if (longest != null)
-        {
-            publisher.callRefused(player, RefusalCode.MUTED, callId,
-                longest.untilMs == Long.MAX_VALUE ? 0 : longest.untilMs, longest.reason);
-        }
 
-        return longest != null;
+        return longest;
     }
 
     public void on(final UserMuteChangedDecoder event)

@@ -2,6 +2,7 @@ package io.muster.session.world;
 
 import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChatKind;
 import io.muster.codecs.CheckNameEncoder;
 import io.muster.codecs.LoadFriendsEncoder;
 import io.muster.codecs.LoginAccountDecoder;
@@ -10,11 +11,14 @@ import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.ChatChannels;
 import io.muster.codecs.world.SlotTable;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.session.CycleClock;
 import io.muster.session.backend.Backend;
 import io.muster.session.feature.Feature;
+import io.muster.session.moderation.MutedPlayers;
 import io.muster.session.player.LoginProgress;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -53,16 +57,19 @@ public final class WorldNodes implements Feature
      * an earlier process could otherwise give a stranger an account or a document.
      */
     private final long processMask;
+    private final MutedPlayers mutes;
     private SlotTable slots = new SlotTable();
     private boolean isUnconfirmed;
     private long confirmNs;
+    private boolean hasFairPlay;
 
     public WorldNodes(
         final CycleClock clock,
         final Players players,
         final PlayerPublisher publisher,
         final Backend backend,
-        final int nodeId)
+        final int nodeId,
+        final MutedPlayers mutes)
     {
         this.clock = clock;
         this.players = players;
@@ -70,12 +77,18 @@ public final class WorldNodes implements Feature
         this.backend = backend;
         this.nodeId = nodeId;
         processMask = ConnectionIds.of(TextHash.mix(clock.time()) >>> Integer.SIZE, 0, 0);
+        this.mutes = mutes;
     }
 
     public void on(final SlotsChangedDecoder event)
     {
         slots.on(event);
         isUnconfirmed = false;
+    }
+
+    public void onRules(final ClusterRules rules)
+    {
+        hasFairPlay = rules.hasFairPlay();
     }
 
     @Override
@@ -138,6 +151,15 @@ public final class WorldNodes implements Feature
         for (int attempt = 0; attempt < slots.size(); attempt++)
         {
             send(0, attempt, packet, length);
+        }
+    }
+
+    /** Sends a packet of feature level 6 to each world node but that of an owner and an attempt. */
+    public void sendToOthers(final long owner, final int attempt, final DirectBuffer packet)
+    {
+        for (int i = 1; i < slots.size() && hasFairPlay; i++)
+        {
+            send(owner, attempt + i, packet, packet.capacity());
         }
     }
 
@@ -223,6 +245,8 @@ public final class WorldNodes implements Feature
             .keyEpoch(player.login.keyEpoch)
             .guildId(player.guildId())
             .guildPermissions(player.guildPermissions())
+            .mutedUntilMs(mutes.untilMs(player, MutedPlayers.EVERYWHERE))
+            .guildMutedUntilMs(mutes.untilMs(player, ChatChannels.of(ChatKind.GUILD, player.guildId())))
             .putMessage(call, offset, length);
         send(player.accountId != 0 ? player.accountId : player.userId(), attempt, playerCall.limit());
     }

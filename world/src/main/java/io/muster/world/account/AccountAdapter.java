@@ -68,6 +68,12 @@ final class AccountAdapter implements AccountMessages
     }
 
     @Override
+    public void onAccepted()
+    {
+        revocations.restateBans();
+    }
+
+    @Override
     public void on(final AuthenticateDecoder packet)
     {
         final Caller call = new Caller(packet.nodeId(), packet.connectionId(), packet.callId(), 0,

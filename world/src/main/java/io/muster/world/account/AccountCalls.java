@@ -131,7 +131,11 @@ final class AccountCalls
 
     CompletableFuture<Account> delete(final Caller call)
     {
-        return once(call, () -> endLogins(call, (sql, account) -> Deletions.begin(sql, account, clock.time())));
+        return once(call, () -> endLogins(call, (sql, account) ->
+        {
+            HeldCredentials.hold(sql, account.id(), call.mutedUntilMs(), clock.time());
+            Deletions.begin(sql, account, clock.time());
+        }));
     }
 
     /** A call that has logged out its own connection would refuse its repeat. The repeat gets the reply instead. */

@@ -27,6 +27,11 @@ public interface AccountMessages
     {
     }
 
+    /** The master has accepted the databases of this incarnation. */
+    default void onAccepted()
+    {
+    }
+
     /** Returns the public profiles of these accounts. */
     default Profiles profiles()
     {

@@ -103,13 +103,20 @@ public final class AccountOperations
             setBan(sql, id, reason, untilMs == 0 ? AccountRow.FOREVER : untilMs));
     }
 
+    /** Lifts a ban, which the master learns from a revocation. Frees the held credentials of a deleted account. */
     public CompletableFuture<Account> unban(final long id)
     {
         return database.write((sql) ->
         {
-            setBan(sql, AccountTables.lock(sql, id).requirePresent().id(), "", 0);
+            final AccountRow account = AccountTables.lock(sql, id);
+            if (!HeldCredentials.release(sql, id) && account.requirePresent().isBanned(clock.time()))
+            {
+                Revocations.record(sql, account, RefusalCode.ACCOUNT_LOGGED_OUT);
+            }
+            setBan(sql, id, "", 0);
+
             return AccountTables.describe(sql, id, clock.time());
-        });
+        }).whenComplete((account, error) -> revocations.send(id));
     }
 
     private static int setBan(final Sql sql, final long id, final String reason, final long untilMs) throws SQLException

@@ -112,6 +112,7 @@ final class AccountTables
     static long link(final Sql sql, final long accountId, final CredentialKey key, final long nowMs) throws SQLException
     {
         final long id = RANDOM.nextLong(1, ID_BOUND);
+        HeldCredentials.requireFree(sql, key, nowMs);
         sql.update("INSERT INTO account_credentials VALUES (?, ?, ?, ?, ?, ?)",
             accountId, id, key.kind().name(), key.issuer(), key.subject(), nowMs);
         return id;

@@ -54,11 +54,11 @@ public final class Accounts implements AutoCloseable
         database = new AccountDatabase(
             settings.url(), DatabasePassword.read("accounts.passwordFile", settings.passwordFile), counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
-        revocations = new Revocations(database, outbox, counters);
+        revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));
         deletions = new Deletions(database, store, new FriendChanges(store, outbox), counters);
         messages = new AccountAdapter(new Logins(settings, database, passwords, providers, clock),
             new AccountCalls(database, passwords, providers, clock), revocations, deletions, outbox,
-            new AccountCounters(counters, warnings), new StoredProfiles(database));
+            new AccountCounters(counters, warnings), new StoredProfiles(database, clock));
         operations = new AccountOperations(database, passwords, revocations, deletions, store, clock);
     }
 

@@ -41,6 +41,7 @@ final class Deletions
     static void begin(final Sql sql, final AccountRow account, final long nowMs) throws SQLException
     {
         Revocations.record(sql, account, RefusalCode.OWNER_DELETED);
+        HeldCredentials.hold(sql, account.id(), account.banUntilMs(), nowMs);
         sql.update("UPDATE accounts SET name = '', name_high = NULL, name_low = NULL, password = '', " +
             "last_login_ms = 0, ban_until_ms = 0, ban_reason = '', deleted_ms = ? WHERE id = ?", nowMs, account.id());
         sql.update("DELETE FROM account_credentials WHERE account_id = ?", account.id());

@@ -27,16 +27,22 @@ final class Revocations
     /** Commands that wait for a reply. Further rows wait in the database. */
     private static final int COMMANDS_MAX = 1_024;
 
+    /** Each revocation carries the present ban, because a later row replaces an earlier one. */
+    private static final String SELECT =
+        "SELECT r.*, a.ban_until_ms FROM account_revocations r JOIN accounts a ON a.id = r.account_id ";
+
     private final Map<Long, RevokeCommand> commands = new ConcurrentHashMap<>();
     private final AccountDatabase database;
     private final Outbox outbox;
     private final AtomicCounter pending;
+    private final BanScan bans;
 
-    Revocations(final AccountDatabase database, final Outbox outbox, final Counters counters)
+    Revocations(final AccountDatabase database, final Outbox outbox, final Counters counters, final BanScan bans)
     {
         this.database = database;
         this.outbox = outbox;
         pending = counters.counter("account_revocations_pending", "logouts that the master has not confirmed");
+        this.bans = bans;
     }
 
     /** Raises the key epoch of a locked account. @param code the reason that the player receives. */
@@ -52,23 +58,29 @@ final class Revocations
     void send(final long accountId)
     {
         database.read((sql) -> sql.list(
-            "SELECT * FROM account_revocations WHERE account_id = ?", RevokeCommand::new, accountId))
+            SELECT + "WHERE account_id = ?", RevokeCommand::new, accountId))
             .thenAccept((rows) -> rows.forEach(this::enqueue));
     }
 
-    /** Sends all revocations that have no reply yet. */
+    /** Makes the next sweeps send all bans again. */
+    void restateBans()
+    {
+        bans.restart();
+    }
+
+    /** Sends all revocations that have no reply yet, and the next bans to restate. */
     CompletableFuture<Void> sendAll()
     {
         final Set<Long> finished = new HashSet<>(commands.keySet());
         return database.read((sql) -> sql.list(
-            "SELECT * FROM account_revocations ORDER BY account_id LIMIT " + COMMANDS_MAX, RevokeCommand::new))
+            SELECT + "ORDER BY account_id LIMIT " + COMMANDS_MAX, RevokeCommand::new))
             .thenAccept((rows) ->
             {
                 rows.forEach((row) -> finished.remove(row.commandId));
                 finished.forEach(commands::remove);
                 rows.forEach(this::enqueue);
                 pending.set(rows.size());
-            });
+            }).thenCombine(bans.advance(), (sent, restated) -> null);
     }
 
     /** While the link is down a command stays in the outbox, where its repeats must not pile up. */
@@ -97,6 +109,7 @@ final class Revocations
         private final long accountId;
         private final int keyEpoch;
         private final RefusalCode code;
+        private final long banUntilMs;
         private final long commandId;
 
         private volatile boolean isEncoded;
@@ -106,6 +119,7 @@ final class Revocations
             accountId = row.getLong("account_id");
             keyEpoch = row.getInt("key_epoch");
             code = RefusalCode.valueOf(row.getString("code"));
+            banUntilMs = row.getLong("ban_until_ms");
             commandId = Digests.of(accountId, keyEpoch) >>> 1;
         }
 
@@ -114,7 +128,7 @@ final class Revocations
         {
             isEncoded = true;
             return new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(commandId)
-                .accountId(accountId).keyEpoch(keyEpoch).code(code).limit();
+                .accountId(accountId).keyEpoch(keyEpoch).code(code).banUntilMs(banUntilMs).limit();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.muster.world.link.ReadRefusal;
 import io.muster.world.profile.Profile;
 import io.muster.world.profile.Profiles;
 import io.muster.world.sql.SqlDatabase;
+import org.agrona.concurrent.EpochClock;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,9 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads public profiles from the database of accounts. */
-record StoredProfiles(AccountDatabase database) implements Profiles
+record StoredProfiles(AccountDatabase database, EpochClock clock) implements Profiles
 {
-    private static final String SELECT = "SELECT id, name, created_ms FROM accounts WHERE deleted_ms = 0 AND ";
+    private static final String SELECT =
+        "SELECT id, name, created_ms, ban_until_ms FROM accounts WHERE deleted_ms = 0 AND ";
 
     @Override
     public CompletableFuture<Map<Long, Profile>> byIds(final Collection<Long> accountIds)
@@ -38,7 +40,7 @@ record StoredProfiles(AccountDatabase database) implements Profiles
     {
         final NameKey key = NameKey.ofFolded(NameKey.fold(Normalizer.normalize(name.strip(), Normalizer.Form.NFKC)));
         return read((sql) -> Optional.ofNullable(
-            sql.first(SELECT + "name_high = ? AND name_low = ?", StoredProfiles::profileOf, key.high(), key.low())));
+            sql.first(SELECT + "name_high = ? AND name_low = ?", this::profileOf, key.high(), key.low())));
     }
 
     private <T> CompletableFuture<T> read(final SqlDatabase.Work<T> work)
@@ -50,8 +52,8 @@ record StoredProfiles(AccountDatabase database) implements Profiles
         });
     }
 
-    private static Profile profileOf(final ResultSet row) throws SQLException
+    private Profile profileOf(final ResultSet row) throws SQLException
     {
-        return new Profile(row.getLong(1), row.getString(2), row.getLong(3));
+        return new Profile(row.getLong(1), row.getString(2), row.getLong(3), row.getLong(4) > clock.time());
     }
 }

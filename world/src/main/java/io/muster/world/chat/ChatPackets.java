@@ -5,6 +5,7 @@ import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.ChatStoredEncoder;
 import io.muster.codecs.CheckChatDecoder;
+import io.muster.codecs.CountChatDecoder;
 import io.muster.codecs.FetchChatDecoder;
 import io.muster.codecs.PostChatDecoder;
 import io.muster.codecs.RefusalCode;
@@ -46,6 +47,7 @@ public final class ChatPackets
     private final Outbox outbox;
     private final FriendLists friends;
     private final PrivateMessages privateMessages;
+    private final PlayerRates rates;
 
     private long nowNs;
     private long expiredNs;
@@ -55,6 +57,7 @@ public final class ChatPackets
         this.chat = chat;
         this.outbox = outbox;
         this.friends = friends;
+        rates = new PlayerRates(outbox);
         privateMessages = new PrivateMessages(chat, friends, profiles);
     }
 
@@ -67,6 +70,7 @@ public final class ChatPackets
             expiredNs = nowNs;
             chat.watchers.expire(nowNs);
             privateMessages.expire(nowNs);
+            rates.expire(nowNs);
         }
     }
 
@@ -87,6 +91,11 @@ public final class ChatPackets
         if (refusal != RefusalCode.NONE)
         {
             outbox.refuse(caller, refusal);
+            return;
+        }
+
+        if (!rates.admit(caller, packet, nowNs))
+        {
             return;
         }
 
@@ -113,6 +122,11 @@ public final class ChatPackets
         }
         return CHARACTER.matcher(text).results().count() > CHARACTERS_MAX ?
             RefusalCode.CHAT_TEXT_TOO_LONG : RefusalCode.NONE;
+    }
+
+    public void on(final CountChatDecoder packet)
+    {
+        rates.on(packet, nowNs);
     }
 
     public void on(final FetchChatDecoder packet)

@@ -12,6 +12,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
 import io.muster.world.store.Store;
@@ -31,12 +32,18 @@ public final class PlayerReads
     private final Store store;
     private final Outbox outbox;
     private final DeclaredCollections collections;
+    private final Profiles profiles;
 
-    public PlayerReads(final Store store, final Outbox outbox, final DeclaredCollections collections)
+    public PlayerReads(
+        final Store store,
+        final Outbox outbox,
+        final DeclaredCollections collections,
+        final Profiles profiles)
     {
         this.store = store;
         this.outbox = outbox;
         this.collections = collections;
+        this.profiles = profiles;
     }
 
     public void on(final Caller caller, final ReadDocumentDecoder call)
@@ -46,11 +53,16 @@ public final class PlayerReads
         final String name = call.name();
         final RefusalCode code =
             start < 0 || owner < 0 ? RefusalCode.FRAME_MALFORMED : refusalOf(caller, owner, call.collection());
-        read(caller, code, owner, Set.of(call.collection()), (state) -> state.documents().stream()
-            .filter((document) -> document.name().equals(name)).findFirst()
-            .ifPresentOrElse(
-                (document) -> replyWithPart(caller, document, start),
-                () -> outbox.refuse(caller, RefusalCode.DOCUMENT_UNKNOWN)));
+        final Set<Long> wanted = Set.of(call.collection());
+
+        // Documents stay readable while the database of accounts is away.
+        profiles.bannedAmong(code != RefusalCode.NONE || owner == caller.accountId() ? List.of() : List.of(owner))
+            .exceptionally((away) -> Set.of())
+            .thenAccept((banned) -> read(caller, code, owner, wanted, (state) -> state.documents().stream()
+                .filter((document) -> banned.isEmpty() && document.name().equals(name)).findFirst()
+                .ifPresentOrElse(
+                    (document) -> replyWithPart(caller, document, start),
+                    () -> outbox.refuse(caller, RefusalCode.DOCUMENT_UNKNOWN))));
     }
 
     /** A start beyond the end is no error: the document has become shorter, and the new version shows that. */

@@ -46,6 +46,11 @@ public final class PlayerWrites
             outbox.refuse(caller, code);
             return;
         }
+        if (collections.get(call.collection()).isPublic() && outbox.refuseMuted(caller, caller.mutedUntilMs()))
+        {
+            return;
+        }
+
         final byte[] contents = uploads.add(caller, call, part);
         if (contents != null)
         {

@@ -75,7 +75,8 @@ public record GuildCalls(Store store, Outbox outbox, PlayerReads reads)
     /** A write whose result or audit entry is unknown gets no reply, so that the player repeats it. */
     public void on(final Caller caller, final WriteGuildDocumentDecoder call)
     {
-        if (!admit(caller, call.guildId(), GuildPermission.WRITE_DOCUMENTS))
+        if (!admit(caller, call.guildId(), GuildPermission.WRITE_DOCUMENTS) ||
+            outbox.refuseMuted(caller, caller.guildMutedUntilMs()))
         {
             return;
         }

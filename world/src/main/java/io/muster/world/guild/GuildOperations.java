@@ -3,6 +3,7 @@ package io.muster.world.guild;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.FindGuildRosterEncoder;
 import io.muster.codecs.FindGuildsEncoder;
 import io.muster.codecs.GuildAction;
@@ -14,8 +15,11 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameStringEncoder;
 import io.muster.codecs.OverruleGuildEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameGuildEncoder;
 import io.muster.codecs.guild.GuildPermissions;
 import io.muster.codecs.world.NameKey;
+import io.muster.node.playername.CheckedName;
+import io.muster.node.playername.NameRules;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.ListEntry;
@@ -25,12 +29,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 
 /**
  * Reads and changes guilds for operators. Any thread may call the methods, and none blocks. The results are JSON as
@@ -143,11 +150,41 @@ public final class GuildOperations
     /** Has the master apply KICK, PASS_LEAD or DISBAND. @return NONE or the refusal; MASTER_UNAVAILABLE if unknown. */
     public CompletableFuture<RefusalCode> overrule(final long guildId, final GuildAction action, final long accountId)
     {
+        return send((commandId) -> (buffer, header) -> new OverruleGuildEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .commandId(commandId).guildId(guildId).accountId(accountId).action(action).limit());
+    }
+
+    /**
+     * Has the master replace the name of a guild, its other texts, or both. An operator may give a reserved name.
+     *
+     * @param given null to keep the name.
+     * @return as {@link #overrule} does; TEMPLATE_UNKNOWN below feature level 6.
+     */
+    public CompletableFuture<RefusalCode> rename(final long guildId, final String given, final boolean clearsTexts)
+    {
+        final Optional<CheckedName> name = Optional.ofNullable(given).map(new NameRules(List.of())::check);
+        final RefusalCode code = outbox.rules().hasFairPlay() ?
+            name.map(CheckedName::refusal).orElse(RefusalCode.NONE) : RefusalCode.TEMPLATE_UNKNOWN;
+        if (code != RefusalCode.NONE)
+        {
+            return CompletableFuture.completedFuture(code);
+        }
+
+        final byte[] folded = name.map(CheckedName::folded).orElse("").getBytes(StandardCharsets.UTF_8);
+
+        return send((commandId) -> (buffer, header) -> new RenameGuildEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .commandId(commandId).guildId(guildId).clearsTexts(clearsTexts ? BooleanType.TRUE : BooleanType.FALSE)
+            .nameKeyHigh(name.map(CheckedName::keyHigh).orElse(0L)).nameKeyLow(name.map(CheckedName::keyLow).orElse(0L))
+            .name(name.map(CheckedName::text).orElse(""))
+            .putFolded(folded, 0, Math.min(folded.length, NameRules.NAME_BYTES_MAX)).limit());
+    }
+
+    private CompletableFuture<RefusalCode> send(final LongFunction<Outbox.Encoding> commandOf)
+    {
         final long commandId = lastCommandId.incrementAndGet();
         final CompletableFuture<RefusalCode> reply = new CompletableFuture<>();
         commands.put(commandId, reply);
-        outbox.command((buffer, header) -> new OverruleGuildEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .commandId(commandId).guildId(guildId).accountId(accountId).action(action).limit());
+        outbox.command(commandOf.apply(commandId));
         return reply.completeOnTimeout(RefusalCode.MASTER_UNAVAILABLE, REPLY_WAIT_S, TimeUnit.SECONDS)
             .whenComplete((code, error) -> commands.remove(commandId));
     }

@@ -8,9 +8,11 @@ import io.muster.world.friend.FriendLists;
 import io.muster.world.leaderboard.RankQueries.ScoreSelection;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.ReplicaQueries;
+import io.muster.world.profile.Profile;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,13 +29,25 @@ public final class LeaderboardReader
     private final SeasonArchive archive;
     private final FriendLists friends;
     private final Profiles profiles;
+    private final boolean showsBanned;
 
+    /** Creates a reader for players and web sites. */
     public LeaderboardReader(final ReplicaQueries queries, final Store store, final Profiles profiles)
+    {
+        this(queries, store, profiles, false);
+    }
+
+    LeaderboardReader(
+        final ReplicaQueries queries,
+        final Store store,
+        final Profiles profiles,
+        final boolean showsBanned)
     {
         ranks = new RankQueries(queries);
         archive = new SeasonArchive(store);
         friends = new FriendLists(store);
         this.profiles = profiles;
+        this.showsBanned = showsBanned;
     }
 
     /** Returns all leaderboards in the order of their creation. */
@@ -128,13 +142,24 @@ public final class LeaderboardReader
         }));
     }
 
-    /** A closed season keeps the rank of a deleted account, and shows no name for it. */
+    /** The ranks of a closed season are final. So a deleted account loses its name, and a banned one leaves a gap. */
     private CompletableFuture<ScorePage> withNames(final ScorePage page)
     {
-        return page.entries().isEmpty() ? CompletableFuture.completedFuture(page) :
-            profiles.byIds(page.entries().stream().map(ScoreEntry::accountId).toList()).thenApply((found) ->
-                page.with(page.entries().stream().map((entry) -> found.containsKey(entry.accountId()) ?
-                    entry.withName(found.get(entry.accountId()).name()) : entry).toList(), page.hasMore()));
+        return profiles.byIds(page.entries().stream().map(ScoreEntry::accountId).toList()).thenApply((found) ->
+        {
+            final List<ScoreEntry> shown = new ArrayList<>();
+            for (final ScoreEntry entry : page.entries())
+            {
+                final Profile profile = found.get(entry.accountId());
+                if (profile == null || !profile.isBanned() || showsBanned)
+                {
+                    shown.add(profile == null ? entry : entry.withName(profile.name()));
+                }
+            }
+
+            return new ScorePage(
+                page.board(), page.season(), page.startsMs(), page.endsMs(), page.total(), shown, page.next());
+        });
     }
 
     private static CompletableFuture<Long> keywordOf(final String name)

@@ -14,7 +14,8 @@ public record Leaderboards(
         final Store store, final Outbox outbox, final Profiles profiles, final Consumer<String> warnings)
     {
         final LeaderboardReader reader = new LeaderboardReader(outbox.queries(), store, profiles);
-        return new Leaderboards(reader, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(outbox),
+        final LeaderboardReader ofOperators = new LeaderboardReader(outbox.queries(), store, profiles, true);
+        return new Leaderboards(ofOperators, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(outbox),
             new SeasonKeeper(store, outbox, warnings));
     }
 }

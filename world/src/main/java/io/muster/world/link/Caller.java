@@ -7,6 +7,8 @@ package io.muster.world.link;
  * @param accountId the account as which the player is logged in; 0 for a visitor.
  * @param keyEpoch  of the account when the player logged in.
  * @param guildId   the guild of the player as its session node knows it, or 0.
+ * @param mutedUntilMs      the epoch time until which the player is muted everywhere, up to Long.MAX_VALUE; or 0.
+ * @param guildMutedUntilMs the same for the channel of its guild.
  */
 public record Caller(
     int nodeId,
@@ -17,9 +19,11 @@ public record Caller(
     long networkLow,
     int keyEpoch,
     long guildId,
-    int guildPermissions)
+    int guildPermissions,
+    long mutedUntilMs,
+    long guildMutedUntilMs)
 {
-    /** Creates a caller without a guild. */
+    /** Creates a caller without a guild and without mutes. */
     public Caller(
         final int nodeId,
         final long connectionId,
@@ -29,6 +33,6 @@ public record Caller(
         final long networkLow,
         final int keyEpoch)
     {
-        this(nodeId, connectionId, callId, accountId, networkHigh, networkLow, keyEpoch, 0, 0);
+        this(nodeId, connectionId, callId, accountId, networkHigh, networkLow, keyEpoch, 0, 0, 0, 0);
     }
 }

@@ -95,6 +95,17 @@ public final class Outbox
             .callId(caller.callId()).untilMs(untilMs).code(code).detail("").limit());
     }
 
+    /** Refuses a call with MUTED if there is a mute. @param mutedUntilMs of the caller. @return true if refused. */
+    public boolean refuseMuted(final Caller caller, final long mutedUntilMs)
+    {
+        if (mutedUntilMs != 0)
+        {
+            refuse(caller, RefusalCode.MUTED, mutedUntilMs == Long.MAX_VALUE ? 0 : mutedUntilMs);
+        }
+
+        return mutedUntilMs != 0;
+    }
+
     /** Sends a command to the master. The command is lost if the incarnation ends before the master applies it. */
     public void command(final Encoding message)
     {

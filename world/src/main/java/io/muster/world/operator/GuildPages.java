@@ -28,6 +28,10 @@ public record GuildPages(GuildOperations guilds, Store store, Profiles profiles)
         pages.add("/guilds/guild", this::show);
         pages.add("/guilds/guild_audit",
             (arguments) -> resultOf(guilds.audit(idOf(arguments), arguments.path("after").asLong(Long.MAX_VALUE))));
+        pages.add("/guilds/guild_rename", (arguments) -> changed(arguments,
+            guilds.rename(idOf(arguments), arguments.path("name").asText(), false), "renamed"));
+        pages.add("/guilds/guild_clear",
+            (arguments) -> changed(arguments, guilds.rename(idOf(arguments), null, true), "texts cleared"));
         pages.add("/guilds/disband", (arguments) -> overrule(arguments, GuildAction.DISBAND, "disbanded"));
         pages.add("/guilds/expel", (arguments) -> overrule(arguments, GuildAction.KICK, "expelled"));
         pages.add("/guilds/appoint", (arguments) -> overrule(arguments, GuildAction.PASS_LEAD, "appointed"));
@@ -66,13 +70,20 @@ public record GuildPages(GuildOperations guilds, Store store, Profiles profiles)
     private ObjectNode overrule(final JsonNode arguments, final GuildAction action, final String outcome)
     {
         final long accountId = arguments.path("accountId").asLong();
-        final RefusalCode code = OperatorPages.await(guilds.overrule(idOf(arguments), action, accountId));
+
+        return changed(arguments, guilds.overrule(idOf(arguments), action, accountId),
+            accountId == 0 ? outcome : outcome + " account " + accountId);
+    }
+
+    private static ObjectNode changed(
+        final JsonNode arguments, final CompletableFuture<RefusalCode> change, final String outcome)
+    {
+        final RefusalCode code = OperatorPages.await(change);
         if (code != RefusalCode.NONE)
         {
             throw errorOf(code);
         }
-        return JsonNodeFactory.instance.objectNode().put("id", idOf(arguments))
-            .put("outcome", accountId == 0 ? outcome : outcome + " account " + accountId);
+        return JsonNodeFactory.instance.objectNode().put("id", idOf(arguments)).put("outcome", outcome);
     }
 
     private static ObjectNode resultOf(final CompletableFuture<ObjectNode> read)
@@ -91,11 +102,18 @@ public record GuildPages(GuildOperations guilds, Store store, Profiles profiles)
         final ErrorCode error = switch (code)
         {
             case GUILD_UNKNOWN, GUILD_MEMBER_UNKNOWN -> ErrorCode.GUILD_NOT_FOUND;
-            case GUILD_RANK_TOO_LOW, FEED_FULL -> ErrorCode.GUILD_CHANGE_REFUSED;
+            case GUILD_RANK_TOO_LOW, GUILD_MEMBER_BANNED, GUILD_NAME_TAKEN, FEED_FULL, TEMPLATE_UNKNOWN ->
+                ErrorCode.GUILD_CHANGE_REFUSED;
+            case NAME_MALFORMED, NAME_EMPTY, NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_TOO_LONG, NAME_TOO_SHORT ->
+                ErrorCode.OPTION_INVALID;
             default -> ErrorCode.WORLD_DATABASE_AWAY;
         };
-        return error.exception(code == RefusalCode.GUILD_RANK_TOO_LOW ?
-            "the account leads the guild already" : RefusalSentences.of(code) + " (" + code + ")");
+        return error.exception(switch (code)
+        {
+            case GUILD_RANK_TOO_LOW -> "the account leads the guild already";
+            case TEMPLATE_UNKNOWN -> "this change needs feature level 6; see ./muster upgrade";
+            default -> RefusalSentences.of(code) + " (" + code + ")";
+        });
     }
 
     private static long idOf(final JsonNode arguments)

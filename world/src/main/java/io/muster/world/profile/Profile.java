@@ -1,10 +1,16 @@
 package io.muster.world.profile;
 
 /**
- * The part of an account that everybody may see. It does not show a ban.
+ * The part of an account that everybody may see.
  *
  * @param createdMs epoch time.
+ * @param isBanned  hides the scores and documents of the account. No reply contains this flag.
  */
-public record Profile(long accountId, String name, long createdMs)
+public record Profile(long accountId, String name, long createdMs, boolean isBanned)
 {
+    /** Creates the profile of an account without a ban. */
+    public Profile(final long accountId, final String name, final long createdMs)
+    {
+        this(accountId, name, createdMs, false);
+    }
 }

@@ -5,7 +5,9 @@ import io.muster.world.link.ReadRefusal;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Reads public profiles. Any thread may call the methods, and none blocks. A future fails with a {@link ReadRefusal}:
@@ -34,4 +36,11 @@ public interface Profiles
 
     /** Returns the profile of the account with a name, in any case. */
     CompletableFuture<Optional<Profile>> byName(String name);
+
+    /** Returns those of some accounts that are banned. */
+    default CompletableFuture<Set<Long>> bannedAmong(final Collection<Long> accountIds)
+    {
+        return byIds(accountIds).thenApply((found) ->
+            found.values().stream().filter(Profile::isBanned).map(Profile::accountId).collect(Collectors.toSet()));
+    }
 }

@@ -97,15 +97,16 @@ record ProfileReads(Profiles profiles, Store store, DeclaredCollections collecti
         {
             throw ErrorCode.READ_NOT_FOUND.exception("there is no such public collection");
         }
-        return profile(call).thenCompose((profile) -> store.read(profile.accountId(), 0, Set.of(collection)))
-            .thenApply((state) ->
+        return profile(call).thenCompose((profile) ->
+            store.read(profile.accountId(), 0, Set.of(collection)).thenApply((state) ->
             {
                 if (state.code() != RefusalCode.NONE)
                 {
                     throw new ReadRefusal(state.code());
                 }
-                return state.documents();
-            });
+
+                return profile.isBanned() ? List.of() : state.documents();
+            }));
     }
 
     private static ObjectNode entryOf(final Document document)

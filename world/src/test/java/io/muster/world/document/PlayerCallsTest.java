@@ -26,6 +26,7 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
 import io.muster.world.store.MemoryStore;
@@ -61,7 +62,7 @@ class PlayerCallsTest implements WorldBackend
     private final MemoryStore store = new MemoryStore(() -> 1);
     private final Outbox outbox = new Outbox(() -> { });
     private final DeclaredCollections collections = new DeclaredCollections();
-    private final PlayerReads reads = new PlayerReads(store, outbox, collections);
+    private final PlayerReads reads = new PlayerReads(store, outbox, collections, Profiles.NONE);
     private final PlayerWrites writes = new PlayerWrites(store, outbox, collections);
 
     @BeforeEach

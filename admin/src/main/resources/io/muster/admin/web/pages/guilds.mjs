@@ -1,6 +1,6 @@
 // Finds guilds, and shows one with its members, assets and audit trail.
 
-import { asking } from '../lib/accountchanges.mjs';
+import { asking, field, quoted } from '../lib/accountchanges.mjs';
 import { read } from '../lib/api.mjs';
 import { number, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
@@ -38,7 +38,9 @@ const guilds = ({ items }) => !items.length ? emptyState('No guild found', 'Play
         ['Members', guild => number(guild.memberCount), 'num']
     ], items);
 
-const describe = guild => html`<p class="row-actions left">${button('Disband…', 'disband', guild.id, 'small danger')}
+const describe = guild => html`<p class="row-actions left">${button('Rename…', 'rename', guild.id, 'small')}
+    ${button('Clear texts…', 'clear', guild.id, 'small')}
+    ${button('Disband…', 'disband', guild.id, 'small danger')}
     </p>${facts([['Name', playerText(guild.name)], ['Description', playerText(guild.description)],
         ['Admission', guild.admission], ['Created', when(guild.createdMs)]])}
     <h3>Assets</h3>${guild.storeProblem ? errorState({ code: 'M0591', detail: guild.storeProblem }) :
@@ -95,6 +97,27 @@ const appoint = asking(accountId => ({
     body: { accountId: Number(accountId) }
 }));
 
+const rename = asking((id, { name = '' }) => ({
+    title: 'Rename guild ' + id,
+    notice: 'The leader can rename the guild again, unless it is muted.',
+    fields: [field('name', 'New name', html`maxlength="32"`)],
+    checks: [[Boolean(name.trim()), 'A name is given']],
+    steps: ['The guild gets the name, and its members are told.'],
+    keeps: ['The description and the ranks.'],
+    command: `./muster guild rename ${id} ${quoted(name)}`,
+    path: `/v1/guilds/${id}/rename`,
+    body: { name }
+}));
+
+const clear = asking(id => ({
+    title: 'Clear the texts of guild ' + id,
+    notice: 'The members of the guild are told.',
+    steps: ['The description is emptied.', 'The ranks are named Leader, Officer and Member.'],
+    keeps: ['The name, the permissions and the documents.'],
+    command: `./muster guild clear-texts ${id}`,
+    path: `/v1/guilds/${id}/clear-texts`
+}));
+
 const disband = asking(id => ({
     title: 'Disband guild ' + id,
     notice: 'This cannot be undone.',
@@ -105,4 +128,4 @@ const disband = asking(id => ({
     path: `/v1/guilds/${id}/disband`
 }));
 
-export const actions = { expel, appoint, disband };
+export const actions = { expel, appoint, rename, clear, disband };

@@ -94,7 +94,7 @@ final class AuditedChanges
         {
             case EXPORT -> OperationKind.EXPORT_ACCOUNT;
             case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
-            case DISBAND, EXPEL, APPOINT -> OperationKind.CHANGE_GUILD;
+            case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR -> OperationKind.CHANGE_GUILD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
             case ANNOUNCE, CLOSE_REPORT, CHAT_REMOVE -> OperationKind.MODERATE;
             default -> OperationKind.CHANGE_ACCOUNT;

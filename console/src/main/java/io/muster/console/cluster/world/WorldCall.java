@@ -39,6 +39,8 @@ public enum WorldCall
     GUILDS("findGuilds", "GET /v1/guilds"),
     GUILD("getGuild", "GET /v1/guilds/{id}"),
     GUILD_AUDIT("listGuildAudit", "GET /v1/guilds/{id}/audit"),
+    GUILD_RENAME("renameGuild", "POST /v1/guilds/{id}/rename"),
+    GUILD_CLEAR("clearGuildTexts", "POST /v1/guilds/{id}/clear-texts"),
     DISBAND("disbandGuild", "POST /v1/guilds/{id}/disband"),
     EXPEL("kickGuildMember", "POST /v1/guilds/{id}/kick"),
     APPOINT("setGuildLeader", "POST /v1/guilds/{id}/leader"),

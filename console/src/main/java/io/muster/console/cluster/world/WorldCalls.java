@@ -67,7 +67,7 @@ public final class WorldCalls
             case CLOSE_REPORT ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/moderation/close", arguments));
             case GUILDS, GUILD, GUILD_AUDIT -> worldNodes.ask("/guilds/" + call.word(), arguments);
-            case DISBAND, EXPEL, APPOINT ->
+            case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/guilds/" + call.word(), arguments));
             case STATUS -> status();
             case EVENTS -> eventStream();

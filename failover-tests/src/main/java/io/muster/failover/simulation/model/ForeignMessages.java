@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -39,11 +40,13 @@ final class ForeignMessages implements EventObserver
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Map<Long, Long> codes = new HashMap<>();
+    private final Map<Long, Set<List<Long>>> blocksByCommand = new HashMap<>();
     private final MasterModel model;
     private final List<SeatOffer> offers = new ArrayList<>();
     private final List<EventObserver> observers = new ArrayList<>();
     private final Engine engine;
     private final TableScan seatGroups;
+    private final TableScan blocks;
 
     private long commandsBefore;
     private boolean isAdding;
@@ -87,6 +90,7 @@ final class ForeignMessages implements EventObserver
         this.model = model;
         engine = new Engine(model.settings, 0, SimulatedCluster.NEXT_LEVEL);
         engine.observe(this);
+        blocks = new TableScan(engine, "blocks");
         seatGroups = new TableScan(engine, "seat-groups");
     }
 
@@ -105,6 +109,7 @@ final class ForeignMessages implements EventObserver
     {
         outputs.clear();
         codes.clear();
+        blocksByCommand.clear();
         offers.clear();
         commandsBefore = engine.commandsApplied();
         if (payload == null)
@@ -130,6 +135,7 @@ final class ForeignMessages implements EventObserver
         {
             final OfferSeatDecoder offer =
                 new OfferSeatDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
+            recordBlocks();
             offers.add(new SeatOffer(engine.commandsApplied() - commandsBefore, offer.instanceId(), offer.userId(),
                 seatGroups.get(offer.userId(), "group")));
         }
@@ -146,12 +152,27 @@ final class ForeignMessages implements EventObserver
     @Override
     public void onUserMessage(final long userId, final MailboxMessage message)
     {
+        recordBlocks();
         observers.forEach((observer) -> observer.onUserMessage(userId, message));
         final boolean isForeign = !EventFieldsReader.isKnownUserMessage(FrameSchema.templateId(message.buffer(), 0));
         final EventFields event = reader.read(userId, message.eventSeq(), message.requestSeq(), message.buffer());
         outputs.add(new UserOutput(engine.commandsApplied() - commandsBefore, isForeign, userId,
             new ModelMailbox.StoredMessage(
                 event, message.eventSeq(), message.requestSeq(), message.topic(), message.length())));
+    }
+
+    /** A later command of the same entry may change the blocks, so they are read when a request has its result. */
+    private void recordBlocks()
+    {
+        blocksByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
+            (command) -> Set.copyOf(blocks.rows("account", "blocked")));
+    }
+
+    /** True if one user's account had blocked another's at the present request for a seat. */
+    boolean hasBlocked(final ModelUser user, final ModelUser other)
+    {
+        return blocksByCommand.getOrDefault(model.commands, Set.of())
+            .contains(List.of(user.accountId, other.accountId));
     }
 
     /** Returns the random code of a room that the present entry has created, or 0. */

@@ -12,6 +12,7 @@ import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ final class ModelRooms
         }
 
         final ModelInstance existing =
-            user.instance == null && request.joinsExisting() == BooleanType.TRUE ? openRoomOf(kind) : null;
+            user.instance == null && request.joinsExisting() == BooleanType.TRUE ? openRoomOf(user, kind) : null;
         if (existing != null)
         {
             requests.offer(user, existing, user.requestSeq, request.joinDataLength());
@@ -126,7 +127,7 @@ final class ModelRooms
             IntStream.range(0, parameters.length).mapToObj((i) -> parameters[i]).toList());
     }
 
-    private ModelInstance openRoomOf(final RoomKind asked)
+    private ModelInstance openRoomOf(final ModelUser user, final RoomKind asked)
     {
         final RoomKind kind = asked.seats != 0 ? asked : asked.withSeats(model.nodes.values().stream()
             .filter((node) -> node.isUp && node.games.containsKey(asked.type))
@@ -134,7 +135,7 @@ final class ModelRooms
         return model.instances.values().stream()
             .filter((it) -> kind.equals(it.kind) && it.takesStrangers() && it.freeSeat() >= 0)
             .limit(ROOMS_TRIED_MAX)
-            .filter((it) -> requests.isResponsive(it.node))
+            .filter((it) -> requests.isResponsive(it.node) && !meetsBlock(user, it, true))
             .findFirst().orElse(null);
     }
 
@@ -187,7 +188,11 @@ final class ModelRooms
             model.instances.values().stream().filter((it) -> it.code == code).findFirst().orElse(null);
         RefusalCode refusal = user.instance != null ? refusalOfSeat(user) :
             code == 0 ? refusalOfId(instance, instanceId) : guess(user, instance);
-        refusal = refusal == RefusalCode.NONE ? refusalOf(instance, isSpectator) : refusal;
+        if (refusal == RefusalCode.NONE)
+        {
+            refusal = instance.endReason == null && meetsBlock(user, instance, false) ?
+                RefusalCode.INSTANCE_LOCKED : refusalOf(instance, isSpectator);
+        }
         if (refusal != RefusalCode.NONE)
         {
             users.refuse(user, refusal);
@@ -197,6 +202,13 @@ final class ModelRooms
             requests.offerAt(user, instance, isSpectator ? RoomLimits.SPECTATOR_SEAT : instance.freeSeat(),
                 user.requestSeq, joinBytes);
         }
+    }
+
+    private boolean meetsBlock(final ModelUser user, final ModelInstance instance, final boolean isMutual)
+    {
+        return model.featureLevel >= FeatureLevel.FAIR_PLAY && instance.users.stream().anyMatch((it) ->
+            !it.isSpectator() &&
+            (model.foreign.hasBlocked(it, user) || isMutual && model.foreign.hasBlocked(user, it)));
     }
 
     private RefusalCode refusalOfId(final ModelInstance instance, final long instanceId)

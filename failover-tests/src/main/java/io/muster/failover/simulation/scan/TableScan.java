@@ -9,6 +9,7 @@ import io.muster.master.engine.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the numbers of one table of an engine, without a query. */
 public final class TableScan
@@ -38,5 +39,18 @@ public final class TableScan
             ids.add(table.slab().get(slot, table.idField()));
         }
         return ids;
+    }
+
+    /** Returns some fields of all records. */
+    public List<List<Long>> rows(final String... fields)
+    {
+        final List<List<Long>> rows = new ArrayList<>();
+        for (int slot = table.slab().next(0); slot != Slab.NONE; slot = table.slab().next(slot + 1))
+        {
+            final long id = table.slab().get(slot, table.idField());
+            rows.add(Stream.of(fields).map((field) -> get(id, field)).toList());
+        }
+
+        return rows;
     }
 }

@@ -10,6 +10,7 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.failover.simulation.node.SimulatedNode;
+import io.muster.failover.simulation.node.SimulatedSessionNode;
 import io.muster.failover.simulation.node.SimulatedWorldNode;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
@@ -161,6 +162,35 @@ class ChatScenarioTest
         final CallRefusedException third = refusalOf(bob.chat.send(LOBBY, "gg"));
         assertEquals(RefusalCode.CHAT_REPEATED, third.code());
         assertTrue(third.untilMs() > 0);
+    }
+
+    @Test
+    void shouldKeepTheRateOfAPlayerOverNewConnectionsToAllNodesAndOverAllChannels()
+    {
+        final List<SimulatedSessionNode> nodes = world.nodes().stream()
+            .filter(SimulatedSessionNode.class::isInstance).map(SimulatedSessionNode.class::cast).toList();
+        final long startMs = world.nowMs();
+        int stored = 0;
+        for (int i = 0; i < 20; i++)
+        {
+            ada.player.disconnect();
+            ada.player.connect(nodes.get(i % nodes.size()));
+            world.await("Convergence", 10_000, ada.player::isFree, "no resume");
+            stored += await(ada.send(ChatChannel.named("channel" + i)).handle((it, error) -> error == null ? 1 : 0));
+        }
+
+        final long allowed = 5 + (world.nowMs() - startMs) / 1_000;
+        assertTrue(stored >= 5 && stored <= allowed && allowed < 10, stored + " messages of " + allowed);
+    }
+
+    @Test
+    void shouldKeepThePauseAfterARepeatedTextOverAReconnect()
+    {
+        await(bob.chat.send(LOBBY, "gg"));
+        await(bob.chat.send(LOBBY, "gg"));
+        bob.player.disconnect();
+
+        assertEquals(RefusalCode.CHAT_REPEATED, refusalOf(bob.chat.send(LOBBY, "gg")).code());
     }
 
     @Test

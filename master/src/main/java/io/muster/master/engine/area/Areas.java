@@ -172,7 +172,8 @@ public final class Areas implements SeatFeature
         }
 
         final RefusalCode code =
-            presentId != 0 && instanceId == presentId ? RefusalCode.ALREADY_THERE : requests.refusalOfJoin(instanceId);
+            presentId != 0 && instanceId == presentId ? RefusalCode.ALREADY_THERE :
+            requests.refusalOfJoin(user, instanceId);
         target = instances.byId(instanceId);
         return code == RefusalCode.NONE && !instances.isRunning(target) ? RefusalCode.INSTANCE_UNAVAILABLE : code;
     }

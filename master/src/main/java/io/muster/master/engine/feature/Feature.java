@@ -64,6 +64,17 @@ public interface Feature
     {
     }
 
+    /** An account is banned and has no user any more, or is free of bans. The notification may be repeated. */
+    default void onBanChanged(final long accountId, final boolean isBanned)
+    {
+    }
+
+    /** True if this feature has records of an account that a ban affects. The call changes nothing. */
+    default boolean needsBanOf(final long accountId)
+    {
+        return false;
+    }
+
     /** A known user is attached and was sent its mailbox. Only now may it be sent new messages. */
     default void onUserResumed(final int user)
     {

@@ -119,6 +119,27 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public void onBanChanged(final long accountId, final boolean isBanned)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onBanChanged(accountId, isBanned);
+        }
+    }
+
+    @Override
+    public boolean needsBanOf(final long accountId)
+    {
+        boolean isNeeded = false;
+        for (final Feature feature : features)
+        {
+            isNeeded = isNeeded || feature.needsBanOf(accountId);
+        }
+
+        return isNeeded;
+    }
+
+    @Override
     public void onUserResumed(final int user)
     {
         for (final Feature feature : features)

@@ -5,6 +5,7 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
@@ -13,6 +14,7 @@ import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -46,6 +48,8 @@ public final class Blocks implements Feature
     private final UserDirectory users;
     private final RefusalCounts refusals;
     private final Features features;
+    private final GuildMembers guildMembers;
+    private final ClusterSettings settings;
 
     /** @param directories receives the table of blocks. */
     public Blocks(final Directories directories, final Events events, final Features features)
@@ -56,6 +60,8 @@ public final class Blocks implements Feature
         users = directories.users();
         refusals = events.refusals();
         this.features = features;
+        guildMembers = directories.guildMembers();
+        settings = directories.settings();
     }
 
     /** True if either account is online and has blocked the other. The id 0 of a visitor has no blocks. */
@@ -66,6 +72,12 @@ public final class Blocks implements Feature
 
     /** True if an account is online and has blocked another. */
     public boolean has(final long accountId, final long blockedId)
+    {
+        return isListed(accountId, blockedId);
+    }
+
+    /** True if the table has the block of one account against another. */
+    public boolean isListed(final long accountId, final long blockedId)
     {
         int block = byAccount.first(accountId);
         while (block != Slab.NONE && slab.get(block, BLOCKED) != blockedId)
@@ -152,9 +164,34 @@ public final class Blocks implements Feature
     @Override
     public void onUserRemoved(final int user)
     {
-        if (slab.count() > 0)
+        if (slab.count() > 0 && !isKept(users.accountId(user)))
         {
             removeUnlisted(users.accountId(user), 0, Long.MAX_VALUE, 0);
         }
+    }
+
+    /** The blocks of a leader guard its guild while the leader is offline. They leave half of the table to others. */
+    private boolean isKept(final long accountId)
+    {
+        final int member = guildMembers.byAccount(accountId);
+
+        return settings.level().hasFairPlay() && member != GuildMembers.NONE && guildMembers.rank(member) == 0 &&
+            slab.count() <= slab.recordsMax() / 2;
+    }
+
+    /** Removes the blocks that were kept for an account which leads its guild no more. */
+    public void release(final long accountId)
+    {
+        if (users.byAccount(accountId) == UserDirectory.NONE)
+        {
+            removeUnlisted(accountId, 0, Long.MAX_VALUE, 0);
+        }
+    }
+
+    /** A session node takes a new user to have no blocks in the master, and sends no empty list. */
+    @Override
+    public void onAccountLoggedIn(final int user)
+    {
+        removeUnlisted(users.accountId(user), 0, Long.MAX_VALUE, 0);
     }
 }

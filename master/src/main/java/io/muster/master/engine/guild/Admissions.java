@@ -41,7 +41,8 @@ final class Admissions
     /** An invitation across a block is dropped with the usual reply, so that the reply does not reveal the block. */
     RefusalCode invite(final int guild, final long actorId, final long accountId, final DirectBuffer reason)
     {
-        RefusalCode code = rosters.refusalOf(guild, actorId, GuildPermission.INVITE);
+        RefusalCode code = rosters.isMuted(GuildDirectory.NONE, actorId) ?
+            RefusalCode.MUTED : rosters.refusalOf(guild, actorId, GuildPermission.INVITE);
         if (code == RefusalCode.NONE)
         {
             code = accountId > 0 ? refusalOfOffer(guild, GuildAction.INVITE, accountId) : RefusalCode.ACCOUNT_UNKNOWN;
@@ -59,6 +60,10 @@ final class Admissions
         if (offers.find(GuildAction.INVITE, guilds.id(guild), actorId) != GuildOffers.NONE)
         {
             return join(guild, GuildAction.ACCEPT_INVITATION, actorId, actorId, reason);
+        }
+        if (rosters.isUnwelcome(guild, actorId))
+        {
+            return RefusalCode.GUILD_CLOSED;
         }
         if (guilds.admission(guild) == GuildAdmission.OPEN)
         {

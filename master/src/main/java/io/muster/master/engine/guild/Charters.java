@@ -1,5 +1,6 @@
 package io.muster.master.engine.guild;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DefineGuildRankDecoder;
 import io.muster.codecs.DescribeGuildDecoder;
 import io.muster.codecs.GuildAction;
@@ -7,6 +8,7 @@ import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameGuildDecoder;
 import io.muster.codecs.guild.GuildPermissions;
 import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.event.CauseText;
@@ -56,7 +58,7 @@ final class Charters
             return RefusalCode.FRAME_MALFORMED;
         }
         RefusalCode code = rosters.refusalOfJoin(GuildDirectory.NONE, actorId);
-        code = code == RefusalCode.NONE ? refusalOfName(GuildDirectory.NONE, request) : code;
+        code = code == RefusalCode.NONE ? refusalOfName(GuildDirectory.NONE, actorId, request) : code;
         if (code != RefusalCode.NONE)
         {
             return code;
@@ -84,7 +86,7 @@ final class Charters
     RefusalCode rename(final int guild, final long actorId, final NameGuildDecoder request)
     {
         RefusalCode code = rosters.refusalOfLeader(guild, actorId);
-        code = code == RefusalCode.NONE ? refusalOfName(guild, request) : code;
+        code = code == RefusalCode.NONE ? refusalOfName(guild, actorId, request) : code;
         if (code == RefusalCode.NONE)
         {
             guilds.setName(guild, request.nameKeyHigh(), request.nameKeyLow(), text, folded);
@@ -94,11 +96,18 @@ final class Charters
         return code;
     }
 
-    /** The session node has applied the rules for names. These checks only protect the table. */
-    private RefusalCode refusalOfName(final int guild, final NameGuildDecoder request)
+    private RefusalCode refusalOfName(final int guild, final long actorId, final NameGuildDecoder request)
     {
         request.wrapName(text);
         request.wrapFolded(folded);
+
+        return rosters.isMuted(guild, actorId) ?
+            RefusalCode.MUTED : refusalOfKey(guild, request.nameKeyHigh(), request.nameKeyLow());
+    }
+
+    /** The sending node has applied the rules for names. These checks only protect the table. */
+    private RefusalCode refusalOfKey(final int guild, final long keyHigh, final long keyLow)
+    {
         final RefusalCode code = PlayerName.refusalOf(text);
         if (code != RefusalCode.NONE)
         {
@@ -108,8 +117,47 @@ final class Charters
         {
             return RefusalCode.NAME_MALFORMED;
         }
-        final int owner = guilds.byNameKey(request.nameKeyHigh(), request.nameKeyLow());
+        final int owner = guilds.byNameKey(keyHigh, keyLow);
         return owner == GuildDirectory.NONE || owner == guild ? RefusalCode.NONE : RefusalCode.GUILD_NAME_TAKEN;
+    }
+
+    /** Applies the change of an operator. Members get the events that the same changes by a leader would send. */
+    RefusalCode overrule(final int guild, final RenameGuildDecoder command)
+    {
+        command.wrapName(text);
+        command.wrapFolded(folded);
+        final RefusalCode code = !events.hasRoomForAllTexts() ? RefusalCode.FEED_FULL :
+            text.capacity() == 0 ? RefusalCode.NONE : refusalOfKey(guild, command.nameKeyHigh(), command.nameKeyLow());
+        if (code == RefusalCode.NONE && text.capacity() > 0)
+        {
+            guilds.setName(guild, command.nameKeyHigh(), command.nameKeyLow(), text, folded);
+            events.begin(guild, GuildAction.RENAME, Rosters.AUTHORITY, 0);
+            events.publish(guild, text);
+        }
+        if (code == RefusalCode.NONE && command.clearsTextsRaw() == BooleanType.TRUE.value())
+        {
+            clearTexts(guild);
+        }
+
+        return code;
+    }
+
+    private void clearTexts(final int guild)
+    {
+        guilds.describe(guild, guilds.admission(guild), CauseText.NONE);
+        events.begin(guild, GuildAction.DESCRIBE, Rosters.AUTHORITY, 0).amount(guilds.admission(guild).value());
+        events.publish(guild, CauseText.NONE);
+
+        for (int rank = 0; rank < guilds.rankCount(guild); rank++)
+        {
+            final int permissions = guilds.permissions(guild, rank);
+            final DirectBuffer name = rank == GuildDirectory.LEADER_RANK ? leader :
+                GuildPermissions.has(permissions, GuildPermission.KICK) ? officer : member;
+            guilds.defineRank(guild, rank, permissions, name);
+            events.begin(guild, GuildAction.DEFINE_RANK, Rosters.AUTHORITY, 0)
+                .rank((short)rank).permissions(permissions);
+            events.publish(guild, name);
+        }
     }
 
     RefusalCode describe(final int guild, final long actorId, final DescribeGuildDecoder request)
@@ -119,6 +167,11 @@ final class Charters
         {
             return RefusalCode.FRAME_MALFORMED;
         }
+        if (isMutedText(guild, actorId, guilds.text(guild, GuildDirectory.DESCRIPTION)))
+        {
+            return RefusalCode.MUTED;
+        }
+
         final RefusalCode code = PlayerName.isText(text) ?
             rosters.refusalOf(guild, actorId, GuildPermission.DESCRIBE) : RefusalCode.GUILD_TEXT_MALFORMED;
         if (code == RefusalCode.NONE)
@@ -128,6 +181,12 @@ final class Charters
             events.publish(guild, text);
         }
         return code;
+    }
+
+    /** A muted member may keep or clear a text, and so still change the admission and the permissions. */
+    private boolean isMutedText(final int guild, final long actorId, final DirectBuffer present)
+    {
+        return text.capacity() > 0 && text.compareTo(present) != 0 && rosters.isMuted(guild, actorId);
     }
 
     private static boolean isAdmission(final int value)
@@ -166,6 +225,11 @@ final class Charters
         {
             return RefusalCode.GUILD_TEXT_MALFORMED;
         }
+        if (isMutedText(guild, actorId, rank < guilds.rankCount(guild) ? guilds.rankName(guild, rank) : CauseText.NONE))
+        {
+            return RefusalCode.MUTED;
+        }
+
         return rank > guilds.rankCount(guild) || rank >= GuildDirectory.RANKS_MAX ?
             RefusalCode.GUILD_RANK_UNKNOWN : rosters.refusalOfLeader(guild, actorId);
     }

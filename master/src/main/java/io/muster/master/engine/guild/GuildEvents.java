@@ -78,6 +78,12 @@ final class GuildEvents
         return feed.hasRoom(CHANGES_MAX, CHANGE_BYTES_MAX);
     }
 
+    /** True if the feed takes an entry for each text of a guild. */
+    boolean hasRoomForAllTexts()
+    {
+        return feed.hasRoom(CHANGES_MAX + GuildDirectory.RANKS_MAX, CHANGE_BYTES_MAX);
+    }
+
     /** Begins a change with the next revision. Set its other fields, then call {@link #publish} or {@link #store}. */
     GuildChangedEncoder begin(final int guild, final GuildAction action, final long actorId, final long accountId)
     {

@@ -14,13 +14,20 @@ import io.muster.master.engine.table.Tables;
 
 import java.util.stream.IntStream;
 
-/** The open offers of membership. The kind of an invitation is INVITE, and that of an application APPLY. */
+/**
+ * The open offers of membership. The kind of an invitation is INVITE, and that of an application APPLY. A record of the
+ * kind KICK is the opposite of an offer: its account was kicked, and may not apply.
+ */
 final class GuildOffers
 {
     static final int NONE = Slab.NONE;
     /** Offers of one kind, for a guild and for an account. A further offer is refused with GUILD_OFFERS_FULL. */
     static final int OFFERS_MAX = 50;
     static final long KEPT_MS = 7 * 24 * 60 * 60_000L;
+    static final long KICK_KEPT_MS = 30 * 24 * 60 * 60_000L;
+
+    /** Kicks of a guild, and of an account. A further kick replaces the oldest. */
+    static final int KICKS_MAX = 500;
 
     /** Offers of one kind that a tick removes. Further ones wait for the next tick. */
     private static final int EXPIRED_MAX = 256;
@@ -39,7 +46,7 @@ final class GuildOffers
     private static final Field SENDER =
         OFFERS.number("sender", GuildOfferRecordDecoder.senderIdEncodingOffset(), Long.BYTES);
     private static final Field KIND = OFFERS.words("kind", GuildOfferRecordDecoder.kindEncodingOffset(),
-        IntStream.rangeClosed(0, GuildAction.APPLY.value()).mapToObj((it) ->
+        IntStream.rangeClosed(0, GuildAction.KICK.value()).mapToObj((it) -> it == GuildAction.KICK.value() ? "kick" :
         it == GuildAction.INVITE.value() ? "invitation" : it == GuildAction.APPLY.value() ? "application" : "")
         .toList(), IndexDefinition.Kind.GROUP);
     private static final Field EXPIRES_S =
@@ -85,8 +92,58 @@ final class GuildOffers
         slab.put(offer, GUILD, guildId);
         slab.put(offer, ACCOUNT, accountId);
         slab.put(offer, SENDER, senderId);
-        slab.put(offer, EXPIRES_S, (nowMs + KEPT_MS) / MS_PER_S);
+        slab.put(offer, EXPIRES_S, (nowMs + (kind == GuildAction.KICK ? KICK_KEPT_MS : KEPT_MS)) / MS_PER_S);
         table.link(offer);
+    }
+
+    /** A kick is never refused, so it may replace an older record. Kicks leave half of the table to offers. */
+    void addKick(final long guildId, final long accountId, final long actorId, final long nowMs)
+    {
+        limitKicks(byGuild, guildId);
+        limitKicks(byAccount, accountId);
+        if (byKind.count(GuildAction.KICK.value()) > slab.recordsMax() / 2)
+        {
+            remove(byKind.first(GuildAction.KICK.value()));
+        }
+        if (slab.isFull())
+        {
+            final int invitation = byKind.first(GuildAction.INVITE.value());
+            final int oldest = invitation != NONE ? invitation : byKind.first(GuildAction.APPLY.value());
+            remove(oldest != NONE ? oldest : byKind.first(GuildAction.KICK.value()));
+        }
+        // The table stays full if its limit was lowered.
+        if (!slab.isFull())
+        {
+            add(GuildAction.KICK, guildId, accountId, actorId, nowMs);
+        }
+    }
+
+    private void limitKicks(final GroupIndex index, final long id)
+    {
+        if (count(index, id, GuildAction.KICK) >= KICKS_MAX)
+        {
+            int oldest = index.first(id);
+            while (kind(oldest) != GuildAction.KICK)
+            {
+                oldest = index.next(oldest);
+            }
+            remove(oldest);
+        }
+    }
+
+    /** Removes the invitations and applications that an account has sent, from one group of an index. */
+    void removeSent(final GroupIndex index, final long id, final long senderId)
+    {
+        int offer = index.first(id);
+        while (offer != NONE)
+        {
+            final int next = index.next(offer);
+            if (senderId(offer) == senderId && kind(offer) != GuildAction.KICK)
+            {
+                remove(offer);
+            }
+            offer = next;
+        }
     }
 
     /** Returns an offer, or {@link #NONE}. */
@@ -129,7 +186,7 @@ final class GuildOffers
         }
     }
 
-    /** All offers are kept equally long, so the first offer of a kind expires first. */
+    /** All offers of a kind are kept equally long, so the first one expires first. */
     void removeExpired(final GuildAction kind, final long nowMs)
     {
         for (int removed = 0; removed < EXPIRED_MAX; removed++)

@@ -9,6 +9,7 @@ import io.muster.codecs.GuildPermission;
 import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.OverruleGuildDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameGuildDecoder;
 import io.muster.codecs.TransferGuildAssetDecoder;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.master.engine.directory.Directories;
@@ -20,9 +21,9 @@ import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.feed.Feed;
-import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.moderation.Sanctions;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Applies the requests and commands about guilds, and follows the users of their members. */
@@ -47,7 +48,7 @@ public final class Guilds implements SeatFeature
         final Directories directories,
         final Events events,
         final Feed feed,
-        final Blocks blocks,
+        final Sanctions sanctions,
         final Presences presences,
         final LogClock clock)
     {
@@ -57,8 +58,8 @@ public final class Guilds implements SeatFeature
         offers = new GuildOffers(directories.tables());
         guildEvents = new GuildEvents(guilds, directories, events, feed, clock);
         states = new MemberStates(guilds, directories, presences, guildEvents, events.outboxes(), clock);
-        rosters = new Rosters(guilds, offers, directories, guildEvents, states, clock);
-        admissions = new Admissions(guilds, offers, rosters, guildEvents, blocks, clock);
+        rosters = new Rosters(guilds, offers, directories, guildEvents, states, clock, sanctions);
+        admissions = new Admissions(guilds, offers, rosters, guildEvents, sanctions.blocks(), clock);
         charters = new Charters(guilds, rosters, guildEvents, clock);
         queries = new GuildQueries(guilds, offers, directories, clock);
         this.presences = presences;
@@ -154,6 +155,10 @@ public final class Guilds implements SeatFeature
         {
             return RefusalCode.GUILD_TEXT_MALFORMED;
         }
+        if (rosters.isMuted(guild, actorId))
+        {
+            text.wrap(CauseText.NONE);
+        }
         return switch (action)
         {
             case INVITE -> admissions.invite(guild, actorId, accountId, text);
@@ -207,6 +212,13 @@ public final class Guilds implements SeatFeature
         guildEvents.answerOperator(from, command.commandId(), code);
     }
 
+    public void on(final Node from, final RenameGuildDecoder command)
+    {
+        final int guild = guilds.byId(command.guildId());
+        guildEvents.answerOperator(from, command.commandId(),
+            guild == GuildDirectory.NONE ? RefusalCode.GUILD_UNKNOWN : charters.overrule(guild, command));
+    }
+
     public void on(final EndGuildTransferDecoder command)
     {
         guildEvents.notifyTransfer(command);
@@ -220,6 +232,7 @@ public final class Guilds implements SeatFeature
             states.tick();
             offers.removeExpired(GuildAction.INVITE, clock.nowMs());
             offers.removeExpired(GuildAction.APPLY, clock.nowMs());
+            offers.removeExpired(GuildAction.KICK, clock.nowMs());
             charters.eraseEnded();
         }
     }
@@ -241,6 +254,7 @@ public final class Guilds implements SeatFeature
             states.onChange(user);
             if (members.guildOf(accountId) != 0 && !presences.isInvisible(accountId))
             {
+                rosters.replaceBannedLeader(guilds.byId(members.guildOf(accountId)));
                 rosters.replaceSilentLeader(guilds.byId(members.guildOf(accountId)));
             }
         }
@@ -289,6 +303,27 @@ public final class Guilds implements SeatFeature
     {
         admissions.declineFrom(accountId, blockedId);
         admissions.declineFrom(blockedId, accountId);
+    }
+
+    @Override
+    public void onBanChanged(final long accountId, final boolean isBanned)
+    {
+        final long guildId = members.guildOf(accountId);
+        if (isBanned)
+        {
+            offers.removeSent(offers.byAccount, accountId, accountId);
+            offers.removeSent(offers.byGuild, guildId, accountId);
+        }
+        if (guildId != 0)
+        {
+            rosters.replaceBannedLeader(guilds.byId(guildId));
+        }
+    }
+
+    @Override
+    public boolean needsBanOf(final long accountId)
+    {
+        return members.guildOf(accountId) != 0 || offers.count(offers.byAccount, accountId, GuildAction.APPLY) > 0;
     }
 
     @Override

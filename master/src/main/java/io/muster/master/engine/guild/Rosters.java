@@ -1,14 +1,17 @@
 package io.muster.master.engine.guild;
 
+import io.muster.codecs.ChatKind;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.guild.GuildPermissions;
+import io.muster.codecs.world.ChatChannels;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.moderation.Sanctions;
 import io.muster.master.engine.settings.ClusterSettings;
 import org.agrona.DirectBuffer;
 
@@ -33,6 +36,7 @@ final class Rosters
     private final GuildEvents events;
     private final MemberStates states;
     private final LogClock clock;
+    private final Sanctions sanctions;
 
     Rosters(
         final GuildDirectory guilds,
@@ -40,7 +44,8 @@ final class Rosters
         final Directories directories,
         final GuildEvents events,
         final MemberStates states,
-        final LogClock clock)
+        final LogClock clock,
+        final Sanctions sanctions)
     {
         this.guilds = guilds;
         this.offers = offers;
@@ -50,6 +55,7 @@ final class Rosters
         this.events = events;
         this.states = states;
         this.clock = clock;
+        this.sanctions = sanctions;
     }
 
     /** Returns the reason why an actor may not use a permission in a guild, or NONE. */
@@ -107,6 +113,33 @@ final class Rosters
         return members.isFull() ? RefusalCode.GUILDS_FULL : RefusalCode.NONE;
     }
 
+    /** True if an account needs an invitation: it was kicked lately, or a member that may kick has blocked it. */
+    boolean isUnwelcome(final int guild, final long accountId)
+    {
+        if (!settings.level().hasFairPlay() || isMember(guild, accountId))
+        {
+            return false;
+        }
+
+        for (int it = members.first(guilds.id(guild)); it != GuildMembers.NONE; it = members.next(it))
+        {
+            if (GuildPermissions.has(guilds.permissions(guild, members.rank(it)), GuildPermission.KICK) &&
+                sanctions.blocks().has(members.accountId(it), accountId))
+            {
+                return true;
+            }
+        }
+
+        return offers.find(GuildAction.KICK, guilds.id(guild), accountId) != GuildOffers.NONE;
+    }
+
+    /** True if an account is muted everywhere, or in the channel of a guild. @param guild NONE for a new guild. */
+    boolean isMuted(final int guild, final long accountId)
+    {
+        return sanctions.mutes().silences(
+            accountId, guild == GuildDirectory.NONE ? 0 : ChatChannels.of(ChatKind.GUILD, guilds.id(guild)));
+    }
+
     /** Adds the leader of a new guild, or a member of the lowest rank. {@link #refusalOfJoin} must have passed. */
     void join(
         final int guild, final GuildAction action, final long actorId, final long accountId, final DirectBuffer text)
@@ -125,6 +158,7 @@ final class Rosters
         events.begin(guild, action, actorId, accountId).rank((short)members.rank(member));
         events.publish(guild, text);
         states.onJoined(guild, member);
+        replaceBannedLeader(guild);
     }
 
     RefusalCode leave(final int guild, final long actorId, final DirectBuffer reason)
@@ -142,6 +176,10 @@ final class Rosters
         final RefusalCode code = refusalOf(guild, actorId, GuildPermission.KICK, accountId);
         if (code == RefusalCode.NONE)
         {
+            if (settings.level().hasFairPlay())
+            {
+                offers.addKick(guilds.id(guild), accountId, actorId, clock.nowMs());
+            }
             remove(guild, GuildAction.KICK, actorId, accountId, reason);
         }
         return code;
@@ -162,6 +200,10 @@ final class Rosters
         }
         events.begin(guild, action, actorId, accountId);
         events.publish(guild, reason);
+        if (settings.level().hasFairPlay() && actorId != accountId)
+        {
+            offers.removeSent(offers.byGuild, guilds.id(guild), accountId);
+        }
         members.remove(members.byAccount(accountId));
         events.sendMembership(accountId);
     }
@@ -203,6 +245,11 @@ final class Rosters
         {
             return RefusalCode.GUILD_RANK_TOO_LOW;
         }
+        if (sanctions.bans().has(accountId))
+        {
+            return RefusalCode.GUILD_MEMBER_BANNED;
+        }
+
         // An appointed leader has the whole time to return, however long ago it was seen.
         lead(guild, actorId, members.byAccount(accountId), reason);
         guilds.setLeader(guild, accountId, clock.nowMs());
@@ -219,6 +266,19 @@ final class Rosters
         }
     }
 
+    /** Passes the lead on at once if a ban keeps the leader away for longer than a leader may be silent. */
+    void replaceBannedLeader(final int guild)
+    {
+        if (sanctions.bans().lastsBeyond(guilds.leaderId(guild), clock.timestampMs() + SILENCE_MAX_MS))
+        {
+            final int successor = successorOf(guild, Long.MIN_VALUE);
+            if (successor != GuildMembers.NONE && !isBanned(successor) && events.hasRoom())
+            {
+                lead(guild, AUTHORITY, successor, CauseText.NONE);
+            }
+        }
+    }
+
     /** Returns the oldest member of the highest rank below the leader, among the members seen after a time. */
     private int successorOf(final int guild, final long sinceMs)
     {
@@ -227,7 +287,7 @@ final class Rosters
         {
             if (members.rank(it) != GuildDirectory.LEADER_RANK &&
                 (members.seenMs(it) > sinceMs || isLoggedIn(members.accountId(it))) &&
-                (successor == GuildMembers.NONE || members.rank(it) < members.rank(successor)))
+                (successor == GuildMembers.NONE || placeInLine(it) < placeInLine(successor)))
             {
                 successor = it;
             }
@@ -235,9 +295,21 @@ final class Rosters
         return successor;
     }
 
+    /** A banned member succeeds only if all others are banned too. */
+    private int placeInLine(final int member)
+    {
+        return members.rank(member) + (isBanned(member) ? GuildDirectory.RANKS_MAX : 0);
+    }
+
+    private boolean isBanned(final int member)
+    {
+        return sanctions.bans().has(members.accountId(member));
+    }
+
     private void lead(final int guild, final long actorId, final int member, final DirectBuffer reason)
     {
         final long accountId = members.accountId(member);
+        sanctions.blocks().release(guilds.leaderId(guild));
         assign(guilds.leaderId(guild), GuildDirectory.LEADER_RANK + 1);
         assign(accountId, GuildDirectory.LEADER_RANK);
         guilds.setLeader(guild, accountId, members.seenMs(member));
@@ -272,6 +344,7 @@ final class Rosters
             members.remove(members.first(guildId));
         }
         offers.removeAll(offers.byGuild, guildId);
+        sanctions.blocks().release(guilds.leaderId(guild));
         guilds.end(guild, clock.nowMs() + ENDED_KEPT_MS);
     }
 

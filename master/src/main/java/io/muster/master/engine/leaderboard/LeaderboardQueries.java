@@ -163,7 +163,7 @@ public final class LeaderboardQueries
             {
                 for (final FindScoresDecoder.AccountsDecoder accounts = query.accounts(); accounts.hasNext();)
                 {
-                    offer(scores.find(season, accounts.next().accountId()));
+                    offer(scores.findRanked(season, accounts.next().accountId()));
                 }
                 return 0;
             }
@@ -173,13 +173,13 @@ public final class LeaderboardQueries
                 for (int member = guildId == 0 ? GuildMembers.NONE : guildMembers.first(guildId);
                     member != GuildMembers.NONE; member = guildMembers.next(member))
                 {
-                    offer(scores.find(season, guildMembers.accountId(member)));
+                    offer(scores.findRanked(season, guildMembers.accountId(member)));
                 }
                 return 0;
             }
             case AROUND ->
             {
-                final int entry = scores.find(season, query.accountId());
+                final int entry = scores.findRanked(season, query.accountId());
                 return entry == Slab.NONE ? 0 : fill(season, Math.max(1, scores.rank(entry) - query.entriesBefore()));
             }
             default ->

@@ -22,6 +22,7 @@ import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.moderation.Bans;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -46,6 +47,7 @@ public final class Leaderboards implements Feature
     private final Feed feed;
     private final LogClock clock;
     private final LongPredicate isDeleted;
+    private final Bans bans;
     /** Closing a season sends events, so the reply has a buffer of its own until it is sent. */
     private final UnsafeBuffer replyBuffer =
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LeaderboardChangedEncoder.BLOCK_LENGTH]);
@@ -59,7 +61,8 @@ public final class Leaderboards implements Feature
         final Events events,
         final Feed feed,
         final LogClock clock,
-        final LongPredicate isDeleted)
+        final LongPredicate isDeleted,
+        final Bans bans)
     {
         boards = new BoardDirectory(directories.tables());
         seasons = new SeasonDirectory(directories.tables(), boards);
@@ -72,6 +75,7 @@ public final class Leaderboards implements Feature
         this.feed = feed;
         this.clock = clock;
         this.isDeleted = isDeleted;
+        this.bans = bans;
     }
 
     public LeaderboardQueries queries()
@@ -97,6 +101,28 @@ public final class Leaderboards implements Feature
                 scores.remove(entry);
             }
         }
+    }
+
+    /** The ranks of a closed season are final, so an entry that is withheld at the end of its season never returns. */
+    @Override
+    public void onBanChanged(final long accountId, final boolean isBanned)
+    {
+        for (int board = boards.slab.next(0); board != Slab.NONE; board = boards.slab.next(board + 1))
+        {
+            scores.setWithheld(cycle.advance(board), accountId, isBanned);
+        }
+    }
+
+    @Override
+    public boolean needsBanOf(final long accountId)
+    {
+        int board = boards.slab.next(0);
+        while (board != Slab.NONE && scores.find(seasons.runningOf(board), accountId) == Slab.NONE)
+        {
+            board = boards.slab.next(board + 1);
+        }
+
+        return board != Slab.NONE;
     }
 
     public void on(final Node from, final DefineLeaderboardDecoder command)
@@ -170,6 +196,10 @@ public final class Leaderboards implements Feature
         final int season = cycle.advance(board);
         final RefusalCode code =
             scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
+        if (bans.has(command.accountId()))
+        {
+            scores.setWithheld(season, command.accountId(), true);
+        }
         if (code == RefusalCode.NONE && command.key() != 0)
         {
             describe(season, scores.find(season, command.accountId()));

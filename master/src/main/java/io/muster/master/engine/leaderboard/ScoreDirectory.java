@@ -20,7 +20,10 @@ import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import io.muster.master.engine.table.Tables;
 
-/** The entries of all seasons, by account and by rank. An entry and a season are identified by their slots. */
+/**
+ * The entries of all seasons, by account and by rank. An entry and a season are identified by their slots. The entry of
+ * a banned account is withheld: it keeps its key in a second ranking of its season, which no query reads.
+ */
 final class ScoreDirectory
 {
     /** The id of an entry has its ranking above the id of its account. */
@@ -83,6 +86,29 @@ final class ScoreDirectory
     int find(final int season, final long accountId)
     {
         return isAccount(accountId) ? table.find(idOf(season, accountId)) : Slab.NONE;
+    }
+
+    /** Returns the entry of an account unless it is withheld, or {@link Slab#NONE}. */
+    int findRanked(final int season, final long accountId)
+    {
+        final int entry = find(season, accountId);
+
+        return entry == Slab.NONE || isWithheld(entry) ? Slab.NONE : entry;
+    }
+
+    /** Takes the entry of an account out of the ranks or puts it back, if there is an entry. */
+    void setWithheld(final int season, final long accountId, final boolean isWithheld)
+    {
+        final int entry = find(season, accountId);
+        if (entry != Slab.NONE)
+        {
+            table.put(entry, RANKING, season + 1 + (isWithheld ? SeasonDirectory.SEASONS_MAX : 0));
+        }
+    }
+
+    private boolean isWithheld(final int entry)
+    {
+        return slab.get(entry, RANKING) > SeasonDirectory.SEASONS_MAX;
     }
 
     private static long idOf(final int season, final long accountId)
@@ -152,13 +178,24 @@ final class ScoreDirectory
     /** Removes up to a number of entries of a season. @return the number removed. */
     int removeSome(final int season, final int countMax)
     {
-        final int count = Math.min(countMax, ranks(season).count());
+        final int count = Math.min(countMax, count(season));
         for (int i = 0; i < count; i++)
         {
-            cursor.seekRank(ranks(season), 0);
+            cursor.seekRank(ranks(season).count() > 0 ? ranks(season) : withheld(season), 0);
             table.remove(cursor.slot());
         }
         return count;
+    }
+
+    /** Returns the number of the entries of a season, with those that are withheld. */
+    int count(final int season)
+    {
+        return ranks(season).count() + withheld(season).count();
+    }
+
+    private SortedTree withheld(final int season)
+    {
+        return byRank.tree(season + 1 + SeasonDirectory.SEASONS_MAX);
     }
 
     /** Returns the entries of a season in the order of their ranks. */
@@ -167,10 +204,11 @@ final class ScoreDirectory
         return byRank.tree(season + 1);
     }
 
-    /** Returns the rank of an entry, from 1. */
+    /** Returns the rank of an entry, from 1; or 0 if the entry is withheld. */
     int rank(final int entry)
     {
-        return 1 + ranks(seasonOf(entry)).rank(slab.get(entry, KEY_HIGH), slab.get(entry, KEY_LOW));
+        return isWithheld(entry) ? 0 :
+            1 + ranks(seasonOf(entry)).rank(slab.get(entry, KEY_HIGH), slab.get(entry, KEY_LOW));
     }
 
     long value(final int entry)
@@ -185,6 +223,6 @@ final class ScoreDirectory
 
     private int seasonOf(final int entry)
     {
-        return (int)slab.get(entry, RANKING) - 1;
+        return ((int)slab.get(entry, RANKING) - 1) % SeasonDirectory.SEASONS_MAX;
     }
 }

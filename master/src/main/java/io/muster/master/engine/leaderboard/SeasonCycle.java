@@ -77,7 +77,7 @@ final class SeasonCycle
             if (slab.get(season, STATE) == RELEASED)
             {
                 removable -= scores.removeSome(season, removable);
-                if (scores.ranks(season).count() == 0)
+                if (scores.count(season) == 0)
                 {
                     seasons.table.remove(season);
                 }

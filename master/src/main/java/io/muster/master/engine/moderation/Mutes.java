@@ -73,6 +73,7 @@ public final class Mutes implements Feature
     private final Slab slab;
     private final GroupIndex byAccount;
     private final SortedIndex byEnd;
+    private final FeatureLevel level;
     private final UserDirectory users;
     private final NodeDirectory nodes;
     private final OutboxWriter outboxes;
@@ -87,12 +88,24 @@ public final class Mutes implements Feature
         slab = table.slab();
         byAccount = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, ACCOUNT);
         byEnd = (SortedIndex)table.index(IndexDefinition.Kind.SORTED_NONZERO, UNTIL_MS);
+        level = directories.settings().level();
         users = directories.users();
         nodes = directories.nodes();
         outboxes = events.outboxes();
         refusals = events.refusals();
         this.feed = feed;
         this.clock = clock;
+    }
+
+    /** True if an account may write no texts for the readers of a channel. Below level 6 a mute holds only in chat. */
+    public boolean silences(final long accountId, final long channelId)
+    {
+        return level.hasFairPlay() && (isInForce(find(accountId, 0)) || isInForce(find(accountId, channelId)));
+    }
+
+    private boolean isInForce(final int mute)
+    {
+        return mute != Slab.NONE && (slab.get(mute, UNTIL_MS) == 0 || slab.get(mute, UNTIL_MS) > clock.timestampMs());
     }
 
     /** Adds a mute, or replaces the end and the reason of the account's mute in the same channel. */

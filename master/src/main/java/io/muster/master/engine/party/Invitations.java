@@ -6,11 +6,13 @@ import io.muster.codecs.InviteToPartyDecoder;
 import io.muster.codecs.PartyChange;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.seat.PartyLimits;
+import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,6 +27,7 @@ final class Invitations
 
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
+    private final FeatureLevel level;
     private final PartyDirectory parties;
     private final InvitationDirectory invitations;
     private final Membership membership;
@@ -34,7 +37,7 @@ final class Invitations
     private final LogClock clock;
 
     Invitations(
-        final UserDirectory users,
+        final Directories directories,
         final PartyDirectory parties,
         final Membership membership,
         final PartyPublisher publisher,
@@ -42,7 +45,8 @@ final class Invitations
         final Presences presences,
         final LogClock clock)
     {
-        this.users = users;
+        users = directories.users();
+        level = directories.settings().level();
         this.parties = parties;
         invitations = parties.invitations;
         this.membership = membership;
@@ -102,10 +106,19 @@ final class Invitations
         return PlayerName.refusalOf(name) == RefusalCode.NONE ? users.byName(name) : UserDirectory.NONE;
     }
 
-    /** True if a user has blocked the leader of a party, or the leader has blocked the user. */
+    /** True if there is a block between a user and a member of a party. Below level 6 only the leader counts. */
     boolean isBlocked(final int user, final int party)
     {
-        return blocks.isBetween(users.accountId(user), users.accountId(users.byId(parties.leaderId(party))));
+        for (int it = parties.firstMember(party); it != Slab.NONE; it = parties.members.next(it))
+        {
+            if ((level.hasFairPlay() || parties.members.userId(it) == parties.leaderId(party)) &&
+                blocks.isBetween(users.accountId(user), users.accountId(parties.members.user(it))))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /** An invitation stays open if the user cannot join yet. */
@@ -168,7 +181,7 @@ final class Invitations
         publisher.changed(party, change, userId);
     }
 
-    /** Hides the invitations of an account to parties with whose leaders it has a block. */
+    /** Hides the invitations of an account to parties with whose members it has a block. */
     void hideBlocked(final long accountId)
     {
         final int user = invitations.isEmpty() ? UserDirectory.NONE : users.byAccount(accountId);

@@ -3,6 +3,7 @@ package io.muster.master.engine.party;
 import io.muster.codecs.AnswerPartyInvitationDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangePartyDecoder;
+import io.muster.codecs.ChatKind;
 import io.muster.codecs.CreatePartyDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.InviteToPartyDecoder;
@@ -13,14 +14,16 @@ import io.muster.codecs.PartyChange;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ShareWithPartyDecoder;
 import io.muster.codecs.SubmitPartyTicketDecoder;
+import io.muster.codecs.world.ChatChannels;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.SeatFeature;
-import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
+import io.muster.master.engine.moderation.Mutes;
+import io.muster.master.engine.moderation.Sanctions;
 import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.collections.IntArrayList;
@@ -40,6 +43,7 @@ public final class Parties implements SeatFeature
     private final Invitations invitations;
     private final PartyRequests requests;
     private final PartySeats seats;
+    private final Mutes mutes;
 
     /** @param directories receives the tables of parties. */
     public Parties(
@@ -47,7 +51,7 @@ public final class Parties implements SeatFeature
         final Events events,
         final Matchmaking matchmaking,
         final SeatRequests seatRequests,
-        final Blocks blocks,
+        final Sanctions sanctions,
         final Presences presences,
         final LogClock clock)
     {
@@ -57,10 +61,12 @@ public final class Parties implements SeatFeature
         publisher = new PartyPublisher(directories, events, parties, clock);
         tickets = new PartyTickets(users, parties, matchmaking, publisher);
         membership = new Membership(users, parties, tickets, publisher);
-        invitations = new Invitations(users, parties, membership, publisher, blocks, presences, clock);
+        invitations = new Invitations(
+            directories, parties, membership, publisher, sanctions.blocks(), presences, clock);
         requests = new PartyRequests(
             directories, parties, membership, invitations, tickets, publisher, seatRequests.codes());
         seats = new PartySeats(directories, parties, seatRequests, publisher);
+        mutes = sanctions.mutes();
         matchmaking.serve(tickets);
     }
 
@@ -92,7 +98,9 @@ public final class Parties implements SeatFeature
 
     public void on(final int user, final ShareWithPartyDecoder request)
     {
-        publisher.reply(user, requests.share(user, request));
+        final boolean isMuted = request.sharedLength() > 0 &&
+            mutes.silences(users.accountId(user), ChatChannels.of(ChatKind.PARTY, partyIdOf(user)));
+        publisher.reply(user, isMuted ? RefusalCode.MUTED : requests.share(user, request));
     }
 
     public void on(final int user, final SubmitPartyTicketDecoder request)

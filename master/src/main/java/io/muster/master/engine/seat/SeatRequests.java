@@ -23,6 +23,7 @@ import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.InstanceRequest;
 import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
@@ -55,6 +56,7 @@ public final class SeatRequests
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
     private final LogClock clock;
+    private final Blocks blocks;
     /** Of the request that is being handled. */
     private Companions companions = Companions.NONE;
 
@@ -64,7 +66,8 @@ public final class SeatRequests
         final Placement placement,
         final SeatAssigner seats,
         final RoomCodes codes,
-        final LogClock clock)
+        final LogClock clock,
+        final Blocks blocks)
     {
         users = directories.users();
         instances = directories.instances();
@@ -80,6 +83,7 @@ public final class SeatRequests
         userEvents = events.users();
         gameEvents = events.games();
         this.clock = clock;
+        this.blocks = blocks;
     }
 
     /** Returns the codes, which parties share with rooms. */
@@ -118,7 +122,7 @@ public final class SeatRequests
             players.refuse(user, refusal);
             return;
         }
-        final int existing = request.joinsExisting() == BooleanType.TRUE ? openRoom() : InstanceDirectory.NONE;
+        final int existing = request.joinsExisting() == BooleanType.TRUE ? openRoom(user) : InstanceDirectory.NONE;
         if (existing == InstanceDirectory.NONE)
         {
             create(user, request.isUnlisted() == BooleanType.TRUE, request.hasCode() == BooleanType.TRUE);
@@ -136,14 +140,15 @@ public final class SeatRequests
     }
 
     /** Returns the oldest open room that was created by an equal request, or NONE. */
-    private int openRoom()
+    private int openRoom(final int user)
     {
         final int type = gameTypes.numberOf(wanted.typeHead(), wanted.typeTail());
         final long key = wanted.key(placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats()));
         int instance = rooms.openAfter(key, 0);
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
-            if (instances.type(instance) == type && hasSeats(instance) && refusalOfNode(instance) == RefusalCode.NONE)
+            if (instances.type(instance) == type && hasSeats(instance) && refusalOfNode(instance) == RefusalCode.NONE &&
+                !meetsBlock(user, instance, true))
             {
                 return instance;
             }
@@ -232,7 +237,8 @@ public final class SeatRequests
     public boolean tryJoin(final int user, final int instance, final DirectBuffer playerBytes, final Companions party)
     {
         companions = party;
-        final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(instance) == RefusalCode.NONE;
+        final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(instance) == RefusalCode.NONE &&
+            !meetsBlock(user, instance, true);
         if (isJoined)
         {
             offer(user, instance, playerBytes);
@@ -248,6 +254,15 @@ public final class SeatRequests
         final int instance = instances.byId(instanceId);
         return refusal != RefusalCode.NONE ? refusal :
             rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) : refusalOfPlayer(instance);
+    }
+
+    /** Returns the reason for which a user cannot travel to the instance with an id, or NONE. */
+    public RefusalCode refusalOfJoin(final int user, final long instanceId)
+    {
+        final RefusalCode refusal = refusalOfJoin(instanceId);
+
+        return refusal == RefusalCode.NONE && meetsBlock(user, instances.byId(instanceId), false) ?
+            RefusalCode.INSTANCE_LOCKED : refusal;
     }
 
     /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
@@ -297,6 +312,7 @@ public final class SeatRequests
     private void join(final int user, final int instance, final boolean isSpectator)
     {
         final RefusalCode refusal = rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) :
+            meetsBlock(user, instance, false) ? RefusalCode.INSTANCE_LOCKED :
             isSpectator ? refusalOfSpectator(instance) : refusalOfPlayer(instance);
         if (refusal != RefusalCode.NONE)
         {
@@ -311,6 +327,30 @@ public final class SeatRequests
         {
             offer(user, instance, joinData);
         }
+    }
+
+    /**
+     * True if a player of an instance has blocked a user or one of its companions.
+     *
+     * @param isMutual true if their own blocks count too, because the master chooses the room for them.
+     */
+    private boolean meetsBlock(final int user, final int instance, final boolean isMutual)
+    {
+        for (int i = 0; level.hasFairPlay() && i <= companions.count(); i++)
+        {
+            final long accountId = users.accountId(i == 0 ? user : companions.get(i - 1));
+            int seated = accountId == 0 ? UserDirectory.NONE : users.firstIn(instances.id(instance));
+            for (; seated != UserDirectory.NONE; seated = users.nextIn(seated))
+            {
+                if (!users.isSpectator(seated) && (blocks.isListed(users.accountId(seated), accountId) ||
+                    isMutual && blocks.isListed(accountId, users.accountId(seated))))
+                {
+                    return true;
+                }
+            }
+        }
+
+        return false;
     }
 
     private RefusalCode refusalOfPlayer(final int instance)

@@ -2,6 +2,7 @@ package io.muster.master.engine.world;
 
 import io.muster.codecs.AccountRevokedEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.master.engine.command.UserCommands;
@@ -13,6 +14,7 @@ import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.feature.Features;
+import io.muster.master.engine.moderation.Bans;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,13 +30,15 @@ final class AccountUsers
     private final Features features;
     private final UserEvents userEvents;
     private final OutboxWriter outboxes;
+    private final Bans bans;
 
     AccountUsers(
         final Directories directories,
         final Events events,
         final UserCommands userCommands,
         final Revocations revocations,
-        final Features features)
+        final Features features,
+        final Bans bans)
     {
         users = directories.users();
         level = directories.settings().level();
@@ -43,6 +47,7 @@ final class AccountUsers
         this.userCommands = userCommands;
         this.revocations = revocations;
         this.features = features;
+        this.bans = bans;
     }
 
     void on(final Node from, final UserEnterDecoder command)
@@ -125,7 +130,26 @@ final class AccountUsers
         {
             features.onAccountDeleted(command.accountId());
         }
+        if (command.banUntilMs() >= 0 && isLatest(command.accountId(), command.keyEpoch()))
+        {
+            bans.set(command.accountId(), command.banUntilMs());
+        }
         accountRevoked.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandId(command.commandId());
         outboxes.send(from, accountRevoked.limit());
+    }
+
+    void on(final RestateBanDecoder command)
+    {
+        if (isLatest(command.accountId(), command.keyEpoch()))
+        {
+            bans.restate(command.accountId(), command.untilMs());
+        }
+    }
+
+    /** Each world node may send a ban, so the command can arrive after a later revocation, or after a new login. */
+    private boolean isLatest(final long accountId, final int keyEpoch)
+    {
+        return revocations.refusalOf(accountId, keyEpoch) == RefusalCode.NONE &&
+            users.byAccount(accountId) == UserDirectory.NONE;
     }
 }

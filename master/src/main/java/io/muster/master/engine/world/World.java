@@ -3,6 +3,7 @@ package io.muster.master.engine.world;
 import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.master.engine.command.NodeCommands;
@@ -14,6 +15,7 @@ import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.moderation.Bans;
 
 /**
  * The master's part of accounts and the store. It applies the commands about them, and follows the world nodes through
@@ -26,9 +28,10 @@ public final class World implements Feature
     private final SlotAssigner slots;
     private final StoreOffers offers;
     private final Revocations revocations;
+    private final Bans bans;
     private final AccountUsers accounts;
 
-    /** @param directories receives the tables of collections and revocations. */
+    /** @param directories receives the tables of collections, revocations and bans. */
     public World(
         final Directories directories,
         final StoreDirectory store,
@@ -43,7 +46,8 @@ public final class World implements Feature
         slots = new SlotAssigner(store, directories.nodes(), events.outboxes());
         offers = new StoreOffers(store, collections, slots, directories.nodes(), nodeCommands);
         revocations = new Revocations(directories.tables(), clock);
-        accounts = new AccountUsers(directories, events, userCommands, revocations, features);
+        bans = new Bans(directories, features, clock);
+        accounts = new AccountUsers(directories, events, userCommands, revocations, features, bans);
     }
 
     @Override
@@ -74,6 +78,16 @@ public final class World implements Feature
     public boolean isDeleted(final long accountId)
     {
         return revocations.refusalOf(accountId, Integer.MIN_VALUE) == RefusalCode.OWNER_DELETED;
+    }
+
+    public Bans bans()
+    {
+        return bans;
+    }
+
+    public void on(final RestateBanDecoder command)
+    {
+        accounts.on(command);
     }
 
     /** Applies the login of an account, which a world node has authenticated. */

@@ -1,0 +1,8 @@
+package io.muster.master.engine.moderation;
+
+import io.muster.master.engine.friend.Blocks;
+
+/** The sanctions that a feature checks before it lets one account reach others. */
+public record Sanctions(Bans bans, Mutes mutes, Blocks blocks)
+{
+}

@@ -1,0 +1,92 @@
+package io.muster.world.account;
+
+import io.muster.codecs.RestateBanEncoder;
+import io.muster.world.link.Outbox;
+import io.muster.world.sql.Sql;
+import org.agrona.concurrent.EpochClock;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Restates all bans of the database to the master, once after each registration. So the master learns the bans from
+ * before feature level 6, and those that a restored backup lacks. The commands need no reply: they are lost only with
+ * the incarnation, and then the scan starts again.
+ */
+final class BanScan
+{
+    /** Accounts that one sweep reads. No index has the bans, so this number bounds the time of a statement. */
+    private static final int ACCOUNTS_MAX = 50_000;
+
+    /** Commands of one sweep. */
+    static final int BANS_MAX = 500;
+
+    private static final long DONE = Long.MAX_VALUE;
+
+    private final AtomicBoolean isWanted = new AtomicBoolean();
+    private final AccountDatabase database;
+    private final Outbox outbox;
+    private final EpochClock clock;
+
+    private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+    private volatile long afterId = DONE;
+    private volatile long unsentId;
+
+    BanScan(final AccountDatabase database, final Outbox outbox, final EpochClock clock)
+    {
+        this.database = database;
+        this.outbox = outbox;
+        this.clock = clock;
+    }
+
+    /** Any thread may call this method. */
+    void restart()
+    {
+        isWanted.set(true);
+    }
+
+    /** Sends the bans of the next accounts, unless earlier commands wait for the link. Only the sweep calls this. */
+    CompletableFuture<Void> advance()
+    {
+        if (running.isDone() && unsentId == 0 && outbox.rules().hasFairPlay())
+        {
+            if (isWanted.getAndSet(false))
+            {
+                afterId = 0;
+            }
+            if (afterId != DONE)
+            {
+                running = database.read(this::sendNext).thenAccept((lastId) -> afterId = lastId);
+            }
+        }
+
+        return running;
+    }
+
+    private long sendNext(final Sql sql) throws SQLException
+    {
+        final long lastId = Objects.requireNonNullElse(sql.first(
+            "SELECT id FROM accounts WHERE id > ? ORDER BY id LIMIT 1 OFFSET " + ACCOUNTS_MAX,
+            (row) -> row.getLong(1), afterId), DONE);
+        final List<AccountRow> banned = sql.list(
+            "SELECT * FROM accounts WHERE id > ? AND id <= ? AND ban_until_ms > ? ORDER BY id LIMIT " + BANS_MAX,
+            AccountRow::of, afterId, lastId, clock.time());
+
+        unsentId = banned.isEmpty() ? 0 : banned.get(banned.size() - 1).id();
+        banned.forEach((account) -> outbox.command((buffer, header) ->
+        {
+            if (account.id() == unsentId)
+            {
+                unsentId = 0;
+            }
+
+            return new RestateBanEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .accountId(account.id()).untilMs(account.banUntilMs()).keyEpoch(account.keyEpoch()).limit();
+        }));
+
+        return banned.size() == BANS_MAX ? banned.get(BANS_MAX - 1).id() : lastId;
+    }
+}
