@@ -25,6 +25,7 @@ import io.muster.codecs.MirrorBlocksEncoder;
 import io.muster.codecs.MuteAccountEncoder;
 import io.muster.codecs.NameGuildEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ReleaseSeasonEncoder;
 import io.muster.codecs.RenameGuildEncoder;
 import io.muster.codecs.ReportScoreEncoder;
@@ -35,6 +36,7 @@ import io.muster.codecs.ScoreOrder;
 import io.muster.codecs.ScoresFoundDecoder;
 import io.muster.codecs.ShareWithPartyEncoder;
 import io.muster.codecs.TravelEncoder;
+import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.Engine;
@@ -88,7 +90,7 @@ final class Community
 
     void logIn(final long id)
     {
-        session.exchange((it) -> it.enterAccount(id, id, keyEpoch, "player" + id));
+        session.send((it) -> it.enterAccount(id, id, keyEpoch, "player" + id));
     }
 
     /** @param untilMs 0 lifts the ban. */
@@ -303,9 +305,15 @@ final class Community
 
     private RefusalCode refusalOf(final Consumer<BatchBuilder> request)
     {
-        session.receive();
+        session.send(request);
 
-        return session.exchange(request).stream().filter((it) -> it.contains("Refused ")).findFirst()
-            .map((it) -> RefusalCode.valueOf(it.substring(it.lastIndexOf(' ') + 1))).orElse(RefusalCode.NONE);
+        return session.receive(UserMessageDecoder.TEMPLATE_ID, (buffer, at) ->
+        {
+            final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+            new UserMessageDecoder().wrapAndApplyHeader(buffer, at, new MessageHeaderDecoder()).wrapMessage(message);
+
+            return FrameSchema.templateId(message, 0) != RefusedDecoder.TEMPLATE_ID ? RefusalCode.NONE :
+                new RefusedDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder()).code();
+        }).stream().filter((it) -> it != RefusalCode.NONE).findFirst().orElse(RefusalCode.NONE);
     }
 }
