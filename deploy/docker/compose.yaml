@@ -56,7 +56,7 @@ services:
     command: [admin, --set, admin.host=0.0.0.0, --set, admin.hostsFile=/etc/muster/hosts-compose.json]
     healthcheck: { <<: *health, test: [CMD, bash, -c, 'true < /dev/tcp/127.0.0.1/20090'] }
     <<: *after-masters
-    mem_limit: 1280m
+    mem_limit: 2304m
 
   backup:
     volumes:
@@ -68,7 +68,7 @@ services:
     <<: *after-worlds
     # As process 1 the script would ignore SIGTERM.
     init: true
-    mem_limit: 2048m
+    mem_limit: 3072m
 
   game-0:
     volumes:
@@ -98,7 +98,7 @@ services:
     command: [master]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-0:20007/readyz'] }
     <<: *process
-    mem_limit: 2048m
+    mem_limit: 3072m
 
   master-1:
     volumes:
@@ -108,7 +108,7 @@ services:
     command: [master]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-1:20007/readyz'] }
     <<: *process
-    mem_limit: 2048m
+    mem_limit: 3072m
 
   master-2:
     volumes:
@@ -118,7 +118,7 @@ services:
     command: [master]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-2:20007/readyz'] }
     <<: *process
-    mem_limit: 2048m
+    mem_limit: 3072m
 
   match-0:
     volumes:

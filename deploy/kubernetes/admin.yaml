@@ -47,8 +47,8 @@ spec:
           startupProbe: { tcpSocket: { port: https }, periodSeconds: 5, failureThreshold: 60 }
           livenessProbe: { tcpSocket: { port: https }, periodSeconds: 10, failureThreshold: 6 }
           resources:
-            requests: { cpu: 100m, memory: 1280Mi }
-            limits: { memory: 1280Mi }
+            requests: { cpu: 100m, memory: 2304Mi }
+            limits: { memory: 2304Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -46,8 +46,8 @@ spec:
                 - configMapRef: { name: muster }
               # The backup replays the log, so it has the JVM flags and the memory of a master.
               resources:
-                requests: { cpu: 500m, memory: 2048Mi }
-                limits: { memory: 2048Mi }
+                requests: { cpu: 500m, memory: 3072Mi }
+                limits: { memory: 3072Mi }
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

@@ -78,8 +78,8 @@ spec:
                 command: [/opt/muster/muster, leave, --self, --config, /etc/muster/master.conf, --grace, 90s]
           # No limit of processors: a throttled leader is replaced.
           resources:
-            requests: { cpu: "2", memory: 2048Mi }
-            limits: { memory: 2048Mi }
+            requests: { cpu: "2", memory: 3072Mi }
+            limits: { memory: 3072Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -203,14 +203,20 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
-      - {series: 'muster_master_records{cluster="good",table="users"}', values: 80x60}
-      - {series: 'muster_master_records{cluster="bad",table="users"}', values: 90x60}
+      - {series: 'muster_master_records{cluster="good",table="users"}', values: 79x60}
       - {series: 'muster_master_records_limit{cluster="good",table="users"}', values: 100x60}
+      - {series: 'muster_master_records{cluster="good",table="results"}', values: 100x60}
+      - {series: 'muster_master_records_limit{cluster="good",table="results"}', values: 100x60}
+      - {series: 'muster_master_records{cluster="bad",table="users"}', values: 90x60}
       - {series: 'muster_master_records_limit{cluster="bad",table="users"}', values: 100x60}
+      - {series: 'muster_master_records{cluster="bad",table="scores"}', values: 80x60}
+      - {series: 'muster_master_records_limit{cluster="bad",table="scores"}', values: 100x60}
+      - {series: 'muster_master_records{cluster="bad",table="feed"}', values: 40x60}
+      - {series: 'muster_master_records_limit{cluster="bad",table="feed"}', values: 100x60}
     promql_expr_test:
       - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
         eval_time: 45m
-        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+        exp_samples: [{labels: '{cluster="bad"}', value: 3}]
   - interval: 1m
     input_series:
       - {series: 'muster_master_outbox_max_bytes{cluster="good"}', values: 80x60}

@@ -179,11 +179,15 @@ groups:
           summary: More than 85 % of the limit of tickets is in use
           runbook: docs/monitoring.md#musterfull
       - alert: MusterFull
-        expr: muster_master_records{table=~"users|instances|nodes|mailboxes"} / muster_master_records_limit > 0.85
+        # Histories and tables of one record are full by design. The feed refuses requests when it is half full.
+        expr: >-
+          muster_master_records{table!~"crashes|event-stream|feed-reader|operations|results|score-keys|settings|store|traces"}
+          / muster_master_records_limit >= 0.8
+          or muster_master_records{table="feed"} / muster_master_records_limit >= 0.4
         for: 5m
         labels: {severity: ticket, limit: records}
         annotations:
-          summary: More than 85 % of the limit of records is in use
+          summary: A table of the masters is near its limit
           runbook: docs/monitoring.md#musterfull
       - alert: MusterFull
         expr: muster_master_outbox_max_bytes / muster_master_outbox_limit_bytes > 0.85

@@ -7,6 +7,7 @@ import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.find.TextTable;
+import io.muster.console.report.FillingTable;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,6 +55,7 @@ final class ClusterOverview
             summary.path("mastersUp").asInt(), summary.path("masters").asInt(),
             summary.path("failureTolerance").asInt(), summary.path("nodes").asLong(),
             summary.path("users").asLong(), summary.path("instances").asLong());
+        FillingTable.ofSummary(summary).forEach((table) -> page.printf("%s%n%n", table.warning()));
         new TextTable(cluster.items(ClusterCall.MASTERS).stream().map(ClusterOverview::complete).toList()).print(page);
         final List<ObjectNode> operations = cluster.rows("operations", "", "newest", OPERATIONS);
         if (!operations.isEmpty())

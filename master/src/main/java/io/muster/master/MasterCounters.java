@@ -3,6 +3,7 @@ package io.muster.master;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.MasterProbes.ProbeCounters;
 import io.muster.master.engine.Engine;
+import io.muster.master.metrics.TableUse;
 import io.muster.master.outbound.OutboundCounters;
 import io.muster.master.settings.SettingsInForce;
 import io.muster.master.snapshot.SnapshotCounters;
@@ -60,6 +61,7 @@ final class MasterCounters
     final OutboundCounters outbound;
     /** The limits and timeouts that the log has; null before it has any. */
     final AtomicReference<SettingsInForce> settings = new AtomicReference<>();
+    final TableUse tables = new TableUse();
     private final RefusalCode[] codes = RefusalCode.values();
     private final AtomicCounter[] refusals = new AtomicCounter[codes.length];
 

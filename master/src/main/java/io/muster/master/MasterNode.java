@@ -103,6 +103,7 @@ public final class MasterNode implements Node
             .settings(() -> EngineSettingsParser.describe(settings.node.all, masterCounters.settings.get()))
             .command("/snapshot", new SnapshotRequests(settings.aeronDir, masterCounters.snapshots.unfinished)::begin)
             .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "follower")
+            .text("tables_filling", masterCounters.tables::filling)
             .text("build", () -> BuildVersion.NAME)
             .text("digestHex", () -> Long.toHexString(masterCounters.digest.get()))
             .problem(replica.repeatedErrors()::problem)
@@ -137,13 +138,12 @@ public final class MasterNode implements Node
     {
         final LogClient log = new LogClient(settings.aeronDir, settings.members, settings.member);
         final OperationRequests operations = new OperationRequests(log);
-        final SettingRequests changes = new SettingRequests(log, masterCounters.settings::get, (inForce, level) ->
-        {
-            settings.memory.require(settings.engine, level);
-            settings.memory.require(inForce, level);
-        });
+        final SettingRequests changes = new SettingRequests(log, masterCounters.settings::get,
+            (limits, level) -> settings.memory.require(limits, level, masterCounters.tables.surplusBytes(limits)),
+            settings.memory::needsMore);
         final OperatorCommands commands = new OperatorCommands(log);
         return page.command("/settings/change", changes::change)
+            .command("/settings/check", changes::check)
             .command("/settings/feature-level", changes::raiseFeatureLevel)
             .command("/settings/memory", changes::checkMemory)
             .command("/revoke-keys", commands::revokeKeys)

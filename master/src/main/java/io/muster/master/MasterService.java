@@ -15,7 +15,6 @@ import io.muster.master.election.ElectionHooks;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.settings.LaterLevelException;
 import io.muster.master.handover.Handover;
 import io.muster.master.operator.LogClient;
@@ -65,6 +64,7 @@ final class MasterService implements ClusteredService
     private final ElectionHooks elections;
     private final SettingsPublisher settingsPublisher;
     private final ClockWatch clockWatch;
+    private final MemoryWatch memoryWatch;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandBatchDecoder batch = new CommandBatchDecoder();
 
@@ -81,7 +81,6 @@ final class MasterService implements ClusteredService
     private Handover handover;
     private long appliedPosition;
     private long appliedDigest;
-    private int checkedLevel = FeatureLevel.FIRST;
     private boolean isIdling;
 
     /**
@@ -112,7 +111,8 @@ final class MasterService implements ClusteredService
         witness = new Witness(settings.peerIds(), settings.isWitnessRequired);
         this.elections = elections;
         settingsPublisher = new SettingsPublisher(settings.node.all, settings.engine,
-            new LogClient(settings.aeronDir, settings.members, settings.member), warnings);
+            new LogClient(settings.aeronDir, settings.members, settings.member), settings.memory::require, warnings);
+        memoryWatch = new MemoryWatch(settings.memory, settings.engine, warnings);
         clockWatch = new ClockWatch(SystemEpochClock.INSTANCE, warnings);
     }
 
@@ -128,7 +128,7 @@ final class MasterService implements ClusteredService
                 throw new IllegalStateException("the log continues at position " + cluster.logPosition() +
                     ", but the engine was restored at position " + restoredPosition);
             }
-            checkMemory();
+            memoryWatch.onApplied(engine.settings());
             disk = new DiskStallDetector(cluster.aeron().countersReader(), settings.peerIds(), settings.disk.stallNs());
             witnessChannel = new WitnessChannel(
                 cluster.aeron(),
@@ -190,7 +190,7 @@ final class MasterService implements ClusteredService
         {
             final ApplyResult outcome = engine.apply(timestamp, cluster.logPosition(), buffer, offset, length);
             applied();
-            checkMemory();
+            memoryWatch.onApplied(engine.settings());
             if (operatorReplies.reply(session, outcome, buffer, offset, length))
             {
                 return;
@@ -222,7 +222,9 @@ final class MasterService implements ClusteredService
             applied();
             status.onTick(timestamp, appliedPosition);
             clockWatch.onTick(timestamp);
-            settingsPublisher.onTick(SystemEpochClock.INSTANCE.time() - timestamp, engine.settings());
+            final long ageMs = SystemEpochClock.INSTANCE.time() - timestamp;
+            settingsPublisher.onTick(ageMs, engine.settings());
+            memoryWatch.onTick(ageMs, engine.settings());
             // Published at every tick, besides once a cycle, so that replicas are compared at equal positions.
             witnessChannel.publish(appliedPosition, appliedDigest);
             scheduleTick(timestamp);
@@ -340,17 +342,6 @@ final class MasterService implements ClusteredService
         appliedPosition = cluster.logPosition();
         appliedDigest = engine.digest();
         witness.applied(appliedPosition, appliedDigest);
-    }
-
-    /** Stops a replica that lacks the memory for the tables of the feature level, before these tables fill. */
-    private void checkMemory()
-    {
-        final int level = engine.settings().level().inForce();
-        if (level != checkedLevel)
-        {
-            checkedLevel = level;
-            settings.memory.require(settings.engine, level);
-        }
     }
 
     private void onDuplicate(final DirectBuffer buffer, final int offset)

@@ -23,8 +23,6 @@ import java.nio.file.Path;
 /** The settings of one replica. They are read and checked once, at startup. */
 public final class MasterSettings
 {
-    private static final int HEAP_MB_OF_PROCESS = 64;
-
     final NodeSettings node;
     final MasterMembers members;
     final Member member;
@@ -157,15 +155,10 @@ public final class MasterSettings
         return isChecksumOn ? Checksums.crc32c() : null;
     }
 
-    /** The feature level is not known before the log is read, so {@link MasterService} checks higher levels. */
+    /** The feature level is not known before the log is read, so {@link MemoryWatch} checks higher levels. */
     private void checkMemory(final Settings settings)
     {
         memory.shortage(engine, FeatureLevel.FIRST).ifPresent((sentence) -> settings.require(false, sentence));
-        final long heapNeededMb = (engine.outboxBytesOfAllMax() >> 20) + HEAP_MB_OF_PROCESS;
-        final long heapMb = Runtime.getRuntime().maxMemory() >> 20;
-        settings.require(heapNeededMb <= heapMb, "master.nodesMax outboxes of master.outboxMax may take " +
-            heapNeededMb + " MiB of the heap, and the JVM gives " + heapMb + "; start it with -Xmx" +
-            (heapNeededMb + HEAP_MB_OF_PROCESS) + "m, or lower them");
     }
 
     File archiveDir()

@@ -41,7 +41,7 @@ final class StatusReport
         this.engine = engine;
         this.witness = witness;
         this.counters = counters;
-        metrics = new EngineMetrics(engine, counters.all);
+        metrics = new EngineMetrics(engine, counters.all, counters.tables);
     }
 
     void onTerm(final long leadershipTermId, final int leaderMemberId)

@@ -1,6 +1,7 @@
 package io.muster.admin.monitor;
 
 import io.muster.console.local.ProcessKind;
+import io.muster.console.report.FillingTable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +44,10 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
                     "New players cannot play. Start a " + kind + " node, or cancel its drain."));
             }
         }
+        cluster.leader().ifPresent((leader) -> FillingTable.ofStatus(leader.status()).forEach((it) -> alerts.add(
+            new ClusterAlert("", it.records() >= it.limit(),
+                "The table " + it.table() + (it.records() >= it.limit() ? " is full" : " is filling up"),
+                it.advice()))));
         alerts.addAll(StoreAlerts.of(cluster));
         alerts.addAll(StandbyAlerts.of(cluster));
         cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));

@@ -132,6 +132,17 @@ class MonitorTest
     }
 
     @Test
+    void shouldRaiseAnAlertForEachTableThatFills()
+    {
+        final ClusterReading reading = atLevel(5);
+        ((ObjectNode)reading.newest().status()).put("tables_filling", "guilds 800 1000 master.guildsMax,areas 512 512");
+
+        assertEquals(List.of("The table areas is full", "The table guilds is filling up"), alerts(reading));
+        assertEquals("It has 800 of 1,000 records. Raise the limit: ./muster settings set master.guildsMax NUMBER",
+            ClusterAlert.of(reading).get(1).advice());
+    }
+
+    @Test
     void shouldRaiseTheAlertsOfTheStore()
     {
         assertEquals(List.of("The store is away", "The database of accounts is away",

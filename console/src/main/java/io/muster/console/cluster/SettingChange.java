@@ -3,6 +3,7 @@ package io.muster.console.cluster;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
@@ -36,7 +37,9 @@ public record SettingChange(String name, String before, String value)
      */
     public String apply(final LocalCluster cluster)
     {
-        final String path = "/settings/change?" + encode(name) + "=" + encode(value);
+        final String query = encode(name) + "=" + encode(value);
+        cluster.nodes(ProcessKind.MASTER).forEach((master) -> requireMemory(cluster, master, query));
+        final String path = "/settings/change?" + query;
         final String reply = cluster.nodes(ProcessKind.MASTER).stream()
             .flatMap((master) -> cluster.command(master, path).stream()).findFirst().orElseThrow(() ->
                 new CodedException(ErrorCode.RESULT_UNKNOWN,
@@ -52,6 +55,17 @@ public record SettingChange(String name, String before, String value)
                 name + " = " + value + " contradicts another setting");
         }
         return before + " -> " + value;
+    }
+
+    /** A master that is down checks the limits when it starts. So a limit can be raised while a master is away. */
+    private static void requireMemory(final LocalCluster cluster, final LocalNode master, final String query)
+    {
+        final String reply = cluster.command(master, "/settings/check?" + query).orElse("");
+        if (reply.startsWith(ErrorCode.SETTINGS_CONTRADICT.code()) || reply.startsWith(ErrorCode.MEMORY_SHORT.code()))
+        {
+            throw ErrorCode.VALUE_REFUSED.exception(
+                reply.substring(reply.indexOf(' ') + 1) + " (" + master.name() + ")");
+        }
     }
 
     private static String encode(final String text)

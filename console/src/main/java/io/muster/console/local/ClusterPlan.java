@@ -61,6 +61,7 @@ public final class ClusterPlan
     private final List<NodeSpec> nodes = new ArrayList<>();
     private final Map<ProcessKind, Map<String, String>> settings = new EnumMap<>(ProcessKind.class);
     private boolean isCapturing;
+    private boolean hasLargeLimits = true;
 
     /**
      * Plans the nodes of the kinds that are {@link ProcessKind#isRequired required} for play.
@@ -312,5 +313,17 @@ public final class ClusterPlan
     Map<String, String> settings(final ProcessKind kind)
     {
         return settings.get(kind);
+    }
+
+    /** Leaves the limits of a new cluster at the defaults of their settings, for masters without JVM flags. */
+    ClusterPlan withSmallLimits()
+    {
+        hasLargeLimits = false;
+        return this;
+    }
+
+    boolean hasLargeLimits()
+    {
+        return hasLargeLimits;
     }
 }

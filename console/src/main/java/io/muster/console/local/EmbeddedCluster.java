@@ -42,6 +42,7 @@ public final class EmbeddedCluster implements AutoCloseable
         final Map<String, String> settings)
     {
         plan = new ClusterPlan(data, data, ports).withAllKinds().games(jar.toAbsolutePath().toString())
+            .withSmallLimits()
             .with(ProcessKind.MATCH, "match.queueDir", NodeConfigWriter.quoted(queues.toAbsolutePath().toString()));
         plan.only(Stream.of(ProcessKind.values()).map((kind) -> spec(kind).name()).toList());
         SMALL.forEach((kind, values) -> values.forEach((name, value) -> plan.with(kind, name, value)));

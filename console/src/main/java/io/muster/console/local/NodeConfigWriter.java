@@ -8,6 +8,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
+import io.muster.node.settings.NewClusterLimits;
 import io.muster.node.thread.ThreadMode;
 
 import java.io.IOException;
@@ -111,12 +112,23 @@ final class NodeConfigWriter
     private String text(final NodeSpec spec)
     {
         final Map<String, String> lines = lines(spec);
+        if (spec.kind() == ProcessKind.MASTER && plan.hasLargeLimits() && !hasLog())
+        {
+            lines.putAll(NewClusterLimits.VALUES);
+        }
         lines.putAll(plan.settings(spec.kind()));
         return "# " + spec.name() + ". To describe the settings: ./muster node " + spec.kind().word() +
             " --config " + spec.config().getFileName() + " --print-settings\n" +
             lines.entrySet().stream()
                 .map((line) -> line.getKey() + " = " + line.getValue() + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** A log has its own limits. Other limits in the file could keep the build that wrote the log from starting. */
+    private boolean hasLog()
+    {
+        return plan.nodes(ProcessKind.MASTER).stream().anyMatch(
+            (master) -> plan.data().resolve(master.name()).resolve("cluster/recording.log").toFile().length() > 0);
     }
 
     private Map<String, String> lines(final NodeSpec spec)

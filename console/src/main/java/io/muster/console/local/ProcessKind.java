@@ -195,7 +195,7 @@ public enum ProcessKind
     /**
      * Returns JVM flags for a node that shares two cores with the others.
      * <ul>
-     * <li>Direct memory of a master: computed from its tables at their default limits.</li>
+     * <li>Direct memory of a master: computed from its tables at the limits of a new cluster.</li>
      * <li>No performance data: writing the file causes pauses, and sampling wakes a thread.</li>
      * <li>Exit on out of memory: a node that continues without one of its threads is worse than a stopped one. A game
      * node stops by itself, after it has named the instance.</li>

@@ -42,6 +42,21 @@ class NodeConfigWriterTest
     }
 
     @Test
+    void shouldWriteTheLargeLimitsOnlyBeforeAMasterHasALog() throws Exception
+    {
+        final Path config = plan.nodes(ProcessKind.MASTER).get(0).config();
+        new NodeConfigWriter(plan.with(ProcessKind.MASTER, "master.mutesMax", "7")).write();
+        assertTrue(Files.readAllLines(config).containsAll(List.of("master.guildsMax = 100000", "master.mutesMax = 7")));
+        assertFalse(new NodeConfigWriter(plan).isFixed("master.guildsMax"));
+
+        final Path cluster = Files.createDirectories(plan.data().resolve("master-2/cluster"));
+        Files.write(cluster.resolve("recording.log"), new byte[64]);
+        new NodeConfigWriter(plan).write();
+
+        assertFalse(Files.readString(config).contains("master.guildsMax"));
+    }
+
+    @Test
     void shouldGiveAllNodesTheKeyOfTheCluster() throws Exception
     {
         new NodeConfigWriter(plan).write();

@@ -105,8 +105,8 @@ class RollingUpgradeIT
         operator.run("roll master-0 --build next" + QUICKLY);
         operator.expectError(4, "M0328 session-1 runs ", finalize);
         operator.run("roll session-1 --build next" + QUICKLY);
-        operator.run("settings set master.usersMax 50000000");
-        final String shortage = operator.expectError(4, ErrorCode.LEVEL_NEEDS_MEMORY.code() + " master-0: ", finalize);
+        final String shortage =
+            operator.expectError(2, ErrorCode.VALUE_REFUSED.code(), "settings set master.usersMax 50000000");
         assertTrue(shortage.contains("-XX:MaxDirectMemorySize="), shortage);
         operator.run("settings set master.usersMax 10000");
         operator.expectError(4, ErrorCode.BACKUP_NEEDED.code(), finalize);

@@ -25,7 +25,7 @@ public final class EngineMetrics
     private final AtomicLong handovers;
     private final AtomicLong otherElections;
 
-    public EngineMetrics(final Engine engine, final Counters counters)
+    public EngineMetrics(final Engine engine, final Counters counters, final TableUse use)
     {
         this.engine = engine;
         handovers = elections(counters, "handover");
@@ -34,7 +34,7 @@ public final class EngineMetrics
         for (int i = 0; i < engine.tables().count(); i++)
         {
             final Table table = engine.tables().get(i);
-            all.addAll(updatesOf(table, counters));
+            all.addAll(updatesOf(table, counters, use));
             if (table.definition().name().equals(Crashes.TABLE))
             {
                 all.add(copy(() -> table.nextId() - 1,
@@ -58,12 +58,15 @@ public final class EngineMetrics
         return counters.sample("muster_master_elections_total", "terms in the log that was applied", "cause", cause);
     }
 
-    private static List<Runnable> updatesOf(final Table table, final Counters counters)
+    private static List<Runnable> updatesOf(final Table table, final Counters counters, final TableUse use)
     {
         final String[] labels = {"table", table.definition().name()};
+        final AtomicLong records = counters.sample("muster_master_records", "records of a table", labels);
+        final AtomicLong limit = counters.sample("muster_master_records_limit", "limit of a table", labels);
+        use.add(table.definition(), records, limit);
         return List.of(
-            copy(table.slab()::count, counters.sample("muster_master_records", "records of a table", labels)),
-            copy(table.slab()::recordsMax, counters.sample("muster_master_records_limit", "limit of a table", labels)),
+            copy(table.slab()::count, records),
+            copy(table.slab()::recordsMax, limit),
             copy(table.slab()::bytes, counters.sample("muster_master_slab_bytes", "memory of records", labels)));
     }
 

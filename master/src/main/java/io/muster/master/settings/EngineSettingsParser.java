@@ -2,6 +2,7 @@ package io.muster.master.settings;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.node.settings.NewClusterLimits;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 
@@ -89,6 +90,12 @@ public final class EngineSettingsParser
     {
         final Path file = replicaDir.resolve("engine.conf");
         return Files.exists(file) ? parse(Settings.of(file, Map.of()), EngineSettings.DEFAULT) : EngineSettings.DEFAULT;
+    }
+
+    /** Returns the limits and times of a new cluster of {@code up} or the packages. */
+    public static EngineSettings ofNewCluster()
+    {
+        return replace(EngineSettings.DEFAULT, NewClusterLimits.VALUES);
     }
 
     private static long ms(final long durationNs)

@@ -21,6 +21,7 @@ import org.agrona.ExpandableArrayBuffer;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -42,15 +43,21 @@ public final class SettingRequests
     private final LogClient log;
     private final Supplier<SettingsInForce> inForce;
     private final ObjIntConsumer<EngineSettings> memory;
+    private final BiPredicate<EngineSettings, EngineSettings> grows;
 
     /**
      * @param log     sends the requests to the leader.
      * @param inForce returns the present settings, or null before the log has any.
      * @param memory  throws a CodedException if this replica lacks the memory for settings at a feature level.
+     * @param grows   true if the second settings may take more memory than the first.
      */
     public SettingRequests(
-        final LogClient log, final Supplier<SettingsInForce> inForce, final ObjIntConsumer<EngineSettings> memory)
+        final LogClient log,
+        final Supplier<SettingsInForce> inForce,
+        final ObjIntConsumer<EngineSettings> memory,
+        final BiPredicate<EngineSettings, EngineSettings> grows)
     {
+        this.grows = grows;
         this.memory = memory;
         this.log = log;
         this.inForce = inForce;
@@ -58,6 +65,17 @@ public final class SettingRequests
 
     /** Changes limits or timeouts. The parameters are names and values as in a settings file. */
     public PageReply change(final PageRequest request)
+    {
+        return change(request, true);
+    }
+
+    /** Checks a request for {@link #change}, above all against the memory of this replica. Changes nothing. */
+    public PageReply check(final PageRequest request)
+    {
+        return change(request, false);
+    }
+
+    private PageReply change(final PageRequest request, final boolean isSent)
     {
         final SettingsInForce present = inForce.get();
         if (present == null)
@@ -82,9 +100,8 @@ public final class SettingRequests
             return PageReply.of(200, ErrorCode.VALUE_REFUSED.code() + " the setting does not exist at feature level " +
                 present.featureLevel() + "; finalize the upgrade first\n");
         }
-        final Optional<PageReply> shortage = IntStream.of(numbers)
-            .anyMatch((it) -> it >= ClusterSettings.endAt(FeatureLevel.FIRST) && after[it] > before[it]) ?
-            shortageOf(changed, present.featureLevel()) : Optional.empty();
+        final Optional<PageReply> shortage =
+            grows.test(present.values(), changed) ? shortageOf(changed, present.featureLevel()) : Optional.empty();
         if (shortage.isPresent())
         {
             return shortage.get();
@@ -98,7 +115,7 @@ public final class SettingRequests
         {
             group.next().value(after[number]).setting(ClusterSetting.get((short)number));
         }
-        return numbers.length == 0 ? PageReply.of(200, RefusalCode.NONE + "\n") :
+        return numbers.length == 0 || !isSent ? PageReply.of(200, RefusalCode.NONE + "\n") :
             send(message, encoder.encodedLength());
     }
 
@@ -155,13 +172,18 @@ public final class SettingRequests
 
     private PageReply send(final DirectBuffer message, final int encodedLength)
     {
+        final RefusalCode reply = exchange(log, message, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
+        return reply == null ?
+            PageReply.of(503, "no reply from the leader; retry, which is harmless\n") : PageReply.of(200, reply + "\n");
+    }
+
+    /** Sends a change of the settings or of the feature level. Returns the leader's reply, or null without one. */
+    static RefusalCode exchange(final LogClient log, final DirectBuffer message, final int messageLength)
+    {
         final AtomicReference<RefusalCode> reply = new AtomicReference<>();
-        log.send(message, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength,
-            (session, timestamp, buffer, offset, length, header) ->
-                reply.compareAndSet(null, codeOf(buffer, offset, length)), () -> reply.get() != null);
-        return reply.get() == null ?
-            PageReply.of(503, "no reply from the leader; retry, which is harmless\n") :
-            PageReply.of(200, reply.get() + "\n");
+        log.send(message, messageLength, (session, timestamp, buffer, offset, length, header) ->
+            reply.compareAndSet(null, codeOf(buffer, offset, length)), () -> reply.get() != null);
+        return reply.get();
     }
 
     /** Returns null for any other message. */

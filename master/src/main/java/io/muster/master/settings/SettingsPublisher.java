@@ -3,6 +3,8 @@ package io.muster.master.settings;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RaiseFeatureLevelEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -15,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -35,6 +38,7 @@ public final class SettingsPublisher
     private final Settings own;
     private final EngineSettings configured;
     private final LogClient log;
+    private final ObjIntConsumer<EngineSettings> memory;
     private final Consumer<String> warnings;
     private Thread sender;
     private long nextTryNs;
@@ -46,14 +50,20 @@ public final class SettingsPublisher
      * @param own        all settings of this process.
      * @param configured limits and times of this replica's settings file.
      * @param log        sends the settings.
+     * @param memory     throws a CodedException if this replica lacks the memory for settings at a feature level.
      * @param warnings   receives an error code and a sentence for the operator.
      */
     public SettingsPublisher(
-        final Settings own, final EngineSettings configured, final LogClient log, final Consumer<String> warnings)
+        final Settings own,
+        final EngineSettings configured,
+        final LogClient log,
+        final ObjIntConsumer<EngineSettings> memory,
+        final Consumer<String> warnings)
     {
         this.own = own;
         this.configured = configured;
         this.log = log;
+        this.memory = memory;
         this.warnings = warnings;
     }
 
@@ -68,6 +78,8 @@ public final class SettingsPublisher
         {
             return 0;
         }
+        // Once the limits are in the log, a corrected file would not lower them.
+        memory.accept(configured, FeatureLevel.NEWEST);
         nextTryNs = nowNs + RETRY_NS;
         sender = new Thread(this::send, "settings-publisher");
         sender.setDaemon(true);
@@ -95,20 +107,36 @@ public final class SettingsPublisher
         }
     }
 
-    /** Sends the settings once. After a failure the next poll tries again. */
+    /**
+     * Sends the settings once. After a failure the next poll tries again.
+     * <p>
+     * An earlier build skips an entry with a setting that it does not know. So the feature level follows in an entry of
+     * its own, which changes nothing here, and stops such a build with a clear error.
+     */
     private void send()
     {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[BUFFER_BYTES]);
-        log.send(message, encode(message), (session, timestamp, buffer, offset, length, header) -> {}, () -> true);
+        final int[] sent = sentSettings();
+        if (SettingRequests.exchange(log, message, encode(message, sent)) == RefusalCode.NONE &&
+            sent[sent.length - 1] >= ClusterSettings.endAt(FeatureLevel.FIRST))
+        {
+            SettingRequests.exchange(log, message, new RaiseFeatureLevelEncoder()
+                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder()).featureLevel(FeatureLevel.NEWEST).limit());
+        }
     }
 
-    private int encode(final UnsafeBuffer message)
+    /** Returns the numbers of the first level's settings, and of later settings that differ from their defaults. */
+    private int[] sentSettings()
+    {
+        final long[] values = configured.values();
+        final long[] defaults = EngineSettings.DEFAULT.values();
+        return IntStream.range(1, values.length)
+            .filter((it) -> it < ClusterSettings.endAt(FeatureLevel.FIRST) || values[it] != defaults[it]).toArray();
+    }
+
+    private int encode(final UnsafeBuffer message, final int[] sent)
     {
         final long[] values = ClusterSettings.valuesOf(configured, clusterId, FeatureLevel.NEWEST);
-        // A build of the first level must be able to read the entry, to stop with a clear error at its level.
-        final long[] defaults = EngineSettings.DEFAULT.values();
-        final int[] sent = IntStream.range(1, values.length)
-            .filter((it) -> it < ClusterSettings.endAt(FeatureLevel.FIRST) || values[it] != defaults[it]).toArray();
         final ChangeSettingsEncoder encoder = new ChangeSettingsEncoder();
         final ChangeSettingsEncoder.SettingsEncoder group =
             encoder.wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())

@@ -26,8 +26,8 @@ class SettingsPublisherTest
         inForce.change(ClusterSettings.valuesOf(EngineSettings.DEFAULT.with(ClusterSetting.USERS_MAX, 7)
             .with(ClusterSetting.GRACE_MS, 20_000), 1, FeatureLevel.FIRST));
         final Settings own = Settings.of(null, given);
-        final SettingsPublisher publisher =
-            new SettingsPublisher(own, EngineSettingsParser.parse(own, EngineSettings.DEFAULT), null, warnings::add);
+        final SettingsPublisher publisher = new SettingsPublisher(
+            own, EngineSettingsParser.parse(own, EngineSettings.DEFAULT), null, null, warnings::add);
         LongStream.of(tickAgesMs).forEach((ageMs) -> publisher.onTick(ageMs, inForce));
     }
 

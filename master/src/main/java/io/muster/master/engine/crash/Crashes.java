@@ -31,6 +31,7 @@ public final class Crashes
     private static final TableDefinition CRASHES =
         new TableDefinition(TABLE, CrashRecordDecoder.TEMPLATE_ID, CrashRecordDecoder.BLOCK_LENGTH)
             .limit(CrashLimits.CRASHES_MAX)
+            .neverWarns()
             .recordBytes(896)
             .firstLevel(FeatureLevel.ROOMS);
     private static final Field ID = CRASHES.id("id", CrashRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);
@@ -57,6 +58,7 @@ public final class Crashes
     private static final TableDefinition TRACES =
         new TableDefinition("traces", TraceLineRecordDecoder.TEMPLATE_ID, TraceLineRecordDecoder.BLOCK_LENGTH)
             .limit(CrashLimits.CRASHES_MAX * CrashLimits.LINES_MAX)
+            .neverWarns()
             .recordBytes(400)
             .firstLevel(CRASHES.firstLevel());
     private static final Field LINE_ID = TRACES.id("id", TraceLineRecordDecoder.recordIdEncodingOffset(), Long.BYTES);

@@ -18,6 +18,7 @@ final class FeedEntries
     private static final TableDefinition FEED =
         new TableDefinition("feed", FeedRecordDecoder.TEMPLATE_ID, FeedRecordDecoder.BLOCK_LENGTH)
             .limit(Feed.RECORDS_MAX)
+            .refusesAtPercent(50)
             .recordBytes(128)
             .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = FEED.id("id", FeedRecordDecoder.recordIdEncodingOffset(), Long.BYTES);

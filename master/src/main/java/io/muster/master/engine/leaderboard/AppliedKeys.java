@@ -19,6 +19,7 @@ final class AppliedKeys
     private static final TableDefinition KEYS = new TableDefinition(
         "score-keys", LeaderboardKeyRecordDecoder.TEMPLATE_ID, LeaderboardKeyRecordDecoder.BLOCK_LENGTH)
         .limit(KEYS_MAX)
+        .neverWarns()
         .recordBytes(48)
         .firstLevel(FeatureLevel.WORLD);
 

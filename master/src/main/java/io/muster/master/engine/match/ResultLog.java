@@ -36,6 +36,7 @@ final class ResultLog
     private static final TableDefinition RESULTS =
         new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID, ResultRecordDecoder.BLOCK_LENGTH)
             .limit(RECORDS_MAX)
+            .neverWarns()
             .recordBytes(72)
             .firstLevel(4);
     private static final Field ID = RESULTS.id("id", ResultRecordDecoder.resultSeqEncodingOffset(), Long.BYTES);

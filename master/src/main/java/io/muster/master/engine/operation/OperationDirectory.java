@@ -36,6 +36,7 @@ public final class OperationDirectory
     static final TableDefinition OPERATIONS =
         new TableDefinition("operations", OperationRecordDecoder.TEMPLATE_ID, OperationRecordDecoder.BLOCK_LENGTH)
             .limit(OPERATIONS_MAX)
+            .neverWarns()
             .recordBytes(848)
             .firstLevel(4);
     static final Field ID =

@@ -19,6 +19,7 @@ public final class ClusterSettings
     private static final TableDefinition SETTINGS =
         new TableDefinition("settings", SettingRecordDecoder.TEMPLATE_ID, SettingRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.values().length)
+            .neverWarns()
             .recordBytes(32)
             .firstLevel(4);
     private static final Field ID = SETTINGS.id("id", SettingRecordDecoder.settingEncodingOffset(), Long.BYTES);

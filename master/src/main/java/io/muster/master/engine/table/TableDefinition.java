@@ -21,6 +21,9 @@ import java.util.List;
  */
 public final class TableDefinition
 {
+    /** Operators are warned of a table from this part of its limit on. */
+    public static final int WARNING_PERCENT = 80;
+
     private final String name;
     private final long keyword;
     private final int templateId;
@@ -30,6 +33,7 @@ public final class TableDefinition
     private ClusterSetting limit;
     private int recordsMin;
     private int factor = 1;
+    private int warningPercent = WARNING_PERCENT;
     private int recordBytes;
     private int firstLevel;
     private int laterRecordBytes;
@@ -74,6 +78,20 @@ public final class TableDefinition
     public TableDefinition times(final int recordsPerUnit)
     {
         factor = recordsPerUnit;
+        return this;
+    }
+
+    /** Declares that a full table is normal, as for a history whose newest record replaces its oldest. */
+    public TableDefinition neverWarns()
+    {
+        warningPercent = 0;
+        return this;
+    }
+
+    /** Declares that requests are refused from a part of the limit on, so that operators are warned before that. */
+    public TableDefinition refusesAtPercent(final int percent)
+    {
+        warningPercent = WARNING_PERCENT * percent / 100;
         return this;
     }
 
@@ -222,6 +240,18 @@ public final class TableDefinition
     public int recordsMax(final long[] settings)
     {
         return limit == null ? recordsMin : Math.max(recordsMin, Math.toIntExact(factor * settings[limit.value()]));
+    }
+
+    /** Returns the setting that limits the records, or null if the limit is fixed. */
+    public ClusterSetting limitSetting()
+    {
+        return limit;
+    }
+
+    /** Returns the part of the limit from which operators are warned; 0 for never, as for a table of one record. */
+    public int warningPercent()
+    {
+        return limit == null && recordsMin == 1 ? 0 : warningPercent;
     }
 
     /** Returns the most memory of a record at any feature level, in bytes. */
