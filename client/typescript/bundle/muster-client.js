@@ -38,69 +38,70 @@ INSTANCE_MATCHED",125:"USER_DETACHED",130:"STORE_AWAY",131:"STORE_BEHIND",132:"S
 TORE_REJECTED",134:"NO_WORLD_NODE",135:"SAVE_PENDING",136:"SEAT_FENCED",137:"VERSION_CONFLICT",138:"\
 BALANCE_TOO_LOW",139:"BALANCE_TOO_HIGH",140:"DOCUMENT_TOO_LARGE",141:"DOCUMENT_UNKNOWN",142:"COLLECT\
 ION_UNKNOWN",143:"COLLECTION_READ_ONLY",144:"OWNER_FOREIGN",145:"OWNER_FULL",146:"OWNER_DELETED",147:"\
-WRITE_DIVERGED",148:"WRITE_MALFORMED",149:"COLLECTIONS_FULL",160:"ACCOUNT_REQUIRED",161:"ACCOUNTS_AW\
-AY",162:"ACCOUNT_UNKNOWN",163:"ACCOUNT_BANNED",164:"CREDENTIAL_WRONG",165:"CREDENTIAL_MALFORMED",166:"\
-CREDENTIAL_TAKEN",167:"CREDENTIAL_LAST",168:"PASSWORD_WEAK",169:"TOKEN_EXPIRED",170:"TOKEN_FOREIGN",
-171:"ISSUER_AWAY",172:"AUTH_BUSY",173:"GUESSES_TOO_MANY",174:"ACCOUNT_LOGGED_OUT",175:"CREDENTIAL_PR\
-ESENT",176:"CREDENTIALS_TOO_MANY",177:"ACCOUNTS_TOO_MANY",178:"PASSWORD_NONE",185:"CALLS_TOO_MANY",186:"\
-CALL_TIMED_OUT",200:"GAME_FAILED",201:"INSTANCE_CLOSED",202:"KICKED",203:"INSTANCE_LOCKED",204:"CODE\
-_UNKNOWN",205:"CODES_TOO_MANY",206:"SPECTATORS_FULL",207:"SPECTATING",208:"WATCHES_TOO_MANY",209:"TL\
-S_MISMATCH",210:"CERTIFICATE_UNTRUSTED",220:"NOT_IN_PARTY",221:"ALREADY_IN_PARTY",222:"NOT_PARTY_LEA\
-DER",223:"PARTY_FULL",224:"PARTIES_FULL",225:"PARTY_MEMBER_UNKNOWN",226:"PARTY_INVITATION_UNKNOWN",227:"\
-PARTY_INVITATIONS_FULL",228:"PARTY_MEMBER_BUSY",229:"PARTY_NOT_READY",230:"PARTY_TOO_LARGE",231:"PAR\
-TY_CHANGED",232:"NO_ROOM_FOUND",240:"GUILD_UNKNOWN",241:"GUILD_NAME_TAKEN",242:"GUILDS_FULL",243:"GU\
-ILD_FULL",244:"GUILD_REQUIRED",245:"GUILD_JOINED_ALREADY",246:"GUILD_MEMBER_UNKNOWN",247:"GUILD_PERM\
-ISSION_MISSING",248:"GUILD_RANK_TOO_LOW",249:"GUILD_RANK_UNKNOWN",250:"GUILD_RANK_IN_USE",251:"GUILD\
-_OFFER_UNKNOWN",252:"GUILD_OFFER_PENDING",253:"GUILD_OFFERS_FULL",254:"GUILD_CLOSED",255:"GUILD_TEXT\
-_MALFORMED",270:"FRIENDS_FULL",271:"FRIEND_REQUESTS_FULL",272:"OTHER_FRIENDS_FULL",273:"FRIEND_REQUE\
-ST_UNKNOWN",274:"FRIEND_IS_SELF",275:"FRIEND_BLOCKED",276:"BLOCKS_FULL",277:"STATUSES_FULL",290:"CHA\
-T_NOT_MEMBER",291:"CHAT_READ_ONLY",292:"CHAT_CHANNELS_TOO_MANY",293:"CHAT_TEXT_TOO_LONG",294:"CHAT_T\
-EXT_MALFORMED",295:"CHAT_TOO_FAST",296:"CHAT_REPEATED",297:"CHAT_STRANGERS_TOO_MANY",298:"CHAT_MESSA\
-GE_UNKNOWN",310:"LEADERBOARD_UNKNOWN",311:"LEADERBOARDS_FULL",312:"LEADERBOARD_CONFLICT",313:"LEADER\
-BOARD_BUSY",314:"SCORES_FULL",315:"SCORE_OUT_OF_RANGE",316:"SCORE_UNKNOWN",317:"SEASON_UNKNOWN",318:"\
-SEASON_CLOSED",319:"SCORE_CURSOR_INVALID",330:"FEED_FULL",350:"MUTED",440:"GUILD_MEMBER_BANNED",351:"\
-MUTES_FULL",352:"MUTES_TOO_MANY",353:"MUTE_ENDED",354:"REPORTS_FULL",355:"REPORTS_TOO_MANY",356:"REP\
-ORT_UNKNOWN",370:"INSTANCE_UNAVAILABLE",371:"NO_OTHER_NODE",372:"STANDBY_SILENT",373:"STANDBY_DIVERG\
-ED",374:"SNAPSHOT_MISSING",375:"SNAPSHOT_TOO_LARGE",376:"GAME_VERSION_MISSING",377:"ALREADY_THERE",378:"\
-OUTCOME_LOST",380:"AREA_UNKNOWN",381:"AREA_FULL",382:"AREAS_FULL",383:"TRANSFER_DECLINED",384:"TRANS\
-FERS_FULL"},mt={1:"LEFT",2:"INSTANCE_ENDED",3:"GAME_NODE_LOST",4:"REMOVED_BY_GAME",5:"USER_GONE",6:"\
-GAME_FAILED",7:"CLOSED_BY_OPERATOR",8:"NODE_DRAINED",9:"OUTPUTS_OVERRUN",10:"ABANDONED",11:"TRANSFER\
-RED"},lt={1:"SENT",2:"WAITING_FOR_PARTY",3:"WAITING",4:"PROPOSED",5:"PLACING",6:"REFUSED"},ht={1:"NU\
-MBER",2:"STRING",3:"STRING_LIST",4:"STRING_NUMBER_MAP",5:"LATENCIES",6:"BLOCKED_PLAYERS",7:"PACKED_S\
-TRING_LIST"},W={CheckIn:[1,[4,[["sdkVersion",0,4,"int"]],[],[]]],SessionNodes:[2,[0,[],[["nodes",65534,
-[12,[["nodeId",0,4,"int"],["tcpPort",4,4,"int"],["webSocketPort",8,4,"int"]],[],[["host",65534,1]]]],
-["webSocketUrls",65534,[4,[["nodeId",0,4,"int"]],[],[["url",65534,1]]]]],[]]],Login:[3,[8,[["clientI\
-d",0,8,"id"]],[],[["name",256,1]]]],Resume:[4,[8,[["eventSeq",0,8,"int"]],[],[["key",65534,0]]]],Welcome:[
-5,[63,[["userId",0,8,"id"],["keyExpiresMs",8,8,"int"],["requestSeq",16,8,"int"],["eventSeq",24,8,"in\
-t"],["instanceId",32,8,"id"],["heartbeatMs",40,4,"int"],["gameType",44,16,"chars"],["seat",60,1,"uin\
-t"],["seatsMax",61,1,"uint"],["resumed",62,1,"bool"]],[],[["key",65534,0]]]],Refused:[6,[26,[["reque\
-stSeq",0,8,"int"],["queryId",8,8,"int"],["eventSeq",16,8,"int"],["code",24,2,N]],[],[["sentence",65534,
-1]]]],Closing:[7,[2,[["code",0,2,N]],[],[["sentence",65534,1]]]],Logout:[8,[16,[["clientNs",0,8,"int"],
-["inputSeq",8,8,"int"]],[],[]]],PlayerHeartbeat:[9,[8,[["clientNs",0,8,"int"]],[],[]]],SessionHeartbeat:[
-10,[16,[["clientNs",0,8,"int"],["serverMs",8,8,"int"]],[],[]]],Create:[11,[25,[["requestSeq",0,8,"in\
-t"],["gameType",8,16,"chars"],["seatsMax",24,1,"uint"]],[["attributes",8,[17,[["name",0,8,"word"],["\
-value",8,8,"id"],["kind",16,1,be]],[],[]]]],[["parameters",512,0],["joinData",256,0]]]],Join:[12,[16,
-[["requestSeq",0,8,"int"],["instanceId",8,8,"id"]],[],[["joinData",256,0]]]],Leave:[13,[24,[["reques\
-tSeq",0,8,"int"],["instanceId",8,8,"id"],["inputSeq",16,8,"int"]],[],[]]],Find:[14,[25,[["queryId",0,
-8,"int"],["gameType",8,16,"chars"],["instancesMax",24,1,"uint"]],[["conditions",6,[25,[["field",0,8,
-"word"],["low",8,8,"id"],["high",16,8,"id"],["test",24,1,F]],[],[]]]],[]]],Found:[15,[16,[["queryId",
-0,8,"int"],["position",8,8,"int"]],[["instances",65534,[10,[["instanceId",0,8,"id"],["seatsTaken",8,
-1,"uint"],["seatsMax",9,1,"uint"]],[],[]]]],[]]],DescribeUser:[16,[8,[["queryId",0,8,"int"]],[],[]]],
-UserDescribed:[17,[49,[["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["requestSe\
-q",24,8,"int"],["eventSeq",32,8,"int"],["instanceId",40,8,"id"],["seat",48,1,"uint"]],[],[]]],SeatGranted:[
-18,[50,[["requestSeq",0,8,"int"],["eventSeq",8,8,"int"],["instanceId",16,8,"id"],["gameType",24,16,"\
-chars"],["seat",40,1,"uint"],["seatsMax",41,1,"uint"],["code",42,8,"word"]],[],[]]],SeatClosed:[19,[
-25,[["requestSeq",0,8,"int"],["eventSeq",8,8,"int"],["instanceId",16,8,"id"],["reason",24,1,mt]],[],
-[["text",160,1]]]],Input:[21,[40,[["instanceId",0,8,"id"],["inputSeq",8,8,"int"],["ackedOutputSeq",16,
-8,"int"],["ackedStateSeq",24,8,"int"],["eventSeq",32,8,"int"]],[],[["payload",4096,0]]]],Output:[22,
-[32,[["instanceId",0,8,"id"],["outputSeq",8,8,"int"],["ackedInputSeq",16,8,"int"],["tick",24,8,"int"]],
-[],[["payload",4096,0]]]],OutputAck:[23,[32,[["instanceId",0,8,"id"],["outputSeq",8,8,"int"],["acked\
-StateSeq",16,8,"int"],["eventSeq",24,8,"int"]],[],[]]],Attached:[24,[40,[["instanceId",0,8,"id"],["a\
-ckedInputSeq",8,8,"int"],["ackedOutputSeq",16,8,"int"],["ackedStateSeq",24,8,"int"],["code",32,8,"wo\
-rd"]],[],[]]],EventAck:[25,[8,[["eventSeq",0,8,"int"]],[],[]]],State:[26,[41,[["instanceId",0,8,"id"],
-["stateSeq",8,8,"int"],["previousStateSeq",16,8,"int"],["ackedInputSeq",24,8,"int"],["tick",32,8,"in\
-t"],["key",40,1,"uint"]],[],[["payload",4096,0]]]],Resync:[27,[16,[["eventSeq",0,8,"int"],["requestS\
-eq",8,8,"int"]],[],[]]],MoveToNode:[59,[8,[["nodeId",0,4,"int"],["delayMs",4,4,"int"]],[],[]]],SubmitTicket:[
+WRITE_DIVERGED",148:"WRITE_MALFORMED",149:"COLLECTIONS_FULL",430:"ASSET_NOT_TRADABLE",431:"ASSETS_IN\
+_PLAY",432:"ASSETS_FULL",160:"ACCOUNT_REQUIRED",161:"ACCOUNTS_AWAY",162:"ACCOUNT_UNKNOWN",163:"ACCOU\
+NT_BANNED",164:"CREDENTIAL_WRONG",165:"CREDENTIAL_MALFORMED",166:"CREDENTIAL_TAKEN",167:"CREDENTIAL_\
+LAST",168:"PASSWORD_WEAK",169:"TOKEN_EXPIRED",170:"TOKEN_FOREIGN",171:"ISSUER_AWAY",172:"AUTH_BUSY",
+173:"GUESSES_TOO_MANY",174:"ACCOUNT_LOGGED_OUT",175:"CREDENTIAL_PRESENT",176:"CREDENTIALS_TOO_MANY",
+177:"ACCOUNTS_TOO_MANY",178:"PASSWORD_NONE",185:"CALLS_TOO_MANY",186:"CALL_TIMED_OUT",200:"GAME_FAIL\
+ED",201:"INSTANCE_CLOSED",202:"KICKED",203:"INSTANCE_LOCKED",204:"CODE_UNKNOWN",205:"CODES_TOO_MANY",
+206:"SPECTATORS_FULL",207:"SPECTATING",208:"WATCHES_TOO_MANY",209:"TLS_MISMATCH",210:"CERTIFICATE_UN\
+TRUSTED",220:"NOT_IN_PARTY",221:"ALREADY_IN_PARTY",222:"NOT_PARTY_LEADER",223:"PARTY_FULL",224:"PART\
+IES_FULL",225:"PARTY_MEMBER_UNKNOWN",226:"PARTY_INVITATION_UNKNOWN",227:"PARTY_INVITATIONS_FULL",228:"\
+PARTY_MEMBER_BUSY",229:"PARTY_NOT_READY",230:"PARTY_TOO_LARGE",231:"PARTY_CHANGED",232:"NO_ROOM_FOUN\
+D",240:"GUILD_UNKNOWN",241:"GUILD_NAME_TAKEN",242:"GUILDS_FULL",243:"GUILD_FULL",244:"GUILD_REQUIRED",
+245:"GUILD_JOINED_ALREADY",246:"GUILD_MEMBER_UNKNOWN",247:"GUILD_PERMISSION_MISSING",248:"GUILD_RANK\
+_TOO_LOW",249:"GUILD_RANK_UNKNOWN",250:"GUILD_RANK_IN_USE",251:"GUILD_OFFER_UNKNOWN",252:"GUILD_OFFE\
+R_PENDING",253:"GUILD_OFFERS_FULL",254:"GUILD_CLOSED",255:"GUILD_TEXT_MALFORMED",270:"FRIENDS_FULL",
+271:"FRIEND_REQUESTS_FULL",272:"OTHER_FRIENDS_FULL",273:"FRIEND_REQUEST_UNKNOWN",274:"FRIEND_IS_SELF",
+275:"FRIEND_BLOCKED",276:"BLOCKS_FULL",277:"STATUSES_FULL",290:"CHAT_NOT_MEMBER",291:"CHAT_READ_ONLY",
+292:"CHAT_CHANNELS_TOO_MANY",293:"CHAT_TEXT_TOO_LONG",294:"CHAT_TEXT_MALFORMED",295:"CHAT_TOO_FAST",
+296:"CHAT_REPEATED",297:"CHAT_STRANGERS_TOO_MANY",298:"CHAT_MESSAGE_UNKNOWN",310:"LEADERBOARD_UNKNOW\
+N",311:"LEADERBOARDS_FULL",312:"LEADERBOARD_CONFLICT",313:"LEADERBOARD_BUSY",314:"SCORES_FULL",315:"\
+SCORE_OUT_OF_RANGE",316:"SCORE_UNKNOWN",317:"SEASON_UNKNOWN",318:"SEASON_CLOSED",319:"SCORE_CURSOR_I\
+NVALID",330:"FEED_FULL",350:"MUTED",440:"GUILD_MEMBER_BANNED",351:"MUTES_FULL",352:"MUTES_TOO_MANY",
+353:"MUTE_ENDED",354:"REPORTS_FULL",355:"REPORTS_TOO_MANY",356:"REPORT_UNKNOWN",370:"INSTANCE_UNAVAI\
+LABLE",371:"NO_OTHER_NODE",372:"STANDBY_SILENT",373:"STANDBY_DIVERGED",374:"SNAPSHOT_MISSING",375:"S\
+NAPSHOT_TOO_LARGE",376:"GAME_VERSION_MISSING",377:"ALREADY_THERE",378:"OUTCOME_LOST",380:"AREA_UNKNO\
+WN",381:"AREA_FULL",382:"AREAS_FULL",383:"TRANSFER_DECLINED",384:"TRANSFERS_FULL"},mt={1:"LEFT",2:"I\
+NSTANCE_ENDED",3:"GAME_NODE_LOST",4:"REMOVED_BY_GAME",5:"USER_GONE",6:"GAME_FAILED",7:"CLOSED_BY_OPE\
+RATOR",8:"NODE_DRAINED",9:"OUTPUTS_OVERRUN",10:"ABANDONED",11:"TRANSFERRED"},lt={1:"SENT",2:"WAITING\
+_FOR_PARTY",3:"WAITING",4:"PROPOSED",5:"PLACING",6:"REFUSED"},ht={1:"NUMBER",2:"STRING",3:"STRING_LI\
+ST",4:"STRING_NUMBER_MAP",5:"LATENCIES",6:"BLOCKED_PLAYERS",7:"PACKED_STRING_LIST"},W={CheckIn:[1,[4,
+[["sdkVersion",0,4,"int"]],[],[]]],SessionNodes:[2,[0,[],[["nodes",65534,[12,[["nodeId",0,4,"int"],[
+"tcpPort",4,4,"int"],["webSocketPort",8,4,"int"]],[],[["host",65534,1]]]],["webSocketUrls",65534,[4,
+[["nodeId",0,4,"int"]],[],[["url",65534,1]]]]],[]]],Login:[3,[8,[["clientId",0,8,"id"]],[],[["name",
+256,1]]]],Resume:[4,[8,[["eventSeq",0,8,"int"]],[],[["key",65534,0]]]],Welcome:[5,[63,[["userId",0,8,
+"id"],["keyExpiresMs",8,8,"int"],["requestSeq",16,8,"int"],["eventSeq",24,8,"int"],["instanceId",32,
+8,"id"],["heartbeatMs",40,4,"int"],["gameType",44,16,"chars"],["seat",60,1,"uint"],["seatsMax",61,1,
+"uint"],["resumed",62,1,"bool"]],[],[["key",65534,0]]]],Refused:[6,[26,[["requestSeq",0,8,"int"],["q\
+ueryId",8,8,"int"],["eventSeq",16,8,"int"],["code",24,2,N]],[],[["sentence",65534,1]]]],Closing:[7,[
+2,[["code",0,2,N]],[],[["sentence",65534,1]]]],Logout:[8,[16,[["clientNs",0,8,"int"],["inputSeq",8,8,
+"int"]],[],[]]],PlayerHeartbeat:[9,[8,[["clientNs",0,8,"int"]],[],[]]],SessionHeartbeat:[10,[16,[["c\
+lientNs",0,8,"int"],["serverMs",8,8,"int"]],[],[]]],Create:[11,[25,[["requestSeq",0,8,"int"],["gameT\
+ype",8,16,"chars"],["seatsMax",24,1,"uint"]],[["attributes",8,[17,[["name",0,8,"word"],["value",8,8,
+"id"],["kind",16,1,be]],[],[]]]],[["parameters",512,0],["joinData",256,0]]]],Join:[12,[16,[["request\
+Seq",0,8,"int"],["instanceId",8,8,"id"]],[],[["joinData",256,0]]]],Leave:[13,[24,[["requestSeq",0,8,
+"int"],["instanceId",8,8,"id"],["inputSeq",16,8,"int"]],[],[]]],Find:[14,[25,[["queryId",0,8,"int"],
+["gameType",8,16,"chars"],["instancesMax",24,1,"uint"]],[["conditions",6,[25,[["field",0,8,"word"],[
+"low",8,8,"id"],["high",16,8,"id"],["test",24,1,F]],[],[]]]],[]]],Found:[15,[16,[["queryId",0,8,"int"],
+["position",8,8,"int"]],[["instances",65534,[10,[["instanceId",0,8,"id"],["seatsTaken",8,1,"uint"],[
+"seatsMax",9,1,"uint"]],[],[]]]],[]]],DescribeUser:[16,[8,[["queryId",0,8,"int"]],[],[]]],UserDescribed:[
+17,[49,[["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["requestSeq",24,8,"int"],
+["eventSeq",32,8,"int"],["instanceId",40,8,"id"],["seat",48,1,"uint"]],[],[]]],SeatGranted:[18,[50,[
+["requestSeq",0,8,"int"],["eventSeq",8,8,"int"],["instanceId",16,8,"id"],["gameType",24,16,"chars"],
+["seat",40,1,"uint"],["seatsMax",41,1,"uint"],["code",42,8,"word"]],[],[]]],SeatClosed:[19,[25,[["re\
+questSeq",0,8,"int"],["eventSeq",8,8,"int"],["instanceId",16,8,"id"],["reason",24,1,mt]],[],[["text",
+160,1]]]],Input:[21,[40,[["instanceId",0,8,"id"],["inputSeq",8,8,"int"],["ackedOutputSeq",16,8,"int"],
+["ackedStateSeq",24,8,"int"],["eventSeq",32,8,"int"]],[],[["payload",4096,0]]]],Output:[22,[32,[["in\
+stanceId",0,8,"id"],["outputSeq",8,8,"int"],["ackedInputSeq",16,8,"int"],["tick",24,8,"int"]],[],[["\
+payload",4096,0]]]],OutputAck:[23,[32,[["instanceId",0,8,"id"],["outputSeq",8,8,"int"],["ackedStateS\
+eq",16,8,"int"],["eventSeq",24,8,"int"]],[],[]]],Attached:[24,[40,[["instanceId",0,8,"id"],["ackedIn\
+putSeq",8,8,"int"],["ackedOutputSeq",16,8,"int"],["ackedStateSeq",24,8,"int"],["code",32,8,"word"]],
+[],[]]],EventAck:[25,[8,[["eventSeq",0,8,"int"]],[],[]]],State:[26,[41,[["instanceId",0,8,"id"],["st\
+ateSeq",8,8,"int"],["previousStateSeq",16,8,"int"],["ackedInputSeq",24,8,"int"],["tick",32,8,"int"],
+["key",40,1,"uint"]],[],[["payload",4096,0]]]],Resync:[27,[16,[["eventSeq",0,8,"int"],["requestSeq",
+8,8,"int"]],[],[]]],MoveToNode:[59,[8,[["nodeId",0,4,"int"],["delayMs",4,4,"int"]],[],[]]],SubmitTicket:[
 210,[32,[["ticketId",0,8,"id"],["eventSeq",8,8,"int"],["createdMs",16,8,"int"],["proof",24,8,"id"]],
 [["queues",4,[8,[["queue",0,8,"word"]],[],[]]],["party",16,[8,[["userId",0,8,"id"]],[],[]]]],[["attr\
 ibutes",896,0]]]],TicketAttributes:[211,[0,[],[["attributes",32,[1,[["kind",0,1,ht]],[["values",65534,
@@ -186,73 +187,74 @@ guildId",8,8,"id"],["accountId",16,8,"id"],["action",24,1,D],["rank",25,1,"uint"
 entSeq",8,8,"int"],["guildId",16,8,"id"],["revision",24,8,"int"]],[],[]]],GuildOfferChanged:[536,[25,
 [["eventSeq",0,8,"int"],["guildId",8,8,"id"],["actorId",16,8,"id"],["action",24,1,D]],[],[["guildNam\
 e",32,1]]]],GuildTransferEnded:[537,[26,[["eventSeq",0,8,"int"],["guildId",8,8,"id"],["revision",16,
-8,"int"],["code",24,2,N]],[],[]]],GuildChanged:[539,[60,[["guildId",0,8,"id"],["revision",8,8,"int"],
+8,"int"],["code",24,2,N]],[],[]]],GuildChanged:[539,[62,[["guildId",0,8,"id"],["revision",8,8,"int"],
 ["timeMs",16,8,"int"],["position",24,8,"int"],["actorId",32,8,"id"],["accountId",40,8,"id"],["amount",
-48,8,"int"],["permissions",56,2,"uint"],["action",58,1,D],["rank",59,1,"uint"]],[],[["text",128,1]]]],
-GuildStatesChanged:[540,[8,[["guildId",0,8,"id"]],[["members",65534,[9,[["accountId",0,8,"id"],["sta\
-te",8,1,Fe]],[],[]]]],[]]],GuildMembership:[542,[11,[["guildId",0,8,"id"],["permissions",8,2,"uint"],
-["rank",10,1,"uint"]],[],[]]],FindGuilds:[543,[45,[["queryId",0,8,"int"],["position",8,8,"int"],["us\
-erId",16,8,"id"],["nodeId",24,4,"int"],["afterKey",28,8,"id"],["afterGuildId",36,8,"id"],["guildsMax",
-44,1,"uint"]],[],[["prefix",32,1]]]],GuildsFound:[544,[32,[["queryId",0,8,"int"],["position",8,8,"in\
-t"],["afterKey",16,8,"id"],["afterGuildId",24,8,"id"]],[["guilds",65534,[27,[["guildId",0,8,"id"],["\
-leaderId",8,8,"id"],["createdMs",16,8,"int"],["memberCount",24,2,"uint"],["admission",26,1,K]],[],[[
-"name",32,1],["description",128,1]]]]],[]]],FindGuildRoster:[545,[53,[["queryId",0,8,"int"],["positi\
-on",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["guildId",28,8,"id"],["accountId",36,8,"i\
-d"],["afterNumber",44,8,"int"],["membersMax",52,1,"uint"]],[],[]]],GuildRosterFound:[546,[59,[["quer\
-yId",0,8,"int"],["position",8,8,"int"],["guildId",16,8,"id"],["leaderId",24,8,"id"],["createdMs",32,
-8,"int"],["revision",40,8,"int"],["afterNumber",48,8,"int"],["memberCount",56,2,"uint"],["admission",
-58,1,K]],[["ranks",65534,[2,[["permissions",0,2,"uint"]],[],[["name",32,1]]]],["members",65534,[26,[
-["accountId",0,8,"id"],["joinedMs",8,8,"int"],["seenMs",16,8,"int"],["rank",24,1,"uint"],["state",25,
-1,Fe]],[],[]]]],[["name",32,1],["description",128,1]]]],FindGuildOffers:[547,[37,[["queryId",0,8,"in\
-t"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["guildId",28,8,"id"],["kind",
-36,1,D]],[],[]]],GuildOffersFound:[548,[16,[["queryId",0,8,"int"],["position",8,8,"int"]],[["offers",
-65534,[32,[["guildId",0,8,"id"],["accountId",8,8,"id"],["senderId",16,8,"id"],["expiresMs",24,8,"int"]],
-[],[]]]],[]]],ReadGuildDocument:[549,[17,[["callId",0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,
-"id"]],[],[["name",48,1]]]],ListGuildDocuments:[550,[17,[["callId",0,8,"int"],["attempt",8,1,"uint"],
-["guildId",9,8,"id"]],[],[["afterName",48,1]]]],ReadGuildBalances:[551,[17,[["callId",0,8,"int"],["a\
-ttempt",8,1,"uint"],["guildId",9,8,"id"]],[],[]]],WriteGuildDocument:[552,[42,[["callId",0,8,"int"],
-["attempt",8,1,"uint"],["guildId",9,8,"id"],["writer",17,8,"id"],["number",25,8,"int"],["expectedVer\
-sion",33,8,"int"],["isDeleted",41,1,"bool"]],[],[["name",48,1],["contents",4096,0]]]],ReadGuildAudit:[
-553,[25,[["callId",0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,"id"],["beforeNumber",17,8,"int"]],
-[],[]]],GuildAuditRead:[554,[16,[["callId",0,8,"int"],["beforeNumber",8,8,"int"]],[["entries",65534,
-[8,[["storedMs",0,8,"int"]],[],[["change",65534,0]]]]],[]]],ChangeFriend:[580,[34,[["callId",0,8,"in\
-t"],["attempt",8,1,"uint"],["writer",9,8,"id"],["number",17,8,"int"],["accountId",25,8,"id"],["actio\
-n",33,1,rt]],[],[]]],ListFriends:[581,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[]]],FriendsListed:[
-582,[8,[["callId",0,8,"int"]],[["relations",65534,[9,[["accountId",0,8,"id"],["relation",8,1,ot]],[],
-[]]]],[]]],PresenceChanged:[583,[33,[["accountId",0,8,"id"],["instanceId",8,8,"id"],["gameType",16,16,
-"chars"],["state",32,1,Ke]],[],[]]],SetStatus:[584,[9,[["requestSeq",0,8,"int"],["status",8,1,Ke]],[],
-[]]],StatusSet:[585,[16,[["requestSeq",0,8,"int"],["eventSeq",8,8,"int"]],[],[]]],FollowChat:[610,[18,
-[["callId",0,8,"int"],["attempt",8,1,"uint"],["key",9,8,"id"],["kind",17,1,G]],[],[["name",256,1]]]],
-UnfollowChat:[611,[17,[["callId",0,8,"int"],["attempt",8,1,"uint"],["channelId",9,8,"id"]],[],[]]],ChatFollowed:[
-612,[16,[["callId",0,8,"int"],["channelId",8,8,"id"]],[],[]]],SendChat:[613,[26,[["callId",0,8,"int"],
-["attempt",8,1,"uint"],["messageId",9,8,"id"],["key",17,8,"id"],["kind",25,1,G]],[],[["name",256,1],
-["text",500,1]]]],ReadChat:[614,[28,[["callId",0,8,"int"],["attempt",8,1,"uint"],["key",9,8,"id"],["\
-number",17,8,"int"],["kind",25,1,G],["isAscending",26,1,"bool"],["messagesMax",27,1,"uint"]],[],[["n\
-ame",256,1]]]],MarkChatRead:[615,[18,[["callId",0,8,"int"],["attempt",8,1,"uint"],["number",9,8,"int"],
-["kind",17,1,G]],[],[]]],ChatStored:[616,[16,[["callId",0,8,"int"],["number",8,8,"int"]],[],[]]],ChatRead:[
-617,[49,[["callId",0,8,"int"],["channelId",8,8,"id"],["last",16,8,"int"],["seen",24,8,"int"],["reach\
-ed",32,8,"int"],["missed",40,8,"int"],["hasMore",48,1,"bool"]],[["entries",65534,[41,[["number",0,8,
-"int"],["timeMs",8,8,"int"],["accountId",16,8,"id"],["userId",24,8,"id"],["subject",32,8,"id"],["kin\
-d",40,1,Ge]],[],[["text",2e3,1]]]]],[]]],ChatPosted:[618,[49,[["channelId",0,8,"id"],["number",8,8,"\
-int"],["timeMs",16,8,"int"],["accountId",24,8,"id"],["userId",32,8,"id"],["subject",40,8,"id"],["kin\
-d",48,1,Ge]],[],[["text",2e3,1]]]],ChatAdvanced:[619,[17,[["channelId",0,8,"id"],["number",8,8,"int"],
-["isHidden",16,1,"bool"]],[],[]]],ChatEnded:[620,[10,[["channelId",0,8,"id"],["code",8,2,N]],[],[]]],
-ListLeaderboards:[662,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[]]],LeaderboardsListed:[663,
-[8,[["callId",0,8,"int"]],[["boards",65534,[32,[["board",0,8,"word"],["startsMs",8,8,"int"],["endsMs",
-16,8,"int"],["season",24,4,"int"],["total",28,4,"int"]],[],[]]]],[]]],ReadLeaderboard:[664,[23,[["ca\
-llId",0,8,"int"],["attempt",8,1,"uint"],["board",9,8,"word"],["season",17,4,"int"],["entriesMax",21,
-1,"uint"],["view",22,1,dt]],[],[["cursor",64,1]]]],LeaderboardRead:[665,[32,[["callId",0,8,"int"],["\
-startsMs",8,8,"int"],["endsMs",16,8,"int"],["season",24,4,"int"],["total",28,4,"int"]],[["entries",65534,
-[32,[["accountId",0,8,"id"],["value",8,8,"id"],["timeMs",16,8,"int"],["subValue",24,4,"int"],["rank",
-28,4,"int"]],[],[["name",32,1]]]]],[["next",64,1]]]],ReadProfiles:[710,[9,[["callId",0,8,"int"],["at\
-tempt",8,1,"uint"]],[["accounts",200,[8,[["accountId",0,8,"id"]],[],[]]]],[]]],FindProfile:[711,[9,[
-["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[["name",32,1]]]],ProfilesRead:[712,[8,[["callId",0,
-8,"int"]],[["profiles",200,[16,[["accountId",0,8,"id"],["createdMs",8,8,"int"]],[],[["name",32,1]]]]],
-[]]],ReportMessage:[726,[25,[["callId",0,8,"int"],["attempt",8,1,"uint"],["channelId",9,8,"id"],["nu\
-mber",17,8,"int"]],[],[["reason",160,1]]]],MessageReported:[727,[16,[["callId",0,8,"int"],["reportId",
-8,8,"id"]],[],[]]],Outages:[752,[4,[["isGameNodeSilent",0,1,"bool"],["isGamePaused",1,1,"bool"],["is\
-StoreAway",2,1,"bool"],["isWorldAway",3,1,"bool"]],[],[]]],Travel:[782,[24,[["requestSeq",0,8,"int"],
-["area",8,8,"word"],["instanceId",16,8,"id"]],[],[["joinData",256,0]]]]};var ye="\0-.0123456789_abcdefghijklmnopqrstuvwxyz",Se=BigInt(ye.length);function T(i){if(!/^[a-z0-9._-]{0,12}$/.
+48,8,"int"],["permissions",56,2,"uint"],["action",58,1,D],["rank",59,1,"uint"],["isStrict",60,1,"boo\
+l"],["isSeated",61,1,"bool"]],[],[["text",128,1]]]],GuildStatesChanged:[540,[8,[["guildId",0,8,"id"]],
+[["members",65534,[9,[["accountId",0,8,"id"],["state",8,1,Fe]],[],[]]]],[]]],GuildMembership:[542,[11,
+[["guildId",0,8,"id"],["permissions",8,2,"uint"],["rank",10,1,"uint"]],[],[]]],FindGuilds:[543,[45,[
+["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["afterKey",
+28,8,"id"],["afterGuildId",36,8,"id"],["guildsMax",44,1,"uint"]],[],[["prefix",32,1]]]],GuildsFound:[
+544,[32,[["queryId",0,8,"int"],["position",8,8,"int"],["afterKey",16,8,"id"],["afterGuildId",24,8,"i\
+d"]],[["guilds",65534,[27,[["guildId",0,8,"id"],["leaderId",8,8,"id"],["createdMs",16,8,"int"],["mem\
+berCount",24,2,"uint"],["admission",26,1,K]],[],[["name",32,1],["description",128,1]]]]],[]]],FindGuildRoster:[
+545,[53,[["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["g\
+uildId",28,8,"id"],["accountId",36,8,"id"],["afterNumber",44,8,"int"],["membersMax",52,1,"uint"]],[],
+[]]],GuildRosterFound:[546,[59,[["queryId",0,8,"int"],["position",8,8,"int"],["guildId",16,8,"id"],[
+"leaderId",24,8,"id"],["createdMs",32,8,"int"],["revision",40,8,"int"],["afterNumber",48,8,"int"],["\
+memberCount",56,2,"uint"],["admission",58,1,K]],[["ranks",65534,[2,[["permissions",0,2,"uint"]],[],[
+["name",32,1]]]],["members",65534,[26,[["accountId",0,8,"id"],["joinedMs",8,8,"int"],["seenMs",16,8,
+"int"],["rank",24,1,"uint"],["state",25,1,Fe]],[],[]]]],[["name",32,1],["description",128,1]]]],FindGuildOffers:[
+547,[37,[["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["g\
+uildId",28,8,"id"],["kind",36,1,D]],[],[]]],GuildOffersFound:[548,[16,[["queryId",0,8,"int"],["posit\
+ion",8,8,"int"]],[["offers",65534,[32,[["guildId",0,8,"id"],["accountId",8,8,"id"],["senderId",16,8,
+"id"],["expiresMs",24,8,"int"]],[],[]]]],[]]],ReadGuildDocument:[549,[17,[["callId",0,8,"int"],["att\
+empt",8,1,"uint"],["guildId",9,8,"id"]],[],[["name",48,1]]]],ListGuildDocuments:[550,[17,[["callId",
+0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,"id"]],[],[["afterName",48,1]]]],ReadGuildBalances:[
+551,[17,[["callId",0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,"id"]],[],[]]],WriteGuildDocument:[
+552,[42,[["callId",0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,"id"],["writer",17,8,"id"],["num\
+ber",25,8,"int"],["expectedVersion",33,8,"int"],["isDeleted",41,1,"bool"]],[],[["name",48,1],["conte\
+nts",4096,0]]]],ReadGuildAudit:[553,[25,[["callId",0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,
+"id"],["beforeNumber",17,8,"int"]],[],[]]],GuildAuditRead:[554,[16,[["callId",0,8,"int"],["beforeNum\
+ber",8,8,"int"]],[["entries",65534,[8,[["storedMs",0,8,"int"]],[],[["change",65534,0]]]]],[]]],ChangeFriend:[
+580,[34,[["callId",0,8,"int"],["attempt",8,1,"uint"],["writer",9,8,"id"],["number",17,8,"int"],["acc\
+ountId",25,8,"id"],["action",33,1,rt]],[],[]]],ListFriends:[581,[9,[["callId",0,8,"int"],["attempt",
+8,1,"uint"]],[],[]]],FriendsListed:[582,[8,[["callId",0,8,"int"]],[["relations",65534,[9,[["accountI\
+d",0,8,"id"],["relation",8,1,ot]],[],[]]]],[]]],PresenceChanged:[583,[33,[["accountId",0,8,"id"],["i\
+nstanceId",8,8,"id"],["gameType",16,16,"chars"],["state",32,1,Ke]],[],[]]],SetStatus:[584,[9,[["requ\
+estSeq",0,8,"int"],["status",8,1,Ke]],[],[]]],StatusSet:[585,[16,[["requestSeq",0,8,"int"],["eventSe\
+q",8,8,"int"]],[],[]]],FollowChat:[610,[18,[["callId",0,8,"int"],["attempt",8,1,"uint"],["key",9,8,"\
+id"],["kind",17,1,G]],[],[["name",256,1]]]],UnfollowChat:[611,[17,[["callId",0,8,"int"],["attempt",8,
+1,"uint"],["channelId",9,8,"id"]],[],[]]],ChatFollowed:[612,[16,[["callId",0,8,"int"],["channelId",8,
+8,"id"]],[],[]]],SendChat:[613,[26,[["callId",0,8,"int"],["attempt",8,1,"uint"],["messageId",9,8,"id"],
+["key",17,8,"id"],["kind",25,1,G]],[],[["name",256,1],["text",500,1]]]],ReadChat:[614,[28,[["callId",
+0,8,"int"],["attempt",8,1,"uint"],["key",9,8,"id"],["number",17,8,"int"],["kind",25,1,G],["isAscendi\
+ng",26,1,"bool"],["messagesMax",27,1,"uint"]],[],[["name",256,1]]]],MarkChatRead:[615,[18,[["callId",
+0,8,"int"],["attempt",8,1,"uint"],["number",9,8,"int"],["kind",17,1,G]],[],[]]],ChatStored:[616,[16,
+[["callId",0,8,"int"],["number",8,8,"int"]],[],[]]],ChatRead:[617,[49,[["callId",0,8,"int"],["channe\
+lId",8,8,"id"],["last",16,8,"int"],["seen",24,8,"int"],["reached",32,8,"int"],["missed",40,8,"int"],
+["hasMore",48,1,"bool"]],[["entries",65534,[41,[["number",0,8,"int"],["timeMs",8,8,"int"],["accountI\
+d",16,8,"id"],["userId",24,8,"id"],["subject",32,8,"id"],["kind",40,1,Ge]],[],[["text",2e3,1]]]]],[]]],
+ChatPosted:[618,[49,[["channelId",0,8,"id"],["number",8,8,"int"],["timeMs",16,8,"int"],["accountId",
+24,8,"id"],["userId",32,8,"id"],["subject",40,8,"id"],["kind",48,1,Ge]],[],[["text",2e3,1]]]],ChatAdvanced:[
+619,[17,[["channelId",0,8,"id"],["number",8,8,"int"],["isHidden",16,1,"bool"]],[],[]]],ChatEnded:[620,
+[10,[["channelId",0,8,"id"],["code",8,2,N]],[],[]]],ListLeaderboards:[662,[9,[["callId",0,8,"int"],[
+"attempt",8,1,"uint"]],[],[]]],LeaderboardsListed:[663,[8,[["callId",0,8,"int"]],[["boards",65534,[32,
+[["board",0,8,"word"],["startsMs",8,8,"int"],["endsMs",16,8,"int"],["season",24,4,"int"],["total",28,
+4,"int"]],[],[]]]],[]]],ReadLeaderboard:[664,[23,[["callId",0,8,"int"],["attempt",8,1,"uint"],["boar\
+d",9,8,"word"],["season",17,4,"int"],["entriesMax",21,1,"uint"],["view",22,1,dt]],[],[["cursor",64,1]]]],
+LeaderboardRead:[665,[32,[["callId",0,8,"int"],["startsMs",8,8,"int"],["endsMs",16,8,"int"],["season",
+24,4,"int"],["total",28,4,"int"]],[["entries",65534,[32,[["accountId",0,8,"id"],["value",8,8,"id"],[
+"timeMs",16,8,"int"],["subValue",24,4,"int"],["rank",28,4,"int"]],[],[["name",32,1]]]]],[["next",64,
+1]]]],ReadProfiles:[710,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[["accounts",200,[8,[["acco\
+untId",0,8,"id"]],[],[]]]],[]]],FindProfile:[711,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],
+[["name",32,1]]]],ProfilesRead:[712,[8,[["callId",0,8,"int"]],[["profiles",200,[16,[["accountId",0,8,
+"id"],["createdMs",8,8,"int"]],[],[["name",32,1]]]]],[]]],ReportMessage:[726,[25,[["callId",0,8,"int"],
+["attempt",8,1,"uint"],["channelId",9,8,"id"],["number",17,8,"int"]],[],[["reason",160,1]]]],MessageReported:[
+727,[16,[["callId",0,8,"int"],["reportId",8,8,"id"]],[],[]]],Outages:[752,[4,[["isGameNodeSilent",0,
+1,"bool"],["isGamePaused",1,1,"bool"],["isStoreAway",2,1,"bool"],["isWorldAway",3,1,"bool"]],[],[]]],
+Travel:[782,[24,[["requestSeq",0,8,"int"],["area",8,8,"word"],["instanceId",16,8,"id"]],[],[["joinDa\
+ta",256,0]]]],BalancesChanged:[865,[8,[["accountId",0,8,"id"]],[],[]]]};var ye="\0-.0123456789_abcdefghijklmnopqrstuvwxyz",Se=BigInt(ye.length);function T(i){if(!/^[a-z0-9._-]{0,12}$/.
 test(i))throw new RangeError(`a name is 1 to 12 of a-z 0-9 - _ . and not '${i}'`);return[...i].reduce(
 (e,t)=>e*Se+BigInt(ye.indexOf(t)),0n)}function j(i){let e="";for(let t=BigInt.asUintN(64,i);t>0n;t/=
 Se)e=ye[Number(t%Se)]+e;return e}var ft=8,It=new Map(Object.entries(W).map(([i,[e]])=>[e,i])),bt=new TextEncoder,Et=new TextDecoder("\
@@ -387,20 +389,24 @@ call("ListFriends",{},"FriendsListed"))}request(e){return this.#n("REQUEST",e)}a
 "BLOCK",e)}unblock(e){return this.#n("UNBLOCK",e)}async setStatus(e){await this.#e.request("SetStatu\
 s",{status:e})}async#n(e,t){return De(await this.#e.write("ChangeFriend",[{action:e,accountId:t}],"F\
 riendsListed"))}#s(e){[...this.presences.keys()].filter(t=>t!==this.#e.login.accountId&&!e.friends.includes(
-t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var Pt=0,C=-1,ee=4096;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}async function ke(i){
-try{for(let e=new Uint8Array(0),t=0;;){let n=await i(e.length);if(e=e.length>0&&n.version!==t?new Uint8Array(
-0):Te([e,n.part]),t=n.version,e.length>=n.totalBytes)return{version:t,bytes:e,text:f(e)}}}catch(e){if(e instanceof
-m&&e.code==="DOCUMENT_UNKNOWN")return;throw e}}async function Pe(i){let e=[];for(let t=!0;t;){let n=await i(
-e.at(-1)?.name);e.push(...n.documents),t=n.hasMore}return e}var te=class{constructor(e){this.session=
-e}session;async balances(){return we(await this.session.call("ReadBalances",{},"BalancesRead"))}read(e,t,n){
-return ke(s=>this.session.call("ReadDocument",{collection:e,name:t,owner:n,start:s},"DocumentRead"))}list(e){
-return Pe(t=>this.session.call("ListDocuments",{collection:e,afterName:t},"DocumentsListed"))}async write(e,t,n,s=C){
+t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var Pt=0,C=-1,ee=4096,Ut=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
+async function ke(i){try{for(let e=new Uint8Array(0),t=0;;){let n=await i(e.length);if(e=e.length>0&&
+n.version!==t?new Uint8Array(0):Te([e,n.part]),t=n.version,e.length>=n.totalBytes)return{version:t,bytes:e,
+text:f(e)}}}catch(e){if(e instanceof m&&e.code==="DOCUMENT_UNKNOWN")return;throw e}}async function Pe(i){
+let e=[];for(let t=!0;t;){let n=await i(e.at(-1)?.name);e.push(...n.documents),t=n.hasMore}return e}
+var te=class{constructor(e){this.session=e}session;async balances(){return we(await this.session.call(
+"ReadBalances",{},"BalancesRead"))}watchBalances(e){let t=new h,n=!1,s=!1,r=0,o=async()=>{for(n=!0;n&&
+!s&&this.session.login.accountId;s=!1)[n,s,r]=[!1,!0,0],await this.balances().then(d=>t.emit("read",
+d),()=>r=Ut)},a=[t.on("read",e),this.session.on("BalancesChanged",o),this.session.on("Welcome",o),this.
+session.on("second",()=>--r===0&&o())];return o(),()=>a.forEach(d=>d())}read(e,t,n){return ke(s=>this.
+session.call("ReadDocument",{collection:e,name:t,owner:n,start:s},"DocumentRead"))}list(e){return Pe(
+t=>this.session.call("ListDocuments",{collection:e,afterName:t},"DocumentsListed"))}async write(e,t,n,s=C){
 let r=E(n),o=Array.from({length:Math.max(1,Math.ceil(r.length/ee))},(a,d)=>({collection:e,name:t,expectedVersion:s,
 totalBytes:r.length,start:d*ee,part:r.slice(d*ee,(d+1)*ee)}));return(await this.session.write("Write\
 Document",o,"DocumentWritten")).version}async delete(e,t,n=C){await this.session.write("DeleteDocume\
 nt",[{collection:e,name:t,expectedVersion:n}],"DocumentWritten")}async rating(e,t){let n=await this.
-read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,Ut=32,qt=6e4,xt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
-"WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>xt.filter((e,t)=>i>>t&1);function Gt(i){return[...i.replace(/[\u200C\u200D]/g,
+read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,qt=32,xt=6e4,Gt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
+"WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>Gt.filter((e,t)=>i>>t&1);function Ft(i){return[...i.replace(/[\u200C\u200D]/g,
 "")].map(e=>e==="\u0131"?e:e.toLowerCase().toUpperCase().toLowerCase()).join("").normalize("NFKC")}var ne=class extends h{membership;#e;#t=new Map;constructor(e){
 super(),this.#e=e,e.on("GuildMembership",({guildId:t,rank:n,permissions:s})=>this.emit("membership",
 this.membership=t==="0"?void 0:{guildId:t,rank:n,permissions:$e(s)})),e.on("GuildChanged",t=>this.emit(
@@ -419,7 +425,7 @@ Y",{guildId:e})}withdrawApplication(e){return this.#s("WITHDRAW_APPLICATION",{gu
 return this.#s(t?"ACCEPT_APPLICATION":"REJECT_APPLICATION",{accountId:e})}passLead(e){return this.#s(
 "PASS_LEAD",{accountId:e})}leave(){return this.#s("LEAVE",{})}disband(){return this.#s("DISBAND",{})}deposit(e,t){
 return this.#r("DEPOSIT",e,t)}withdraw(e,t){return this.#r("WITHDRAW",e,t)}async search(e,t="0 0"){let[
-n,s]=t.split(" "),r=f(E(Gt(e)).subarray(0,Ut)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
+n,s]=t.split(" "),r=f(E(Ft(e)).subarray(0,qt)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
 s",{prefix:r,afterKey:n,afterGuildId:s,guildsMax:He},"GuildsFound"),a=o.afterGuildId==="0"?void 0:`${o.
 afterKey} ${o.afterGuildId}`;return{items:o.guilds,next:a}}async roster(e,t="0"){let n=await this.#e.
 call("FindGuildRoster",{guildId:e??this.#n,afterNumber:Number(t),membersMax:He},"GuildRosterFound"),
@@ -437,16 +443,16 @@ D_REQUIRED");return this.membership.guildId}async#s(e,t){await this.#e.request("
 guildId??this.#n,action:e})}async#i(e){let t={...e,guildId:this.#n};return(await this.#e.write("Writ\
 eGuildDocument",[t],"DocumentWritten")).version}async#r(e,t,n){let s=this.#o(await this.#e.request("\
 TransferGuildAsset",{guildId:this.#n,action:e,asset:t,amount:n})),r=setTimeout(()=>s.reject(new m("C\
-ALL_TIMED_OUT")),qt);await s.promise.finally(()=>{clearTimeout(r),this.#t.forEach((o,a)=>o===s&&this.#t.
+ALL_TIMED_OUT")),xt);await s.promise.finally(()=>{clearTimeout(r),this.#t.forEach((o,a)=>o===s&&this.#t.
 delete(a))})}#o({guildId:e,revision:t}){let n=this.#t.get(`${e} ${t}`)??new g;return this.#t.set(`${e}\
  ${t}`,n),n}};var se=class{constructor(e){this.session=e}session;async list(){return(await this.session.call("List\
 Leaderboards",{},"LeaderboardsListed")).boards}async read(e,t={}){let{view:n="TOP",entriesMax:s=20}=t,
 r=await this.session.call("ReadLeaderboard",{...t,board:e,view:n,entriesMax:s},"LeaderboardRead");return{
-...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var Ft=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function Je(i){let e=[];for(let t of i){
-let[n,s]=[Kt(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
-s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function Kt(i){
-let e=i===i.toLowerCase();return!Ft.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
-0:2)}var Wt=896;function U(i){let e=Xe(i,!1);return e.length<=Wt?e:Xe(i,!0)}function Xe({attributes:i={},
+...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var Kt=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function Je(i){let e=[];for(let t of i){
+let[n,s]=[Wt(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
+s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function Wt(i){
+let e=i===i.toLowerCase();return!Kt.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
+0:2)}var jt=896;function U(i){let e=Xe(i,!1);return e.length<=jt?e:Xe(i,!0)}function Xe({attributes:i={},
 latencies:e={},blocked:t=[],joinData:n},s){let r=d=>(s?Je(d):d).map(u=>({text:u})),o=d=>Object.entries(
 d).map(([u,c])=>({text:u,number:c})),a=Object.entries(i).map(([d,u])=>typeof u=="string"?{name:d,kind:"\
 STRING",values:[{text:u}]}:typeof u=="number"?{name:d,kind:"NUMBER",values:[{number:u}]}:Array.isArray(
@@ -502,12 +508,12 @@ if(!e||e.kind!==i.kind)return`${t} is ${e?.kind??"missing"} in the game, but ${i
 t`;let n=i.names.find(s=>!e.names.includes(s));return n?`${t} has no constant ${n} in the game`:i.element?
 oe(i.element,e.element,t):[...i.members].map(([s,{shape:r}])=>oe(r,e.members.get(s)?.shape,`${t}.${s}`)).
 find(Boolean)}var S=new DataView(new ArrayBuffer(8));function _(i,e,t,n){let{kind:s,element:r}=i;if(n?.value!==void 0&&
-jt(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
+Bt(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
 value;return Array.from({length:e[t]},(d,u)=>_(r,e,de(i,t,u),o(a?.[u])))}if(r){let a=n?.value,d=Array.
 from({length:i.max},(u,c)=>de(i,t,c)).filter(u=>e[u-1]);return new Map(d.map(u=>[e[u-1]-1,_(r,e,u,o(
 n?.slots[u-1]===e[u-1]?a?.get(e[u-1]-1):void 0))]))}if(s==="record"){let a=n?.value;return Object.fromEntries(
-[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return Bt(i,e,t)}function jt(i,e,t,n){
-for(;t<n&&i[t]===e[t];)t++;return t===n}function Bt({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
+[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return Vt(i,e,t)}function Bt(i,e,t,n){
+for(;t<n&&i[t]===e[t];)t++;return t===n}function Vt({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
 S.setInt32(4,t[n+1]??0,!0),i){case"bool":return t[n]!==0;case"float":return S.getFloat32(0,!0);case"\
 long":return S.getBigInt64(0,!0);case"double":return S.getFloat64(0,!0);case"enum":return e[t[n]];case"\
 text":return f(Uint8Array.from({length:t[n]},(s,r)=>t[n+1+(r>>2)]>>8*r));default:return t[n]}}function ue(i,e,t,n,s){
@@ -519,22 +525,22 @@ t,de(i,n,p),s))}else if(r==="text"){let c=E(String(e??""));u(c.length<=d,`at mos
 c.length,c.forEach((l,p)=>t[n+1+(p>>2)]|=l<<8*p)}else if(r==="enum"||r==="bool")t[n]=e===void 0?0:r===
 "bool"?+!!e:i.names.indexOf(`${e}`),u(t[n]>=0,i.names.join(" or "));else{let c=e??Math.max(a,Math.min(
 0,d));u(r==="long"||(r==="double"?Number.isFinite(c):c>=a&&c<=d&&(r==="float"||Number.isInteger(c))),
-`${r} ${a} to ${d}`),Vt(r,c,t,n)}}function Vt(i,e,t,n){switch(i){case"long":S.setBigInt64(0,BigInt(e),
+`${r} ${a} to ${d}`),Yt(r,c,t,n)}}function Yt(i,e,t,n){switch(i){case"long":S.setBigInt64(0,BigInt(e),
 !0);break;case"double":S.setFloat64(0,e,!0);break;case"float":S.setFloat32(0,e,!0);break;default:S.setInt32(
-0,e,!0)}t[n]=S.getInt32(0,!0),(i==="long"||i==="double")&&(t[n+1]=S.getInt32(4,!0))}var Qe=63,ze=32,Yt=245,Ht=0,$t=1,Jt=2,qe=128,Xt=127,x=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){
+0,e,!0)}t[n]=S.getInt32(0,!0),(i==="long"||i==="double")&&(t[n+1]=S.getInt32(4,!0))}var Qe=63,ze=32,Ht=245,$t=0,Jt=1,Xt=2,qe=128,Qt=127,x=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){
 let e=0;for(let t=0,n=128;n>=128;t+=7)n=this.bytes[this.at++]??0,e|=(n&127)<<t;return e}runs(e){for(let t=0;this.
 at<this.bytes.length;){t+=this.varint();for(let n=this.bytes[this.at++];n>0;n--){let s=this.varint();
 e[t++]=s>>>1^-(s&1)}}return e}};function q(i){return i>>>7?[i&127|128,...q(i>>>7)]:[i]}var ce=class{constructor(e){
 this.listener=e}listener;shape;state;tick=0;#e=new Int32Array(0);#t=0;#n=!1;#s={tick:0,base:0,count:0,
 parts:[]};#i=[];get isAckDue(){return this.#n||this.tick!==this.#t}onState(e,t){return e===Qe&&!this.
 shape?(this.shape=ae(f(t)),this.listener.onShape(this.shape),this.#o(),this.#i.splice(0).forEach(n=>this.
-onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Yt)return!1;if(!this.
-shape)this.#i.push(e);else if(n===Ht)this.#r(new x(e,2));else if(n===$t)this.listener.onEvent("Input\
-Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-Jt];this.
+onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Ht)return!1;if(!this.
+shape)this.#i.push(e);else if(n===$t)this.#r(new x(e,2));else if(n===Jt)this.listener.onEvent("Input\
+Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-Xt];this.
 listener.onEvent(s,_(r,new x(e,2).runs(new Int32Array(r.slots)),0))}return!0}input(e,t,n=0){let s=[...this.
 shape?.inputs.members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(`\
 the game has no input ${e}`);let o=[r,...q(this.tick),...q(n)];if(e!==void 0){let{shape:a}=s[r-1][1],
-d=new Int32Array(a.slots);ue(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===Xt)&&
+d=new Int32Array(a.slots);ue(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===Qt)&&
 (c=o.push(...q(p-u),0)-1),o[c]++,o.push(...q(l<<1^l>>31)),u=p+1)})}return this.#t=this.tick,this.#n=
 !1,Uint8Array.from(o)}#r(e){let t=e.bytes[e.at++],n=e.varint(),s=n-e.varint();n<=this.tick||n<this.#s.
 tick||((n!==this.#s.tick||s!==this.#s.base)&&(this.#s={tick:n,base:s,count:0,parts:[]}),this.#s.parts[t&
@@ -546,7 +552,7 @@ this.state,e)}};var me=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#
 this.#t=s>this.#t||this.#t-s>64?s:this.#t+(s-this.#t)*.02,this.#e=[...this.#e.slice(-63),{tick:e,state:t}]}tickAt(e){
 return e*this.ticksPerMs+this.#t}valueAt(e,t){let n=this.#e.findIndex(u=>u.tick>e),s=this.#e.at(n),r=n>
 0?this.#e[n-1]:s;if(!r||!s)return;let[o,a]=[t(r.state),t(s.state)],d=Math.min(s.tick-r.tick,3);return o===
-void 0||a===void 0||d===0?a??o:a-(a-o)*Math.min(1,(s.tick-e)/d)}};var Ze=4096,Qt=250,xe=class extends h{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
+void 0||a===void 0||d===0?a??o:a-(a-o)*Math.min(1,(s.tick-e)/d)}};var Ze=4096,zt=250,xe=class extends h{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
 let n=E(t).slice();if(n.length>Ze)throw new RangeError(`an input has at most ${Ze} bytes, not ${n.length}`);
 return this.seat.add(n)}},le=class extends h{raw;closed;delayMs=0;#e;#t;#n=new g;#s=new ce({onShape:()=>this.#l(),
 onState:(e,t)=>this.#h(e,t),onEvent:(e,t)=>this.#p(e,t)});#i;#r;#o=1/0;#a=0;#u=[];#d=[];constructor(e,t){
@@ -574,9 +580,9 @@ tate",e,t)}#m(e){let{payload:t,tick:n}=e;this.#u?(this.#u=this.#u.filter(s=>!("k
 s.key===e.key)),this.#u.push(e)):e.message==="Output"?(!this.#i||!this.#s.onEvent(t))&&this.#f(()=>this.
 raw.emit("event",t,n)):(!this.#i||!this.#s.onState(e.key,t))&&(this.raw.states.set(e.key,t),this.#f(
 ()=>this.raw.emit("state",e.key,t,n)))}#g(){this.#s.isAckDue&&!this.isSpectator&&performance.now()-this.#a>=
-Qt&&this.#t.inputs.length===0&&(this.#a=performance.now(),this.#t.add(this.#s.input()))}#p(e,...t){this.#f(
+zt&&this.#t.inputs.length===0&&(this.#a=performance.now(),this.#t.add(this.#s.input()))}#p(e,...t){this.#f(
 ()=>this.emit(e,...t))}#f(e){this.#d?this.#d.push(e):e()}#I(){setTimeout(()=>{let e=this.#d;this.#d=
-void 0,e?.forEach(t=>t())})}};var et=1e4,zt=3,tt=50,Zt=2e3,en=8,tn=1e3,he=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=et;#u=[];constructor(e,t,n){
+void 0,e?.forEach(t=>t())})}};var et=1e4,Zt=3,tt=50,en=2e3,tn=8,nn=1e3,he=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=et;#u=[];constructor(e,t,n){
 this.nodes=e.map(s=>({nodeId:0,url:s})),this.#n=e[Math.floor(Math.random()*e.length)],this.#t=t,this.#e=
 n}get serverMs(){let e=[...this.#u].sort((t,n)=>t.roundTripMs-n.roundTripMs)[0];return e?performance.
 now()+e.offsetMs:Date.now()}connect(){let e=!1,t=()=>this.#e.onLoss(e?"NONE":"CONNECTION_FAILED",e?"\
@@ -586,7 +592,7 @@ CheckIn",{sdkVersion:1})),this.#e.onOpen()},onmessage:n=>this.#d(R(new Uint8Arra
 onclose:t}),this.#m(et)}enter(e){this.#s?.readyState===this.#t.OPEN&&this.#s.send(e)}send(e,t){this.
 isAttached&&this.enter(I(e,t))}reconnect(e){let t=this.nodes.filter(({url:o})=>o!==this.#n),n=t.find(
 ({nodeId:o})=>o===this.#i?.nodeId)??t[Math.floor(Math.random()*t.length)],s=this.isAttached?e==="NOD\
-E_STOPPING"?tn:tt:Math.min(Zt,tt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
+E_STOPPING"?nn:tt:Math.min(en,tt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
 (1+Math.random())/2);this.#n=n&&(e!=="NONE"||!this.isAttached)?n.url:this.#n,this.#i=void 0,this.close(),
 this.#r=setTimeout(()=>this.connect(),r)}close(){if(clearTimeout(this.#r),clearInterval(this.#o),this.#s){
 let e=()=>{};Object.assign(this.#s,{onopen:null,onmessage:null,onerror:e,onclose:null}).close()}this.#s=
@@ -596,39 +602,39 @@ e&&this.#e.onMessage(e)}#c({nodes:e,webSocketUrls:t}){let n=r=>/^wss:/i.test(r),
 webSocketPort:a})=>({nodeId:r,url:t.find(d=>d.nodeId===r)?.url??`ws://${o.includes(":")?`[${o}]`:o}:${a}\
 /`})).filter(({url:r})=>n(r)||!n(this.#n));this.nodes=s.length>0?s:this.nodes}#l({heartbeatMs:e}){let t=()=>this.
 send("PlayerHeartbeat",{clientNs:Math.ceil(performance.now()*1e3)});this.isAttached=!0,this.failures=
-0,this.#a=zt*e,this.#o=setInterval(t,e/2),t()}#h({clientNs:e,serverMs:t}){if(e>0){let n=this.roundTripMs=
+0,this.#a=Zt*e,this.#o=setInterval(t,e/2),t()}#h({clientNs:e,serverMs:t}){if(e>0){let n=this.roundTripMs=
 Math.max(0,performance.now()-e/1e3),s=(t||Date.now())+n/2-performance.now();this.#u=[...this.#u.slice(
-1-en),{roundTripMs:n,offsetMs:s}]}}#m(e){this.#a=e,clearTimeout(this.#r),this.#r=setTimeout(()=>this.#e.
-onLoss("NONE",`${this.#n} has sent nothing for ${e} ms`),e)}};var nn=8,sn=["MASTER_UNAVAILABLE","REQUEST_PENDING","REQUESTS_TOO_MANY"],pe=class{constructor(e){this.
+1-tn),{roundTripMs:n,offsetMs:s}]}}#m(e){this.#a=e,clearTimeout(this.#r),this.#r=setTimeout(()=>this.#e.
+onLoss("NONE",`${this.#n} has sent nothing for ${e} ms`),e)}};var sn=8,rn=["MASTER_UNAVAILABLE","REQUEST_PENDING","REQUESTS_TOO_MANY"],pe=class{constructor(e){this.
 transmit=e}transmit;#e=[];#t=0;get isAllSent(){return this.#e.every(({isSent:e})=>e)}add(e,t){let n=new g;
 return this.#e.push({name:e,values:t,requestSeq:0,isSent:!1,reply:n}),this.send(),n.promise}send(){for(let e of this.#e.
-slice(0,nn).filter(({isSent:t})=>!t)){let t=e.requestSeq||this.#t+1;if(!this.transmit(e.name,{...e.values,
+slice(0,sn).filter(({isSent:t})=>!t)){let t=e.requestSeq||this.#t+1;if(!this.transmit(e.name,{...e.values,
 requestSeq:t}))return;this.#t=Math.max(this.#t,t),Object.assign(e,{requestSeq:t,isSent:!0})}}onWelcome(e){
 this.#t=Math.max(this.#t,e),this.#e.forEach(t=>t.isSent=t.requestSeq>0&&t.requestSeq<=e)}onReply(e){
-let t=this.#e.find(({requestSeq:n})=>n>0&&n===e.requestSeq);t&&e.message==="Refused"&&!e.eventSeq&&sn.
+let t=this.#e.find(({requestSeq:n})=>n>0&&n===e.requestSeq);t&&e.message==="Refused"&&!e.eventSeq&&rn.
 includes(e.code)?t.isSent=!1:t&&(this.#e=this.#e.filter(n=>n!==t),e.message==="Refused"?t.reply.reject(
 new m(e.code,e.sentence)):t.reply.resolve(e),this.send())}onResync(e){let t=({requestSeq:s})=>s>0&&s<=
 e,n=new m("REPLY_LOST","The request was applied, but its reply is lost");this.#e.filter(t).forEach(({
 reply:s})=>s.reject(n)),this.#e=this.#e.filter(s=>!t(s))}onUserGone(e){this.#t=0,this.#e.splice(0).forEach(
-({reply:t})=>t.reject(e))}};var rn=254,on=256,an=100,dn=100,un=1e3,ge=class extends h{instanceId;gameType;index;seatsMax;code;inputs=[];inputSeq=0;isLeaving=!1;#e;#t;#n=0;#s=0;#i=0;#r=!1;#o=0;#a=0;#u=-1/0;constructor(e,t){
+({reply:t})=>t.reject(e))}};var on=254,an=256,dn=100,un=100,cn=1e3,ge=class extends h{instanceId;gameType;index;seatsMax;code;inputs=[];inputSeq=0;isLeaving=!1;#e;#t;#n=0;#s=0;#i=0;#r=!1;#o=0;#a=0;#u=-1/0;constructor(e,t){
 super(),this.#e=e,this.#t=t.message==="SeatGranted",this.instanceId=t.instanceId,this.gameType=t.gameType,
 this.index=t.seat,this.seatsMax=t.seatsMax,this.code="code"in t?t.code:""}get isSpectator(){return this.
-index===rn}add(e,t){return this.isSpectator||this.isLeaving||this.inputs.length===on?!1:(this.#a=this.
+index===on}add(e,t){return this.isSpectator||this.isLeaving||this.inputs.length===an?!1:(this.#a=this.
 inputs.length===0?performance.now():this.#a,this.inputs.push({inputSeq:++this.inputSeq,payload:e,note:t}),
 this.flush(),!0)}flush(){if(!this.#t)return this.inputs.length===0;for(let{inputSeq:e,payload:t}of this.
 inputs.filter(n=>n.inputSeq>this.#i))this.#e.send("Input",{...this.#l(),ackedOutputSeq:this.#n,inputSeq:e,
 payload:t});return this.#i=this.inputSeq,!0}onWelcome(){this.#i=0,this.#u=-1/0}poll(){this.inputs.length>
-0&&performance.now()-Math.max(this.#a,this.#u)>un&&this.#c(),this.emit("poll"),this.#r&&performance.
-now()-this.#o>=an&&this.#e.send("OutputAck",{...this.#l(),outputSeq:this.#n})}onPacket(e){if(e.message===
+0&&performance.now()-Math.max(this.#a,this.#u)>cn&&this.#c(),this.emit("poll"),this.#r&&performance.
+now()-this.#o>=dn&&this.#e.send("OutputAck",{...this.#l(),outputSeq:this.#n})}onPacket(e){if(e.message===
 "Attached"&&!this.#t&&this.#d(e),!this.#t)return;let t=this.inputs.filter(({inputSeq:n})=>n>e.ackedInputSeq);
 if(this.#a=t.length<this.inputs.length?performance.now():this.#a,this.inputs=t,this.#r=!0,e.message===
 "Output"&&e.outputSeq===this.#n+1)this.#n++,this.emit("output",e);else if(e.message==="State"){let n=e.
 stateSeq>this.#s&&e.previousStateSeq<=this.#s;this.#s=n?e.stateSeq:this.#s,this.emit("state",e)}else
-e.message==="Attached"&&performance.now()-this.#u>=dn&&this.#c();this.poll()}#d({ackedInputSeq:e,ackedOutputSeq:t,
+e.message==="Attached"&&performance.now()-this.#u>=un&&this.#c();this.poll()}#d({ackedInputSeq:e,ackedOutputSeq:t,
 ackedStateSeq:n,code:s}){this.#t=!0,this.code=s,this.inputSeq+=e,this.inputs.forEach(r=>r.inputSeq+=
 e),this.#n=t,this.#s=n}#c(){this.#i=0,this.#u=performance.now(),this.flush()}#l(){return this.#r=!1,
-this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var cn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
-mn=4,st=100,ln=1e3/st,hn=1e4,fe=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
+this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var mn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
+ln=4,st=100,hn=1e3/st,pn=1e4,fe=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
 new he(t,n,{onOpen:()=>{this.#l()},onMessage:r=>this.#g(r),onLoss:(r,o)=>this.#b(r,o)}),this.connection.
 connect(),this.#s=setInterval(()=>this.#m(),st)}login;state="reconnecting";userId="0";seat;connection;welcomed=new g;ended=new g;#e=O();#t=new pe(
 (t,n)=>this.#h(t,n));#n=new X((t,n)=>this.#h(t,n));#s;#i=0;#r=0;#o=0;#a=0;#u=!0;#d;get eventSeq(){return Math.
@@ -637,7 +643,7 @@ add(t,n)}async call(t,n,s){return this.#c(t,[n]),nt(s,await this.#n.add(t,[n],!1
 if(this.#c(t,n),!this.login.accountId)throw new m("ACCOUNT_REQUIRED");let r={writer:this.#e,number:++this.#i};
 return nt(s,await this.#n.add(t,n.map(o=>({...o,...r})),!0))}nextId(){return this.#n.nextId()}interrupt(){
 this.connection.isAttached&&this.#b("NONE","The connection was interrupted")}logout(){this.#d??={isSent:!1,
-untilMs:performance.now()+hn},this.seat&&(this.seat.isLeaving=!0),this.#m()}end(t,n){if(this.state!==
+untilMs:performance.now()+pn},this.seat&&(this.seat.isLeaving=!0),this.#m()}end(t,n){if(this.state!==
 "closed"){let s=new m(t,n);this.state="closed",clearInterval(this.#s),this.connection.close(),this.#n.
 onClosed(s),this.#y(s),this.welcomed.reject(s),this.ended.resolve(s),this.emit("connection","closed",
 s)}}#c(t,n){if(this.state==="closed"||this.#d)throw new m("NOT_LOGGED_IN");n.forEach(s=>I(t,s))}async#l(){
@@ -646,7 +652,7 @@ failures&&!this.connection.isAttached&&this.connection.enter(n)}catch(n){this.we
 this.userId==="0"?"LOGGED_OUT":"CONNECTION_FAILED",String(n))}}#h(t,n){let s=t==="Logout"||t==="Leav\
 e"&&this.seat?.isLeaving?this.seat:void 0;return!this.connection.isAttached||s?.flush()===!1?!1:(this.
 connection.send(t,s?{...n,inputSeq:s.inputSeq}:n),!0)}#m(){if(this.seat?.poll(),this.#t.send(),this.#n.
-send(),++this.#r%ln===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+1&127,this.connection.enter(
+send(),++this.#r%hn===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+1&127,this.connection.enter(
 I("LoginAccount",t))),this.emit("second")}this.#d&&performance.now()>this.#d.untilMs?this.end("LOGGE\
 D_OUT","No session node has confirmed the logout"):this.#d&&!this.#d.isSent&&this.#t.isAllSent&&(this.#d.
 isSent=this.#h("Logout",{}))}#g(t){if("eventSeq"in t&&t.eventSeq>0&&t.message!=="Welcome"&&t.message!==
@@ -671,10 +677,10 @@ this.#o=0,this.#t.onUserGone(t),this.emit("userGone",t)}#A({requestSeq:t,eventSe
 t),n>this.#a&&(this.#u=!0,this.interrupt())}#N(t){t.callId!==this.login.call?.callId||k(t)||t.code===
 "ACCOUNTS_AWAY"&&this.userId!=="0"||(t.code==="TOKEN_EXPIRED"&&this.login.dropToken()?this.#l():this.
 end(t.code,t.detail))}#b(t,n){let{connection:s}=this;this.login.onLoss(t);let r=t==="KICKED"&&this.userId===
-"0"&&s.failures===0;cn.test(t)&&!r||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=mn*s.
+"0"&&s.failures===0;mn.test(t)&&!r||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=ln*s.
 nodes.length?this.end(t==="NONE"?"CONNECTION_FAILED":t,n):(s.reconnect(t),this.state==="online"&&(this.
 state="reconnecting",this.emit("connection","reconnecting",new m(t,n))))}};function nt(i,e){if(e.message!==
-i)throw new m("FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function pn(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
+i)throw new m("FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function gn(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
 t?"connect needs an address":"this runtime needs the option WebSocket");let n=new fe([i].flat(),t,new V(
 e.auth,e.storage,e.storageKey??"muster")),s=new Ie(n);return await n.welcomed.promise,s}var Ie=class extends P{account;profiles;store;tickets;party;guild;friends;chat;leaderboards;closed;#e;#t=new h;#n;constructor(e){
 let t={},n=async(s,r,o)=>(await e.request(r,o),it(e,t.latest,s));super(n,!1),this.#e=e,this.#n=t,this.
@@ -693,4 +699,4 @@ addEventListener("abort",a),await o.finally(()=>{d(),s?.removeEventListener("abo
 this.#n.latest,e)}interrupt(){this.#e.interrupt()}close(){this.#e.end("NOT_LOGGED_IN","The applicati\
 on has closed the client")}async logout(){this.#e.logout(),await this.closed}};async function it(i,e,t){
 if(!e)throw new m("NOT_SEATED");return e.as(t).catch(async n=>{throw n.code==="TYPES_MISMATCH"&&i.state!==
-"closed"&&await e.leave(),n})}export{Pt as ABSENT,C as ANY_VERSION,Ie as Client,m as Refusal,pn as connect};
+"closed"&&await e.leave(),n})}export{Pt as ABSENT,C as ANY_VERSION,Ie as Client,m as Refusal,gn as connect};

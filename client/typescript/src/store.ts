@@ -1,4 +1,5 @@
 import { bytesOf, concat, textOf, type Bytes, type Message } from './codec.js';
+import { Emitter } from './emitter.js';
 import type { Messages } from './generated/protocol.js';
 import { Refusal } from './refusal.js';
 import type { Session } from './session.js';
@@ -10,6 +11,7 @@ export const ABSENT = 0;
 export const ANY_VERSION = -1;
 
 const PART_BYTES = 4_096;
+const RETRY_SECONDS = 3;
 
 export interface StoredDocument {
     version: number;
@@ -68,6 +70,31 @@ export class Store {
 
     async balances(): Promise<Map<string, number>> {
         return balancesOf(await this.session.call('ReadBalances', {}, 'BalancesRead'));
+    }
+
+    /**
+     * Passes all balances to a listener: now, after each change from outside the player's game, after a game's last
+     * write, and after a reconnect. Quick changes may share a call, and a call may repeat the balances.
+     * Returns the function that stops the watch.
+     */
+    watchBalances(listener: (balances: Map<string, number>) => void): () => void {
+        const results = new Emitter<{ read: [Map<string, number>] }>();
+        let isDue = false;
+        let isReading = false;
+        let retrySeconds = 0;
+        // One read runs at a time, so no older result follows a newer.
+        const read = async (): Promise<void> => {
+            for (isDue = true; isDue && !isReading && this.session.login.accountId; isReading = false) {
+                [isDue, isReading, retrySeconds] = [false, true, 0];
+                await this.balances().then(it => results.emit('read', it), () => retrySeconds = RETRY_SECONDS);
+            }
+        };
+        const stops = [
+            results.on('read', listener), this.session.on('BalancesChanged', read), this.session.on('Welcome', read),
+            this.session.on('second', () => --retrySeconds === 0 && read())
+        ];
+        void read();
+        return () => stops.forEach(stop => stop());
     }
 
     /** Returns undefined if there is no such document. @param owner another account, for a public collection. */

@@ -59,6 +59,14 @@ namespace Muster
 
         public Task<IReadOnlyDictionary<string, long>> BalancesAsync() => BalancesAsync(_session, new ReadBalances());
 
+        /// <summary>
+        /// Passes all balances to a listener: now, after each change from outside the player's game, after a game's
+        /// last write, and after a reconnect. Quick changes may share a call, and a call may repeat the balances.
+        /// Dispose of the result to stop the watch.
+        /// </summary>
+        public IDisposable WatchBalances(Action<IReadOnlyDictionary<string, long>> listener) =>
+            new BalanceWatch(_session, listener);
+
         /// <summary>Returns null if there is no such document. A public collection may have another owner.</summary>
         public Task<StoredDocument?> ReadAsync(string collection, string name, long owner = 0) => ReadAsync(
             _session, start => new ReadDocument { Collection = collection, Name = name, Owner = owner, Start = start });

@@ -304,6 +304,9 @@ namespace Muster.Protocol
         WriteDiverged = 147,
         WriteMalformed = 148,
         CollectionsFull = 149,
+        AssetNotTradable = 430,
+        AssetsInPlay = 431,
+        AssetsFull = 432,
         AccountRequired = 160,
         AccountsAway = 161,
         AccountUnknown = 162,
@@ -3195,9 +3198,11 @@ namespace Muster.Protocol
         public int Permissions { get; set; }
         public GuildAction Action { get; set; }
         public int Rank { get; set; }
+        public bool IsStrict { get; set; }
+        public bool IsSeated { get; set; }
         public string Text { get; set; } = "";
         internal override int TemplateId => 539;
-        internal override int Length => 60;
+        internal override int Length => 62;
 
         internal override void Write(Block block)
         {
@@ -3211,6 +3216,8 @@ namespace Muster.Protocol
             block.PutNumber(56, 2, (long)Permissions);
             block.PutNumber(58, 1, (long)Action);
             block.PutNumber(59, 1, (long)Rank);
+            block.PutNumber(60, 1, IsStrict ? 1 : 0);
+            block.PutNumber(61, 1, IsSeated ? 1 : 0);
             block.PutData(Text, 128, nameof(Text));
         }
 
@@ -3226,6 +3233,8 @@ namespace Muster.Protocol
             Permissions = (int)block.Number(56, 2);
             Action = (GuildAction)block.Number(58, 1);
             Rank = (int)block.Number(59, 1);
+            IsStrict = block.Number(60, 1) == 1;
+            IsSeated = block.Number(61, 1) == 1;
             Text = block.Text();
         }
     }
@@ -4617,6 +4626,23 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class BalancesChanged : Message
+    {
+        public long AccountId { get; set; }
+        internal override int TemplateId => 865;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, AccountId);
+        }
+
+        internal override void Read(Block block)
+        {
+            AccountId = block.Number(0, 8);
+        }
+    }
+
     internal static class Schema
     {
         internal const int Id = 901;
@@ -4749,6 +4775,7 @@ namespace Muster.Protocol
             727 => new MessageReported(),
             752 => new Outages(),
             782 => new Travel(),
+            865 => new BalancesChanged(),
             _ => null,
         };
     }

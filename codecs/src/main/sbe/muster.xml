@@ -550,6 +550,7 @@
         </composite>
         <type name="GuildRankBits" primitiveType="char" length="16" characterEncoding="ISO-8859-1" description="The permissions of 8 ranks, 16 bits each"/>
         <type name="GuildText" primitiveType="char" length="128" characterEncoding="UTF-8" description="Text of a guild, padded with zeros"/>
+        <type name="AssetName" primitiveType="char" length="48" characterEncoding="UTF-8" description="The name of an asset, padded with zeros"/>
         <enum name="GuildAdmission" encodingType="uint8" description="The ways into a guild. An invitation is valid with each">
             <validValue name="BY_APPLICATION" description="A member must accept an application">0</validValue>
             <validValue name="OPEN" description="An application is accepted at once">1</validValue>
@@ -722,6 +723,9 @@
             <validValue name="WRITE_DIVERGED" description="A write with the same id and other contents was applied before">147</validValue>
             <validValue name="WRITE_MALFORMED" description="A name, a kind or an amount of the write is not valid">148</validValue>
             <validValue name="COLLECTIONS_FULL" description="The cluster has reached its limit of collections">149</validValue>
+            <validValue name="ASSET_NOT_TRADABLE" sinceVersion="6" description="Players cannot move this asset">430</validValue>
+            <validValue name="ASSETS_IN_PLAY" sinceVersion="6" description="The player's game uses its balances; leave the game first">431</validValue>
+            <validValue name="ASSETS_FULL" sinceVersion="6" description="The cluster has reached its limit of defined assets">432</validValue>
             <validValue name="ACCOUNT_REQUIRED" description="This needs an account, and the player is a visitor">160</validValue>
             <validValue name="ACCOUNTS_AWAY" description="The database of accounts cannot be reached; retry later">161</validValue>
             <validValue name="ACCOUNT_UNKNOWN" description="There is no such account">162</validValue>
@@ -2808,6 +2812,7 @@
         <field name="fence" id="3" type="int64" description="From OfferSeat: the seat becomes the holder of the owner's documents. 0 only reads"/>
         <field name="afterCollection" id="4" type="Keyword" description="With afterName the last document of the previous page; 0 for the first page"/>
         <field name="nodeId" id="5" type="int32" description="The sender"/>
+        <field name="isWatching" id="60" type="BooleanType" sinceVersion="6" description="TRUE if the game of the seat is told of changes of the balances from outside"/>
         <group name="collections" id="6" dimensionType="shortGroup">
             <field name="collection" id="7" type="Keyword"/>
         </group>
@@ -2818,6 +2823,7 @@
         <field name="owner" id="2" type="int64"/>
         <field name="code" id="3" type="RefusalCode" description="NONE, STORE_AWAY, SAVE_PENDING, SEAT_FENCED or OWNER_DELETED"/>
         <field name="hasMore" id="4" type="BooleanType"/>
+        <field name="lastEntry" id="60" type="int64" sinceVersion="6" description="The entry of the ledger that the balances include"/>
         <group name="balances" id="5" dimensionType="groupSizeEncoding">
             <field name="amount" id="6" type="int64"/>
             <data name="asset" id="7" type="keyString" description="A currency or an item"/>
@@ -2855,6 +2861,8 @@
         <field name="version" id="5" type="int64" description="Of every document that the write has stored. -1 for a DUPLICATE whose result a later write of the writer has replaced"/>
         <field name="code" id="6" type="RefusalCode"/>
         <field name="result" id="7" type="WriteResult"/>
+        <field name="lastEntry" id="60" type="int64" sinceVersion="6" description="The entry of the ledger that the balances include; 0 if they were not read"/>
+        <field name="newEntries" id="61" type="uint8" sinceVersion="6" description="The entries of the ledger that this attempt has added"/>
         <group name="balances" id="8" dimensionType="shortGroup" description="The present amounts of the assets that the write names">
             <field name="amount" id="9" type="int64"/>
             <data name="asset" id="10" type="keyString" description="A currency or an item"/>
@@ -3029,6 +3037,79 @@
             <field name="amount" id="3" type="int64"/>
             <data name="asset" id="4" type="keyString" description="A currency or an item"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="DefineAsset" id="860" semanticType="game,world>master" sinceVersion="6" description="Sets if players may move an asset under master.strict. A declaration of a game does not change a defined asset">
+        <field name="commandId" id="1" type="int64" description="Of an operator, whose reply is AssetDefined; 0 for a declaration"/>
+        <field name="isTradable" id="2" type="BooleanType"/>
+        <data name="asset" id="3" type="keyString"/>
+    </sbe:message>
+
+    <sbe:message name="AssetDefined" id="861" semanticType="master>world" sinceVersion="6" description="The reply to DefineAsset">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="code" id="2" type="RefusalCode"/>
+    </sbe:message>
+
+    <sbe:message name="AssetRecord" id="862" semanticType="master>master" sinceVersion="6" description="A defined asset">
+        <field name="assetId" id="1" type="int64" description="A hash of the name"/>
+        <field name="name" id="2" type="AssetName"/>
+        <field name="isTradable" id="3" type="uint8"/>
+    </sbe:message>
+
+    <sbe:message name="ReportBalances" id="863" semanticType="world>master" sinceVersion="6" description="Reports that the balances of an account may have changed outside its game, or that a seat has stored its last write">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="lastEntry" id="2" type="int64" description="Of the ledger; 0 if the result of the write is unknown"/>
+    </sbe:message>
+
+    <sbe:message name="BalancesReported" id="864" semanticType="master>session,game" sinceVersion="6" description="Passes ReportBalances on to the nodes of the account's user">
+        <field name="userId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="lastEntry" id="3" type="int64"/>
+    </sbe:message>
+
+    <sbe:message name="BalancesChanged" id="865" semanticType="session>player" sinceVersion="6" description="The balances may have changed, so read them again. Only a connection that has made a call gets this message">
+        <field name="accountId" id="1" type="int64"/>
+    </sbe:message>
+
+    <sbe:message name="ReadLedger" id="866" semanticType="game>world" sinceVersion="6" description="Reads the next entries of a ledger. The reply is LedgerRead; there is none while the store is away">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="owner" id="2" type="int64"/>
+        <field name="afterEntry" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32" description="The sender"/>
+    </sbe:message>
+
+    <sbe:message name="LedgerRead" id="867" semanticType="world>game" sinceVersion="6" description="A page of a ledger">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="lastEntry" id="2" type="int64" description="Of the whole ledger"/>
+        <group name="entries" id="3" dimensionType="shortGroup" description="The oldest first">
+            <field name="entry" id="4" type="int64"/>
+            <field name="instanceId" id="5" type="int64" description="Of the game that has made the change, or 0"/>
+            <field name="delta" id="6" type="int64"/>
+            <field name="balance" id="7" type="int64" description="After the change"/>
+            <data name="asset" id="8" type="keyString"/>
+            <data name="reason" id="9" type="keyString"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="GameBalanceChanged" id="868" semanticType="game>game" sinceVersion="6" description="A call in a journal: balanceChanged">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="delta" id="4" type="int64"/>
+        <field name="balance" id="5" type="int64" description="After the change"/>
+        <field name="seat" id="6" type="uint8"/>
+        <data name="asset" id="7" type="keyString"/>
+        <data name="reason" id="8" type="keyString"/>
+    </sbe:message>
+
+    <sbe:message name="StandbyBalance" id="869" semanticType="game>game" sinceVersion="6" description="A seat has reached an entry of its ledger. Unless delta is 0, that entry is a change from outside">
+        <field name="fence" id="1" type="int64" description="Of the holding; 0 for a change in a seed that waits for the next tick"/>
+        <field name="entry" id="2" type="int64"/>
+        <field name="delta" id="3" type="int64"/>
+        <field name="balance" id="4" type="int64" description="After the change"/>
+        <field name="seat" id="5" type="uint8" description="With the fence 0"/>
+        <data name="asset" id="6" type="keyString"/>
+        <data name="reason" id="7" type="keyString"/>
     </sbe:message>
     <sbe:message name="WriteDocument" id="376" semanticType="player>world" sinceVersion="5" description="A part of an own document of a writable collection. Each attempt sends all parts in order, with the same callId. DocumentWritten follows the last part. There is no reply while the result is unknown">
         <field name="callId" id="1" type="int64"/>
@@ -3530,6 +3611,8 @@
         <field name="permissions" id="8" type="uint16" description="Of a rank that is defined"/>
         <field name="action" id="9" type="GuildAction"/>
         <field name="rank" id="10" type="uint8" description="The rank that is defined or removed, or the new rank of the account"/>
+        <field name="isStrict" id="60" type="BooleanType" sinceVersion="6" description="TRUE for a deposit or the end of a guild under master.strict"/>
+        <field name="isSeated" id="61" type="BooleanType" sinceVersion="6" description="TRUE for such a deposit of a player that has a seat"/>
         <data name="text" id="11" type="guildString"/>
     </sbe:message>
     <sbe:message name="GuildStatesChanged" id="540" semanticType="master>session,player" sinceVersion="5" description="Members whose state has changed since the last tick of the log. The master sends it once to each session node with connected members, which copies it to them">

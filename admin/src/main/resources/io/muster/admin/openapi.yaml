@@ -1167,6 +1167,38 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/assets:
+    get:
+      operationId: listAssets
+      summary: The assets that games and operators have defined, and whether each is tradable.
+      x-role: operator
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/assets/define:
+    post:
+      operationId: putAsset
+      summary: Decides if players may move an asset under `master.strict`.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [asset, tradable]
+              properties:
+                asset: {type: string, minLength: 1, maxLength: 48}
+                tradable: {type: boolean}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {asset: sword, tradable: true}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/guilds:
     get:
       operationId: findGuilds

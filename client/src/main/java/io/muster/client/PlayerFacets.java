@@ -50,7 +50,7 @@ final class PlayerFacets
         rooms = new RoomSession(channel);
         guild = new GuildSession(channel, calls, writer);
         areas = new PlayerAreas(channel);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat };
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch() };
     }
 
     void onWelcome(final long latestEventSeq)

@@ -5,6 +5,7 @@ import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.AccountDescribedDecoder;
 import io.muster.codecs.AttachedDecoder;
+import io.muster.codecs.BalancesChangedDecoder;
 import io.muster.codecs.BalancesReadDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
@@ -208,6 +209,7 @@ final class SessionAdapter
                 player.facets().guild.on(guildMembership.wrapAndApplyHeader(frame, 0, header));
             case GuildChangedDecoder.TEMPLATE_ID ->
                 player.facets().guild.on(guildChanged.wrapAndApplyHeader(frame, 0, header));
+            case BalancesChangedDecoder.TEMPLATE_ID -> player.facets().store.watch().onChanged();
             case GuildStatesChangedDecoder.TEMPLATE_ID ->
                 player.facets().guild.on(guildStatesChanged.wrapAndApplyHeader(frame, 0, header));
             case GuildsFoundDecoder.TEMPLATE_ID, GuildRosterFoundDecoder.TEMPLATE_ID,

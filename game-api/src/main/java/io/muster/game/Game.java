@@ -7,7 +7,8 @@ import org.agrona.MutableDirectBuffer;
  * The rules of one instance of a game, written by its author. The host calls one method at a time, always from the same
  * thread. Only {@link #init} must be implemented.
  * <pre>
- *   init (joinAttempt join | disconnect | reconnect | leave | written* input* timer* tick)* terminate
+ *   init (joinAttempt join | disconnect | reconnect | leave | (written | balanceChanged)* input* timer* tick)*
+ *        terminate
  *   init restore (...)*                                                       when restored from a snapshot
  * </pre>
  * A game that allows {@link GameType#spectatorsMax spectators} also gets {@link #spectateAttempt},
@@ -17,7 +18,8 @@ import org.agrona.MutableDirectBuffer;
  * {@link java.util.ServiceLoader} finds the services in the game's jar.
  * <p>
  * <b>Deterministic.</b> A game is a function of its seed, its parameters, its players, their inputs, the outcomes of
- * its writes and the ticks. It reads no clock and no file, takes random numbers only from {@link Stage#random()},
+ * its writes and the ticks, and of the changes of balances from outside.
+ * It reads no clock and no file, takes random numbers only from {@link Stage#random()},
  * starts no thread and never blocks. Then the same calls give the same outputs and the same snapshot on any machine, so
  * a captured instance can be replayed. A game that must read files implements {@link LoadingGame}.
  * <p>
@@ -158,6 +160,22 @@ public interface Game extends LegacyGame
      * @param seat the present seat of the player, or {@link #NO_SEAT}.
      */
     default void written(final int seat, final WriteOutcome outcome)
+    {
+    }
+
+    /**
+     * Handles a change of a seated player's balance from outside this instance: a grant of an operator, a transfer
+     * with a guild, the reward of a season, or a late write of an earlier game. {@link Player#account} stays as it was
+     * loaded. Called once for each change since that load, before the inputs of a tick. Changes and the outcomes of
+     * {@link #written} arrive in the order of the ledger. Needs feature level 6.
+     * <p>
+     * The call follows the change, so a balance that a game keeps is always a moment old. To pass an asset on, spend
+     * it first, and grant it when that spend is stored.
+     * <p>
+     * Under {@code master.strict}, a player can move nothing out of its account while it has a seat in a game that
+     * uses the store and does not override this method.
+     */
+    default void balanceChanged(final int seat, final BalanceChange change)
     {
     }
 

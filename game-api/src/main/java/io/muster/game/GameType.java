@@ -109,6 +109,15 @@ public interface GameType
     }
 
     /**
+     * Returns the currencies and items that players may pass to each other through a guild under
+     * {@code master.strict}. They stay tradable in the whole cluster until an operator decides otherwise.
+     */
+    default List<String> tradableAssets()
+    {
+        return List.of();
+    }
+
+    /**
      * True if the game reads or writes balances or documents. Then the {@link Account} of a player is loaded before
      * {@link Game#joinAttempt}, and an account cannot join while the store is away. The default is true if the game
      * declares collections.

@@ -217,7 +217,15 @@ public final class Rehearsal extends LegacyRehearsal
         }
         final Account account = store.load(id, setup.type());
         fences.put(id, store.fenceOf(id));
+        store.watch(id, this);
         return player.withAccount(account);
+    }
+
+    /** Queues a change from outside for the next tick, if the account has a seat. */
+    void queueChange(final long accountId, final BalanceChange change)
+    {
+        IntStream.range(0, seatsMax()).filter((it) -> isTaken(it) && runner.stage().player(it).accountId() == accountId)
+            .forEach((seat) -> runner.queueChange(seat, change));
     }
 
     /** Removes a player that leaves. */
@@ -461,6 +469,7 @@ public final class Rehearsal extends LegacyRehearsal
         other.result = result;
         other.resultByUser = resultByUser;
         other.fences.putAll(fences);
+        fences.keySet().forEach((id) -> other.store.watch(id, other));
         other.restoreHostsPart(runner);
         other.runner.restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
         other.outputs.clear();
@@ -622,7 +631,7 @@ public final class Rehearsal extends LegacyRehearsal
         public void onWrite(final GameWrite write)
         {
             final Long fence = fences.get(write.accountId());
-            runner.queueOutcome(fence != null ? store.apply(write, fence) :
+            runner.queueOutcome(fence != null ? store.apply(write, fence, Rehearsal.this) :
                 WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
         }
 

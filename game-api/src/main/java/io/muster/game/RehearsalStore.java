@@ -30,6 +30,9 @@ public final class RehearsalStore
     private final Map<Long, List<Change>> ledgers = new HashMap<>();
     /** The fence of the last seat of each account. Only that seat may change documents. */
     private final Map<Long, Long> holders = new HashMap<>();
+
+    /** The rehearsal of that seat, which is told of the changes that others make. */
+    private final Map<Long, Rehearsal> watchers = new HashMap<>();
     private long lastVersion;
 
     /** Creates a store whose accounts are empty. */
@@ -51,14 +54,15 @@ public final class RehearsalStore
 
     /**
      * Changes an account, as an earlier game, its player or an operator would. Every collection may be written.
+     * A game in which the account has a seat gets {@link Game#balanceChanged} at its next tick.
      *
      * @throws IllegalArgumentException when the changes are refused; the message names the cause.
      */
     public void preset(final long accountId, final Change... changes)
     {
         final GameWrite write = new GameWrite(0, accountId, List.of(changes));
-        final Cause cause =
-            accountId > 0 && write.isWellFormed() ? apply(write, fenceOf(accountId)).cause() : Cause.WRITE_MALFORMED;
+        final Cause cause = accountId > 0 && write.isWellFormed() ?
+            apply(write, fenceOf(accountId), null).cause() : Cause.WRITE_MALFORMED;
         if (cause != Cause.NONE)
         {
             throw new IllegalArgumentException("the preset of account " + accountId + " is refused with " + cause);
@@ -82,8 +86,8 @@ public final class RehearsalStore
         return holders.getOrDefault(accountId, 0L);
     }
 
-    /** Applies all changes of a seat's write or none. */
-    WriteOutcome apply(final GameWrite write, final long fence)
+    /** Applies all changes of a seat's write or none. @param writer null for a preset. */
+    WriteOutcome apply(final GameWrite write, final long fence, final Rehearsal writer)
     {
         final long id = write.accountId();
         final List<Change> changes = write.changes();
@@ -107,10 +111,28 @@ public final class RehearsalStore
             version = changes.stream().anyMatch((change) -> change.kind() == Change.Kind.STORE) ? ++lastVersion : 0;
             accounts.put(id, after);
             ledgers.computeIfAbsent(id, (key) -> new ArrayList<>()).addAll(entries);
+            announce(before, entries, writer);
         }
         final Map<String, Long> named = new HashMap<>();
         entries.forEach((entry) -> named.put(entry.name(), account(id).balance(entry.name())));
         return new WriteOutcome(write.number(), id, cause, version, named);
+    }
+
+    void watch(final long accountId, final Rehearsal watcher)
+    {
+        watchers.put(accountId, watcher);
+    }
+
+    private void announce(final Account before, final List<Change> entries, final Rehearsal writer)
+    {
+        final Rehearsal watcher = watchers.get(before.id());
+        if (watcher != null && watcher != writer)
+        {
+            final Map<String, Long> balances = new HashMap<>(before.balances());
+            entries.forEach((it) -> watcher.queueChange(before.id(), new BalanceChange(
+                it.name(), it.delta(), balances.merge(it.name(), it.delta(), Long::sum),
+                it.contents().getStringWithoutLengthUtf8(0, it.contents().capacity()))));
+        }
     }
 
     private Cause changeDocument(final List<Document> documents, final Change change)

@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.codecs.AuthenticatedDecoder;
+import io.muster.codecs.BalancesReportedDecoder;
 import io.muster.codecs.ChatAppendedDecoder;
 import io.muster.codecs.ChatLastDecoder;
 import io.muster.codecs.FriendsChangedDecoder;
@@ -94,6 +95,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final FriendsLoadedDecoder friendsLoaded = new FriendsLoadedDecoder();
     private final PresencesFoundDecoder presencesFound = new PresencesFoundDecoder();
     private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
+    private final BalancesReportedDecoder balancesReported = new BalancesReportedDecoder();
     private final AuthenticatedDecoder authenticated = new AuthenticatedDecoder();
     private final ChatAppendedDecoder chatAppended = new ChatAppendedDecoder();
     private final ChatLastDecoder chatLast = new ChatLastDecoder();
@@ -174,8 +176,9 @@ final class BackendMessageDispatcher implements BackendListener
                 features.guilds.on(guildChanged.wrapAndApplyHeader(buffer, offset, header), offset, length);
             case GuildStatesChangedDecoder.TEMPLATE_ID ->
                 features.guilds.on(guildStatesChanged.wrapAndApplyHeader(buffer, offset, header), offset, length);
-            case SlotsChangedDecoder.TEMPLATE_ID ->
-                features.world.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
+            case BalancesReportedDecoder.TEMPLATE_ID ->
+                features.balances.on(balancesReported.wrapAndApplyHeader(buffer, offset, header));
+            case SlotsChangedDecoder.TEMPLATE_ID -> on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();
         }
     }
@@ -184,6 +187,12 @@ final class BackendMessageDispatcher implements BackendListener
     {
         features.nodes.on(event);
         features.drain.on(event);
+    }
+
+    private void on(final SlotsChangedDecoder event)
+    {
+        features.world.on(event);
+        features.balances.onSlotsChanged();
     }
 
     private void on(final UserEnteredDecoder event)

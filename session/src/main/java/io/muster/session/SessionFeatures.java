@@ -3,6 +3,7 @@ package io.muster.session;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserSeatedDecoder;
+import io.muster.session.asset.BalanceNotices;
 import io.muster.session.backend.Backend;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.backend.GameNodePublisher;
@@ -52,6 +53,7 @@ final class SessionFeatures
     final AccountLoginHandler accountLogins;
     final WorldNodes world;
     final CallForwarder calls;
+    final BalanceNotices balances;
     final RequestForwarder requests;
     final PlayerQueryHandler queries;
     final EventAckCollector acks;
@@ -100,7 +102,8 @@ final class SessionFeatures
         world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
         logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
-        calls = new CallForwarder(world, publisher, counters.calls, counters.messagesUnknown);
+        balances = new BalanceNotices(clock, players, publisher);
+        calls = new CallForwarder(world, publisher, balances, counters.calls, counters.messagesUnknown);
         queries = new PlayerQueryHandler(clock, players, publisher,
             new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
         acks = new EventAckCollector(clock, publisher, commands);
@@ -122,7 +125,7 @@ final class SessionFeatures
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
-            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages };
+            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances };
     }
 
     void onRegistered()

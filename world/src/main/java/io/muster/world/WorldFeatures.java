@@ -3,6 +3,7 @@ package io.muster.world;
 import io.muster.codecs.AccountMuteChangedDecoder;
 import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.AppendEventsDecoder;
+import io.muster.codecs.AssetDefinedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
@@ -39,6 +40,7 @@ import io.muster.codecs.ReadGuildAuditDecoder;
 import io.muster.codecs.ReadGuildBalancesDecoder;
 import io.muster.codecs.ReadGuildDocumentDecoder;
 import io.muster.codecs.ReadLeaderboardDecoder;
+import io.muster.codecs.ReadLedgerDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
@@ -55,6 +57,9 @@ import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.world.account.AccountMessages;
+import io.muster.world.asset.Assets;
+import io.muster.world.asset.LedgerReads;
+import io.muster.world.asset.ReportingStore;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatPackets;
 import io.muster.world.document.DeclaredCollections;
@@ -111,6 +116,8 @@ public final class WorldFeatures
     private final ReportQueue reports;
     private final ReportCalls reportCalls;
     private final NodeRequests nodeRequests;
+    private final LedgerReads ledgerReads;
+    private final Assets assets;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
     private final GuildCalls guildCalls;
@@ -132,11 +139,12 @@ public final class WorldFeatures
 
     public WorldFeatures(
         final Outbox outbox,
-        final Store store,
+        final Store database,
         final AccountMessages accounts,
         final EventPublisher events,
         final Consumer<String> warnings)
     {
+        final Store store = new ReportingStore(database, outbox);
         this.outbox = outbox;
         this.accounts = accounts;
         this.events = events;
@@ -151,6 +159,8 @@ public final class WorldFeatures
         reportCalls = new ReportCalls(reports, chat, outbox);
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections, accounts.profiles());
+        ledgerReads = new LedgerReads(store, outbox);
+        assets = new Assets(outbox);
         guildCalls = new GuildCalls(store, outbox, playerReads);
         guildOperations = new GuildOperations(store, outbox);
         guildFeed = new GuildFeed(store, outbox, warnings);
@@ -228,6 +238,11 @@ public final class WorldFeatures
         return collections;
     }
 
+    public Assets assets()
+    {
+        return assets;
+    }
+
     GuildOperations guildOperations()
     {
         return guildOperations;
@@ -252,6 +267,8 @@ public final class WorldFeatures
                 guildOperations.on(new GuildOverruledDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountRevokedDecoder.TEMPLATE_ID ->
                 accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case AssetDefinedDecoder.TEMPLATE_ID ->
+                assets.on(new AssetDefinedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->
                 collections.on(new CollectionDeclaredDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
@@ -271,6 +288,8 @@ public final class WorldFeatures
                 nodeRequests.on(new WriteOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ReadOwnerDecoder.TEMPLATE_ID ->
                 nodeRequests.on(new ReadOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ReadLedgerDecoder.TEMPLATE_ID ->
+                ledgerReads.on(new ReadLedgerDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AppendEventsDecoder.TEMPLATE_ID ->
                 gameEvents.on(new AppendEventsDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PostChatDecoder.TEMPLATE_ID ->

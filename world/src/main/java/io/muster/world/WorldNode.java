@@ -25,9 +25,11 @@ import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import io.muster.world.account.AccountSettings;
 import io.muster.world.account.Accounts;
+import io.muster.world.asset.ReportingStore;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
+import io.muster.world.operator.AssetPages;
 import io.muster.world.operator.ChatPages;
 import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
@@ -115,13 +117,14 @@ public final class WorldNode implements Node
         stream.start(agent::isShipper, onFailure);
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
-        new AccountPages(accounts.operations(), store, events).addTo(commands);
+        new AccountPages(accounts.operations(), new ReportingStore(store, outbox), events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
             .addTo(commands);
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
         new ChatPages(features.chat(), events).addTo(commands);
+        new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)

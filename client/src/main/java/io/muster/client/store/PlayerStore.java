@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The store as a player sees it. Games declare the collections, and which of them are public or writable.
@@ -27,6 +28,17 @@ public interface PlayerStore
 
     /** Reads the player's currencies and items. Those with the amount 0 are left out. */
     CompletableFuture<Map<String, Long>> balances();
+
+    /**
+     * Passes all balances of the account to a listener: now, after each change from outside the player's game, after a
+     * game's last write, and after a reconnect. Quick changes may share a call, and a call may repeat the balances.
+     *
+     * @param listener replaces the previous listener; null stops the watch. A visitor's listener is not called.
+     */
+    default void watchBalances(final Consumer<Map<String, Long>> listener)
+    {
+        throw new UnsupportedOperationException("this store does not implement watchBalances");
+    }
 
     /** Reads a document of the player. The result is empty if there is none. */
     CompletableFuture<Optional<StoredDocument>> read(String collection, String name);

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** The facet of a player's documents and balances. Applications use it as {@link PlayerStore}. */
 public final class StoreCalls implements PlayerStore
@@ -38,6 +39,7 @@ public final class StoreCalls implements PlayerStore
 
     private final PendingCalls calls;
     private final long writer;
+    private final BalanceWatch watch = new BalanceWatch(this::balances);
     private long lastNumber;
 
     /** @param writer a random number, which keeps the writes of this player apart from those of other clients. */
@@ -52,6 +54,18 @@ public final class StoreCalls implements PlayerStore
     {
         return calls.call(BalancesReadDecoder.TEMPLATE_ID, (buffer, header) ->
             new ReadBalancesEncoder().wrapAndApplyHeader(buffer, 0, header).limit()).thenApply(StoreCalls::balancesOf);
+    }
+
+    @Override
+    public void watchBalances(final Consumer<Map<String, Long>> listener)
+    {
+        watch.listen(listener);
+    }
+
+    /** Returns the part of this facet that follows the connection. */
+    public BalanceWatch watch()
+    {
+        return watch;
     }
 
     public static Map<String, Long> balancesOf(final DirectBuffer frame)

@@ -1,5 +1,7 @@
 package io.muster.codecs.world;
 
+import io.muster.codecs.match.TextHash;
+
 /**
  * The ids of writers. A seat writes under its fence, which is positive. The three highest bits keep all other writers
  * apart, so that a player cannot use up the write id of a game or an operator.
@@ -38,6 +40,12 @@ public final class Writers
     public static long ofWorld(final long number)
     {
         return of(WORLD, number);
+    }
+
+    /** Returns the writer whose last number is the fence of the last seat whose game watches the balances. */
+    public static long ofWatchingSeats()
+    {
+        return ofWorld(TextHash.of("watching seats"));
     }
 
     private static long of(final long kind, final long number)

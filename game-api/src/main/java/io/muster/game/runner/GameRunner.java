@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.Arrival;
+import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.LeaveReason;
@@ -11,6 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.ObjIntConsumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -101,6 +103,11 @@ public final class GameRunner
     /** Seats a player or a spectator that the game has accepted. */
     public void join(final int seat, final Player player)
     {
+        if (stage.writes != null)
+        {
+            // These changes are of the previous player of the seat. The new player's load includes its own.
+            stage.writes.outcomes.removeIf((it) -> it instanceof GameWrites.QueuedChange old && old.seat() == seat);
+        }
         stage.setSeat(seat, player, false);
         call(isSpectator(seat) ?
             () -> game.spectatorJoined(seat - setup.seatsMax(), player) : () -> game.join(seat, player));
@@ -208,12 +215,38 @@ public final class GameRunner
         }
     }
 
+    /** Queues a change of a seated player's balance from outside, behind the queued outcomes. */
+    public void queueChange(final int seat, final BalanceChange change)
+    {
+        if (isPlaying())
+        {
+            stage.writes.outcomes.add(new GameWrites.QueuedChange(seat, change));
+        }
+    }
+
     /** Passes each queued outcome to a visitor, with the user if that is a visitor's outcome: to copy a state. */
     public void visitOutcomes(final ObjLongConsumer<WriteOutcome> visitor)
     {
-        if (stage.writes != null)
+        visitOutcomes(visitor, (change, seat) -> {});
+    }
+
+    /** Passes the queued outcomes and the queued changes with their seats to two visitors, in their common order. */
+    public void visitOutcomes(final ObjLongConsumer<WriteOutcome> visitor, final ObjIntConsumer<BalanceChange> changes)
+    {
+        if (stage.writes == null)
         {
-            stage.writes.outcomes.forEach((queued) -> visitor.accept(queued.outcome(), queued.userId()));
+            return;
+        }
+        for (final GameWrites.StoreNotice next : stage.writes.outcomes)
+        {
+            if (next instanceof GameWrites.QueuedOutcome queued)
+            {
+                visitor.accept(queued.outcome(), queued.userId());
+            }
+            else if (next instanceof GameWrites.QueuedChange queued)
+            {
+                changes.accept(queued.change(), queued.seat());
+            }
         }
     }
 
@@ -223,18 +256,39 @@ public final class GameRunner
         stage.writes.outcomes.add(new GameWrites.QueuedOutcome(outcome, userId));
     }
 
-    /** Passes the queued outcomes to the game. Those that are queued meanwhile wait for the next tick. */
+    /** Passes the queued outcomes and changes to the game. Those that are queued meanwhile wait for the next tick. */
     public void deliverOutcomes()
     {
         for (int count = stage.writes == null ? 0 : stage.writes.outcomes.size(); count > 0; count--)
         {
-            final GameWrites.QueuedOutcome next = stage.writes.outcomes.remove();
-            int seat = setup.seatsMax() - 1;
-            while (seat != Game.NO_SEAT && !(stage.canReceive(seat) && next.isFor(stage.player(seat))))
+            final GameWrites.StoreNotice next = stage.writes.outcomes.remove();
+            if (next instanceof GameWrites.QueuedOutcome queued)
             {
-                seat--;
+                callWritten(seatOf(queued), queued.outcome());
             }
-            callWritten(seat, next.outcome());
+            else if (next instanceof GameWrites.QueuedChange queued)
+            {
+                balanceChanged(queued.seat(), queued.change());
+            }
+        }
+    }
+
+    private int seatOf(final GameWrites.QueuedOutcome queued)
+    {
+        int seat = setup.seatsMax() - 1;
+        while (seat != Game.NO_SEAT && !(stage.canReceive(seat) && queued.isFor(stage.player(seat))))
+        {
+            seat--;
+        }
+        return seat;
+    }
+
+    /** Passes a change to the game, unless its player has left. For a replay; a host uses {@link #queueChange}. */
+    public void balanceChanged(final int seat, final BalanceChange change)
+    {
+        if (isPlaying() && stage.canReceive(seat))
+        {
+            call(() -> game.balanceChanged(seat, change));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.AttributeSchema;
+import io.muster.game.Change;
 import io.muster.game.DocumentCollection;
 import io.muster.game.GameType;
 
@@ -32,6 +33,10 @@ public final class GameTypeValidator
         require(isWithin(type.startTimeoutMs(), GameType.START_TIMEOUT_MS_MAX),
             subject + " must have a start timeout of 1 to " + GameType.START_TIMEOUT_MS_MAX + " ms");
         checkCollections(type, subject);
+        require(type.tradableAssets() != null && type.tradableAssets().stream()
+            .allMatch((it) -> it != null && !it.isEmpty() && GameWrite.isShortText(it)),
+            subject + " must declare a list of tradable assets whose names have 1 to " + Change.NAME_BYTES_MAX +
+            " bytes, and no control character");
         try
         {
             new AttributeSchema(type);

@@ -35,7 +35,7 @@ public record GameWrite(long number, long accountId, List<Change> changes)
     }
 
     /** Half of a surrogate pair has no UTF-8, so two such names would become the same one. */
-    private static boolean isShortText(final String text)
+    static boolean isShortText(final String text)
     {
         return text.getBytes(StandardCharsets.UTF_8).length <= Change.NAME_BYTES_MAX && text.codePoints()
             .noneMatch((it) -> Character.isISOControl(it) || Character.getType(it) == Character.SURROGATE);

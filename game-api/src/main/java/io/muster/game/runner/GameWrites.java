@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.BalanceChange;
 import io.muster.game.Change;
 import io.muster.game.DocumentCollection;
 import io.muster.game.GameType;
@@ -21,8 +22,17 @@ final class GameWrites
     /** A smaller or refused write counts as so many bytes, since the host keeps a record of each. */
     private static final int COUNTED_BYTES_MIN = 512;
 
+    /** A message of the store that waits for the next tick. */
+    sealed interface StoreNotice
+    {
+    }
+
+    record QueuedChange(int seat, BalanceChange change) implements StoreNotice
+    {
+    }
+
     /** @param userId finds the seat of a visitor, who has no account id. */
-    record QueuedOutcome(WriteOutcome outcome, long userId)
+    record QueuedOutcome(WriteOutcome outcome, long userId) implements StoreNotice
     {
         boolean isFor(final Player player)
         {
@@ -30,7 +40,7 @@ final class GameWrites
         }
     }
 
-    final Queue<QueuedOutcome> outcomes = new ArrayDeque<>();
+    final Queue<StoreNotice> outcomes = new ArrayDeque<>();
     private final GameType type;
     private final GameListener listener;
     private final int tickMibMax;

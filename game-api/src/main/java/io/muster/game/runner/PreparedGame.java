@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.BalanceChange;
 import io.muster.game.Game;
 import io.muster.game.LoadingGame;
 
@@ -40,6 +41,21 @@ public final class PreparedGame
     public boolean needsLoading()
     {
         return game instanceof LoadingGame;
+    }
+
+    /** True if the game overrides {@link Game#balanceChanged}. */
+    public boolean watchesBalances()
+    {
+        try
+        {
+            return game != null && game.getClass().getMethod("balanceChanged", int.class, BalanceChange.class)
+                .getDeclaringClass() != Game.class;
+        }
+        catch (final NoSuchMethodException | LinkageError ex)
+        {
+            // Another public method names a class that the jar lacks. Such a game can still run.
+            return false;
+        }
     }
 
     /**

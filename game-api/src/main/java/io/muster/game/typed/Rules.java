@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 /**
  * Marks a {@link TypedGame}. For a class {@code Tag} the compiler generates the game type {@code TagType}, and
  * registers it as a service. The elements are those of {@link io.muster.game.GameType}. Static methods of the
- * game named {@code collections}, {@code leaderboards}, {@code attributes} and {@code tags} supply the other ones.
+ * game named {@code collections}, {@code leaderboards}, {@code attributes}, {@code tags} and
+ * {@code tradableAssets} supply the other ones.
  */
 @Retention(RetentionPolicy.SOURCE)
 @Target(ElementType.TYPE)

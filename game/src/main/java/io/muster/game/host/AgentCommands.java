@@ -9,6 +9,7 @@ import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
 import io.muster.game.journal.MessageConverter;
+import io.muster.node.link.ClusterRules;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -34,6 +35,7 @@ final class AgentCommands
     private final GameTypeDeclarations declarations;
     private final CollectionDeclarations collections;
     private final LeaderboardDeclarations leaderboards;
+    private final AssetDeclarations assets;
     private final int registeredCapacity;
     private final long zone;
     private final String region;
@@ -53,6 +55,7 @@ final class AgentCommands
         declarations = new GameTypeDeclarations(types);
         collections = new CollectionDeclarations(types);
         leaderboards = new LeaderboardDeclarations(types);
+        assets = new AssetDeclarations(types);
         registeredCapacity = settings.instancesMax;
         capacity = registeredCapacity;
         sentCapacity = registeredCapacity;
@@ -62,6 +65,7 @@ final class AgentCommands
     void linkUp()
     {
         declarations.markUnsent();
+        assets.markUnsent();
         sentCapacity = registeredCapacity;
         isZoneSent = zone == Keyword.NONE && region.isEmpty();
         level = 0;
@@ -73,6 +77,11 @@ final class AgentCommands
     {
         level = version;
         crashes.onEvent(version);
+    }
+
+    void onRules(final ClusterRules rules)
+    {
+        assets.onRules(rules);
     }
 
     /** Discards all commands: the master has removed this node and its instances. */
@@ -131,7 +140,7 @@ final class AgentCommands
     {
         return declarations.sendPending(master) && collections.sendPending(master) &&
             leaderboards.sendPending(master) && sendZone(master) && sendCapacity(master) &&
-            (!isLinkUp || crashes.send(master)) && sendAbandoned(master);
+            (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master);
     }
 
     private boolean sendZone(final MasterPort master)

@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.muster.codecs.AnnounceStopDecoder;
 import io.muster.codecs.AssignStandbyDecoder;
+import io.muster.codecs.BalancesReportedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsCountedDecoder;
 import io.muster.codecs.DropInstanceDecoder;
@@ -26,6 +27,7 @@ import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 
@@ -79,6 +81,12 @@ final class EventRouter implements LinkListener
         commands.linkUp();
     }
 
+    @Override
+    public void onRules(final ClusterRules rules)
+    {
+        commands.onRules(rules);
+    }
+
     /** True if every worker has room for more events. */
     @Override
     public boolean hasRoom()
@@ -130,6 +138,7 @@ final class EventRouter implements LinkListener
                 store.receive(buffer, offset, length);
                 events.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             }
+            case BalancesReportedDecoder.TEMPLATE_ID -> store.receive(buffer, offset, length);
             case StreamSwitchedDecoder.TEMPLATE_ID ->
                 events.on(streamSwitched.wrapAndApplyHeader(buffer, offset, header));
             default -> counters.eventsUnknown.increment();

@@ -8,6 +8,7 @@ import io.muster.codecs.SeatReason;
 import io.muster.codecs.StepKind;
 import io.muster.codecs.seat.Causes;
 import io.muster.game.Arrival;
+import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
@@ -167,16 +168,20 @@ public final class Instance implements InstanceAccounts.JoinListener
         else if (!accounts.isLoading(offer))
         {
             steps.onStep(StepKind.LOAD, offer.player().accountId(), offer.fence(), "");
-            accounts.load(offer, nowNs);
+            accounts.load(offer, host.master().knowsBalances() && prepared.watchesBalances(), nowNs);
         }
         steps.onStep(StepKind.EFFECTS, 0, 0, "");
         applyEffects(nowNs);
     }
 
-    /** Handles a loaded account, or queues the outcome of a write for the next tick. */
+    /** Handles a loaded account, or queues the outcome of a write or a change of a balance for the next tick. */
     public void on(final StoreReply reply, final long nowNs)
     {
         steps.onTime(nowNs);
+        if (accounts != null && accounts.isLedgerStep(reply))
+        {
+            onLedger(reply.fence(), reply.entry(), reply.change());
+        }
         final WriteOutcome outcome = accounts == null ? null : accounts.on(reply, nowNs);
         if (outcome != null)
         {
@@ -193,6 +198,16 @@ public final class Instance implements InstanceAccounts.JoinListener
         if (outcome.number() != 0)
         {
             runner.queueOutcome(outcome);
+        }
+    }
+
+    void onLedger(final long fence, final long entry, final BalanceChange change)
+    {
+        steps.onLedger(fence, entry, change);
+        final int seat = accounts.onLedger(fence, entry);
+        if (change != null)
+        {
+            runner.queueChange(seat, change);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.StepKind;
+import io.muster.game.BalanceChange;
 import io.muster.game.WriteOutcome;
 import io.muster.game.store.SeatOffer;
 import org.agrona.DirectBuffer;
@@ -38,6 +39,11 @@ public interface InstanceSteps
 
     /** The outcome of a write, or with the number 0 of a release. */
     default void onOutcome(final long fence, final WriteOutcome outcome)
+    {
+    }
+
+    /** A seat has reached an entry of its ledger. @param change null unless the game is told of that entry. */
+    default void onLedger(final long fence, final long entry, final BalanceChange change)
     {
     }
 

@@ -8,6 +8,7 @@ import io.muster.codecs.InstanceOverEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ReadOwnerEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ReportScoreEncoder;
@@ -94,6 +95,12 @@ public final class MasterPublisher
     public boolean knowsStandbys()
     {
         return level >= InstanceStartedEncoder.wantsStandbySinceVersion();
+    }
+
+    /** True if world nodes and standbys know the messages about changes of balances. */
+    boolean knowsBalances()
+    {
+        return level >= ReadOwnerEncoder.isWatchingSinceVersion();
     }
 
     /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */

@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.game.BalanceChange;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.jar.JarVersion;
@@ -150,6 +151,12 @@ public final class Replica
     public void onOutcome(final long fence, final WriteOutcome outcome)
     {
         instance.onOutcome(fence, outcome);
+    }
+
+    /** Repeats a step that the primary has passed to {@link InstanceSteps#onLedger}. */
+    public void onLedger(final long fence, final long entry, final BalanceChange change)
+    {
+        instance.onLedger(fence, entry, change);
     }
 
     /** Repeats a step that the primary has passed to {@link InstanceSteps#onStep}. */

@@ -45,7 +45,7 @@ final class JarGameType implements GameType
             "ticksPerSecond " + type.ticksPerSecond(), "inputBytesMax " + type.inputBytesMax(),
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
             "collections " + type.collections(), "usesStore " + type.usesStore(),
-            "leaderboards " + type.leaderboards(),
+            "leaderboards " + type.leaderboards(), "tradableAssets " + type.tradableAssets(),
             "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax(),
             "wantsStandby " + type.wantsStandby());
     }
@@ -127,6 +127,12 @@ final class JarGameType implements GameType
     public List<Leaderboard> leaderboards()
     {
         return declared.leaderboards();
+    }
+
+    @Override
+    public List<String> tradableAssets()
+    {
+        return declared.tradableAssets();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.muster.game.journal;
 import io.muster.codecs.GameAskedDecoder;
 import io.muster.codecs.GameAwayDecoder;
 import io.muster.codecs.GameBackDecoder;
+import io.muster.codecs.GameBalanceChangedDecoder;
 import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameDrainingDecoder;
 import io.muster.codecs.GameHandOverDecoder;
@@ -17,6 +18,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
+import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
@@ -99,6 +101,8 @@ final class CallReplayer
             case GameBackDecoder.TEMPLATE_ID -> on(back.wrapAndApplyHeader(buffer, offset, header));
             case GameInputDecoder.TEMPLATE_ID -> on(input.wrapAndApplyHeader(buffer, offset, header));
             case GameWrittenDecoder.TEMPLATE_ID -> on(written.wrapAndApplyHeader(buffer, offset, header));
+            case GameBalanceChangedDecoder.TEMPLATE_ID ->
+                on(new GameBalanceChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case GameTimerDecoder.TEMPLATE_ID -> on(timer.wrapAndApplyHeader(buffer, offset, header));
             case GameTickedDecoder.TEMPLATE_ID -> tick();
             case GameDrainingDecoder.TEMPLATE_ID -> call("nodeStopping", runner::nodeStopping);
@@ -277,6 +281,16 @@ final class CallReplayer
         storeSteps.accept(call + ": " + (outcome.isStored() ? "stored" : outcome.cause()) +
             (balances.isEmpty() ? "" : ", balances " + outcome.balances()));
         return call(call, () -> runner.replayOutcome(message.seat(), outcome));
+    }
+
+    private String on(final GameBalanceChangedDecoder message)
+    {
+        final BalanceChange change =
+            new BalanceChange(message.asset(), message.delta(), message.balance(), message.reason());
+        final String call = "balanceChanged of seat " + message.seat();
+        storeSteps.accept(call + ": " + change.asset() + " by " + change.delta() + " to " + change.balance() +
+            " (" + change.reason() + ")");
+        return call(call, () -> runner.balanceChanged(message.seat(), change));
     }
 
     private String on(final GameTimerDecoder message)

@@ -3,6 +3,7 @@ package io.muster.game.journal;
 import io.muster.codecs.GameAskedEncoder;
 import io.muster.codecs.GameAwayEncoder;
 import io.muster.codecs.GameBackEncoder;
+import io.muster.codecs.GameBalanceChangedEncoder;
 import io.muster.codecs.GameBegunEncoder;
 import io.muster.codecs.GameDrainingEncoder;
 import io.muster.codecs.GameHandOverEncoder;
@@ -15,6 +16,7 @@ import io.muster.codecs.GameTimerEncoder;
 import io.muster.codecs.GameWrittenEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
@@ -210,6 +212,20 @@ final class JournalCallWriter
                 .code(MessageConverter.code(outcome.cause())).seat((short)seat)
                 .balancesCount(outcome.balances().size());
             outcome.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+            capture.commit();
+        }
+    }
+
+    void balanceChanged(final JournalCursor cursor, final int seat, final BalanceChange change)
+    {
+        final int index = cursor.claim(capture, GameBalanceChangedEncoder.BLOCK_LENGTH +
+            GameBalanceChangedEncoder.assetHeaderLength() + GameBalanceChangedEncoder.reasonHeaderLength() +
+            (change.asset() + change.reason()).getBytes(StandardCharsets.UTF_8).length);
+        if (index > 0)
+        {
+            new GameBalanceChangedEncoder().wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat)
+                .delta(change.delta()).balance(change.balance()).asset(change.asset()).reason(change.reason());
             capture.commit();
         }
     }

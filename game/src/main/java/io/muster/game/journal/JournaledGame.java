@@ -1,6 +1,7 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.GameEvent;
@@ -258,6 +259,13 @@ public final class JournaledGame implements WrappingGame
     {
         journal.calls.written(seat == NO_SEAT ? cursor.forUser(0) : cursorFor(seat), seat, outcome);
         game.written(seat, outcome);
+    }
+
+    @Override
+    public void balanceChanged(final int seat, final BalanceChange change)
+    {
+        journal.calls.balanceChanged(cursorFor(seat), seat, change);
+        game.balanceChanged(seat, change);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.muster.codecs.samples.ArenaMoveDecoder;
 import io.muster.codecs.samples.ArenaStateEncoder;
 import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.Attribute;
+import io.muster.game.BalanceChange;
 import io.muster.game.Game;
 import io.muster.game.GameEvent;
 import io.muster.game.GameType;
@@ -196,6 +197,12 @@ public final class Arena implements Game
     public void written(final int seat, final WriteOutcome outcome)
     {
         Coins.onWritten(stage, seat, outcome);
+    }
+
+    @Override
+    public void balanceChanged(final int seat, final BalanceChange change)
+    {
+        Coins.onChanged(stage, seat, change);
     }
 
     @Override

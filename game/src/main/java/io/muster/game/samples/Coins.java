@@ -1,5 +1,6 @@
 package io.muster.game.samples;
 
+import io.muster.game.BalanceChange;
 import io.muster.game.Game;
 import io.muster.game.Player;
 import io.muster.game.Stage;
@@ -10,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The currency of the sample games. A player with an account receives its stored balance as a state in ASCII digits:
- * when it joins, and after each grant that is stored while the game runs. A visitor earns and receives nothing.
+ * when it joins, and after each change that is stored while the game runs. A visitor earns and receives nothing.
  */
 public final class Coins
 {
@@ -45,6 +46,14 @@ public final class Coins
         if (seat != Game.NO_SEAT && outcome.isStored())
         {
             show(stage, seat, outcome.balance(ASSET));
+        }
+    }
+
+    static void onChanged(final Stage stage, final int seat, final BalanceChange change)
+    {
+        if (change.asset().equals(ASSET))
+        {
+            show(stage, seat, change.balance());
         }
     }
 

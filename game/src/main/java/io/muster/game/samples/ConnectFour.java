@@ -4,6 +4,7 @@ import io.muster.codecs.samples.ConnectFourBoardEncoder;
 import io.muster.codecs.samples.ConnectFourMoveDecoder;
 import io.muster.codecs.samples.GameOutcome;
 import io.muster.codecs.samples.MessageHeaderEncoder;
+import io.muster.game.BalanceChange;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
@@ -164,6 +165,12 @@ public final class ConnectFour implements Game
     public void written(final int seat, final WriteOutcome written)
     {
         Coins.onWritten(stage, seat, written);
+    }
+
+    @Override
+    public void balanceChanged(final int seat, final BalanceChange change)
+    {
+        Coins.onChanged(stage, seat, change);
     }
 
     @Override

@@ -5,12 +5,14 @@ import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.StandbyBalanceDecoder;
 import io.muster.codecs.StandbyHoldingDecoder;
 import io.muster.codecs.StandbyOutcomeDecoder;
 import io.muster.codecs.StandbyPayloadDecoder;
 import io.muster.codecs.StandbyPlayerDecoder;
 import io.muster.codecs.StandbySeatDecoder;
 import io.muster.codecs.frame.Flow;
+import io.muster.game.BalanceChange;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.LoadTask;
 import io.muster.game.instance.Replica;
@@ -100,6 +102,8 @@ final class Follower
                 on(StepReader.offerOf(new StandbyPlayerDecoder().wrapAndApplyHeader(buffer, index, header)));
             case StandbyOutcomeDecoder.TEMPLATE_ID ->
                 on(new StandbyOutcomeDecoder().wrapAndApplyHeader(buffer, index, header));
+            case StandbyBalanceDecoder.TEMPLATE_ID ->
+                on(new StandbyBalanceDecoder().wrapAndApplyHeader(buffer, index, header));
             case HandOverDecoder.TEMPLATE_ID ->
                 replica.instance.on(new HandOverDecoder().wrapAndApplyHeader(buffer, index, header), stepNs);
             default -> context.packets.apply(replica.instance, 0, buffer, index, length, stepNs);
@@ -190,6 +194,20 @@ final class Follower
         else
         {
             replica.onOutcome(message.fence(), StepReader.outcomeOf(message));
+        }
+    }
+
+    private void on(final StandbyBalanceDecoder message)
+    {
+        final BalanceChange change = message.delta() == 0 ? null :
+            new BalanceChange(message.asset(), message.delta(), message.balance(), message.reason());
+        if (message.fence() == 0)
+        {
+            replica.runner().queueChange(message.seat(), change);
+        }
+        else
+        {
+            replica.onLedger(message.fence(), message.entry(), change);
         }
     }
 

@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StandbyAckDecoder;
 import io.muster.codecs.StepKind;
+import io.muster.game.BalanceChange;
 import io.muster.game.WriteOutcome;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceSteps;
@@ -140,6 +141,15 @@ final class Primary implements InstanceSteps
         if (isRecording())
         {
             writer.outcome(fence, 0, outcome);
+        }
+    }
+
+    @Override
+    public void onLedger(final long fence, final long entry, final BalanceChange change)
+    {
+        if (isRecording())
+        {
+            writer.balance(fence, entry, 0, change);
         }
     }
 

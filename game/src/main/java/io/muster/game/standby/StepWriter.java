@@ -2,11 +2,13 @@ package io.muster.game.standby;
 
 import io.muster.codecs.InstanceStepEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.StandbyBalanceEncoder;
 import io.muster.codecs.StandbyHoldingEncoder;
 import io.muster.codecs.StandbyOutcomeEncoder;
 import io.muster.codecs.StandbyPlayerEncoder;
 import io.muster.codecs.StepKind;
 import io.muster.game.Account;
+import io.muster.game.BalanceChange;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import io.muster.game.instance.Replica;
@@ -56,8 +58,10 @@ final class StepWriter
                 () -> new StandbyHoldingEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header()),
                 out::commit);
             replica.accounts.visitLoads((accountId, fence) -> step(StepKind.LOAD, accountId, fence, ""));
+            replica.accounts.visitEntries((fence, entry) -> balance(fence, entry, 0, null));
         }
-        runner.visitOutcomes((outcome, userId) -> outcome(0, userId, outcome));
+        runner.visitOutcomes(
+            (outcome, userId) -> outcome(0, userId, outcome), (change, seat) -> balance(0, 0, seat, change));
     }
 
     void player(final SeatOffer offer, final boolean isLoaded)
@@ -89,5 +93,13 @@ final class StepWriter
         final StandbyOutcomeEncoder.BalancesEncoder balances = message.balancesCount(outcome.balances().size());
         outcome.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
         out.commit(message.limit());
+    }
+
+    void balance(final long fence, final long entry, final int seat, final BalanceChange changeOrNull)
+    {
+        final BalanceChange change = changeOrNull == null ? new BalanceChange("", 0, 0, "") : changeOrNull;
+        out.commit(new StandbyBalanceEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header())
+            .fence(fence).entry(entry).seat((short)seat).delta(change.delta()).balance(change.balance())
+            .asset(change.asset()).reason(change.reason()).limit());
     }
 }

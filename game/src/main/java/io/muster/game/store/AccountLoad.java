@@ -1,5 +1,6 @@
 package io.muster.game.store;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OwnerReadDecoder;
@@ -37,16 +38,21 @@ final class AccountLoad
     boolean isHeld;
     int refusals;
 
+    /** The entry of the ledger that the balances include. */
+    long entry = Holding.UNWATCHED;
+
     private final long[] collections;
     private final long finishedMin;
+    private final boolean isWatching;
     private final Map<String, Long> balances = new HashMap<>();
     private final List<Document> documents = new ArrayList<>();
 
-    AccountLoad(final Holding holding, final long[] collections, final OwnerLane lane)
+    AccountLoad(final Holding holding, final long[] collections, final OwnerLane lane, final boolean isWatching)
     {
         this.holding = holding;
         this.collections = collections;
         this.lane = lane;
+        this.isWatching = isWatching;
         finishedMin = lane == null ? 0 : lane.finished + lane.writes.size();
     }
 
@@ -63,7 +69,7 @@ final class AccountLoad
         final ReadOwnerEncoder request = new ReadOwnerEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).requestId(requestId).owner(holding.owner)
             .fence(holding.fence).afterCollection(last == null ? Keyword.NONE : Keyword.of(last.collection()))
-            .nodeId(senderId);
+            .nodeId(senderId).isWatching(isWatching && last == null ? BooleanType.TRUE : BooleanType.FALSE);
         final ReadOwnerEncoder.CollectionsEncoder group = request.collectionsCount(collections.length);
         Arrays.stream(collections).forEach((collection) -> group.next().collection(collection));
         final int length = request.afterName(last == null ? "" : last.name()).limit();
@@ -72,6 +78,10 @@ final class AccountLoad
 
     void add(final OwnerReadDecoder page)
     {
+        if (isWatching && documents.isEmpty())
+        {
+            entry = Math.max(Holding.UNWATCHED, page.lastEntry());
+        }
         for (final OwnerReadDecoder.BalancesDecoder balance : page.balances())
         {
             balances.put(balance.asset(), balance.amount());

@@ -33,6 +33,7 @@ final class AccountLoads
     private final WorldRoutes routes;
     private final StoreCounters counters;
     private final Consumer<Holding> hold;
+    private final LedgerWatches watches;
     private final Map<Holding, AccountLoad> loads = new LinkedHashMap<>();
     private final Long2ObjectHashMap<AccountLoad> byRequest = new Long2ObjectHashMap<>();
     /** The size of recent pages. */
@@ -40,12 +41,14 @@ final class AccountLoads
 
     /** @param hold appends the deferred release of a seat. */
     AccountLoads(
-        final Spool spool, final WorldRoutes routes, final StoreCounters counters, final Consumer<Holding> hold)
+        final Spool spool, final WorldRoutes routes, final StoreCounters counters, final Consumer<Holding> hold,
+        final LedgerWatches watches)
     {
         this.spool = spool;
         this.routes = routes;
         this.counters = counters;
         this.hold = hold;
+        this.watches = watches;
     }
 
     void start(final AccountLoad load, final long nowNs)
@@ -181,6 +184,7 @@ final class AccountLoads
         if (page.hasMore() != BooleanType.TRUE)
         {
             end(load, RefusalCode.NONE);
+            watches.start(load.holding, load.entry, nowNs);
         }
     }
 
@@ -189,7 +193,8 @@ final class AccountLoads
         cancel(load.holding);
         (code == RefusalCode.NONE ? counters.loads : counters.loadsFailed).incrementRelease();
         load.holding.client.replies.add(
-            new StoreReply(load.holding, code, code == RefusalCode.NONE ? load.account() : null, null));
+            new StoreReply(load.holding, code, code == RefusalCode.NONE ? load.account() : null, null)
+            .at(load.entry, null));
     }
 
     private void endRequest(final AccountLoad load)

@@ -8,6 +8,9 @@ import java.util.Queue;
 /** The hold of one seat on the documents of an account, and the writer of that seat's writes. */
 final class Holding
 {
+    /** The entry of a seat whose game is not told of changes from outside. */
+    static final long UNWATCHED = -1;
+
     /** The worker that receives the replies. */
     final StoreClient client;
     final long instanceId;
@@ -17,6 +20,9 @@ final class Holding
     /** The writes and releases so far, and those that have an outcome. Both belong to the worker's thread. */
     long writeCount;
     long outcomeCount;
+
+    /** The instance has all changes from outside up to this entry of the ledger. Belongs to the worker's thread. */
+    long entry = UNWATCHED;
 
     /** In a standby, the latest writes and releases without an outcome. */
     Queue<GameWrite> kept;

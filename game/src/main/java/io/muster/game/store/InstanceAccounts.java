@@ -3,12 +3,14 @@ package io.muster.game.store;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.Game;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameWrite;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,10 @@ public final class InstanceAccounts
     /** The seats that have ended, and whose release follows the game's last write. */
     private final List<Holding> ending = new ArrayList<>();
 
+    /** The entry of the ledger with which the next player joins, and the fence of that player. */
+    private long loadedEntry;
+    private long loadedFence;
+
     /** The instance, which decides about the offers. */
     public interface JoinListener
     {
@@ -76,7 +82,7 @@ public final class InstanceAccounts
     }
 
     /** Starts to load the account of an offer for a free seat. The listener receives the result. */
-    public void load(final SeatOffer offer, final long nowNs)
+    public void load(final SeatOffer offer, final boolean isWatching, final long nowNs)
     {
         cancel(offer.player().userId());
         if (!channel.hasWorldNodes)
@@ -92,15 +98,15 @@ public final class InstanceAccounts
             final Holding holding = newHolding(offer.player().accountId(), offer.fence());
             final LoadingOffer next = new LoadingOffer(offer, holding, nowNs + LOAD_MAX_NS);
             loading.add(next);
-            loadGate.execute(() -> submitUnlessCancelled(next));
+            loadGate.execute(() -> submitUnlessCancelled(next, isWatching));
         }
     }
 
-    private void submitUnlessCancelled(final LoadingOffer offer)
+    private void submitUnlessCancelled(final LoadingOffer offer, final boolean isWatching)
     {
         if (loading.contains(offer))
         {
-            channel.submit((agent) -> agent.load(offer.holding, collections));
+            channel.submit((agent) -> agent.load(offer.holding, collections, isWatching));
         }
     }
 
@@ -179,6 +185,7 @@ public final class InstanceAccounts
     private void join(final SeatOffer offer, final Holding holding, final long nowNs)
     {
         bySeat[offer.seat()] = holding;
+        holding.entry = holding.fence == loadedFence ? loadedEntry : Holding.UNWATCHED;
         if (!listener.joinLoaded(offer, nowNs))
         {
             bySeat[offer.seat()] = null;
@@ -190,6 +197,34 @@ public final class InstanceAccounts
     public void onOutcome(final long accountId, final long fence)
     {
         writes.onOutcome(accountId, fence);
+    }
+
+    /** True if a reply has an entry of the ledger for a seated player, or for a player whose load it ends. */
+    public boolean isLedgerStep(final StoreReply reply)
+    {
+        return reply.entry() != Holding.UNWATCHED &&
+            (reply.account != null || Arrays.asList(bySeat).contains(reply.holding));
+    }
+
+    /**
+     * Notes the entry of the ledger that a seat has reached. The entry of a load precedes its join, so that a standby
+     * never has the player without the entry.
+     *
+     * @return the seat, or {@link Game#NO_SEAT} before the join.
+     */
+    public int onLedger(final long fence, final long entry)
+    {
+        for (int seat = 0; seat < bySeat.length; seat++)
+        {
+            if (bySeat[seat] != null && bySeat[seat].fence == fence)
+            {
+                bySeat[seat].entry = entry;
+                return seat;
+            }
+        }
+        loadedFence = fence;
+        loadedEntry = entry;
+        return Game.NO_SEAT;
     }
 
     /** Hands a write to the spool. @return false if the account has had no seat here. */

@@ -39,6 +39,7 @@ final class OwnerWrites
     private final StoreCounters counters;
     private final StoreEnvironment environment;
     private final WriteWindow window;
+    private final LedgerWatches watches;
     private final Long2ObjectHashMap<OwnerLane> lanes = new Long2ObjectHashMap<>();
     private final List<OwnerLane> awaitingSync = new ArrayList<>();
     private final Set<OwnerLane> parked = new LinkedHashSet<>();
@@ -46,12 +47,14 @@ final class OwnerWrites
     private long bytes;
 
     OwnerWrites(
-        final Spool spool, final WorldRoutes routes, final StoreCounters counters, final StoreEnvironment environment)
+        final Spool spool, final WorldRoutes routes, final StoreCounters counters, final StoreEnvironment environment,
+        final LedgerWatches watches)
     {
         this.spool = spool;
         this.routes = routes;
         this.counters = counters;
         this.environment = environment;
+        this.watches = watches;
         window = new WriteWindow(environment.clock().nanoTime());
     }
 
@@ -159,7 +162,7 @@ final class OwnerWrites
         }
         counters.count(reply.result());
         finish(lane, reply.version() == StoreLimits.VERSION_FORGOTTEN ? RefusalCode.OUTCOME_LOST : reply.code(),
-            Math.max(0, reply.version()), balances);
+            Math.max(0, reply.version()), balances, Math.max(0, reply.lastEntry()), reply.newEntries());
     }
 
     private void repeat(final OwnerLane lane, final long nowNs)
@@ -169,7 +172,8 @@ final class OwnerWrites
     }
 
     private void finish(
-        final OwnerLane lane, final RefusalCode code, final long version, final Map<String, Long> balances)
+        final OwnerLane lane, final RefusalCode code, final long version, final Map<String, Long> balances,
+        final long lastEntry, final int newEntries)
     {
         final SpooledWrite write = lane.writes.remove();
         lane.attempt = null;
@@ -179,7 +183,7 @@ final class OwnerWrites
         spool.remove(write.entry());
         if (write.holding() != null)
         {
-            write.holding().client.replies.add(new StoreReply(write.holding(), code, null,
+            watches.deliver(lastEntry, newEntries, new StoreReply(write.holding(), code, null,
                 new WriteOutcome(write.gameNumber(), lane.owner, MessageConverter.cause(code), version, balances)));
         }
         if (lane.writes.isEmpty())
@@ -236,7 +240,7 @@ final class OwnerWrites
         {
             environment.log().accept("an operator has skipped a write: " + describe(lane));
             counters.skipped.incrementRelease();
-            finish(lane, RefusalCode.STORE_REJECTED, 0, Map.of());
+            finish(lane, RefusalCode.STORE_REJECTED, 0, Map.of(), 0, 0);
         });
     }
 
@@ -270,6 +274,14 @@ final class OwnerWrites
             window.hurry(lane);
         }
         return lane;
+    }
+
+    /** True if the next result for the owner of a seat is an outcome for the instance of that seat. */
+    boolean awaitsOutcome(final Holding seat)
+    {
+        final OwnerLane lane = lanes.get(seat.owner);
+        final Holding writer = lane == null || parked.contains(lane) ? null : lane.writes.element().holding();
+        return writer != null && writer.instanceId == seat.instanceId;
     }
 
     /** True if an owner that is not parked has writes. */

@@ -78,6 +78,17 @@ public final class SharedAccounts
         accounts.loadingHoldings().forEach((holding) -> visitor.accept(holding.owner, holding.fence));
     }
 
+    /** Passes the fence and the entry of the ledger of each watching seat to a visitor, for a seed. */
+    public void visitEntries(final LongLongConsumer visitor)
+    {
+        watchingSeats().forEach((holding) -> visitor.accept(holding.fence, holding.entry));
+    }
+
+    private Stream<Holding> watchingSeats()
+    {
+        return Stream.of(accounts.bySeat).filter((it) -> it != null && it.entry != Holding.UNWATCHED);
+    }
+
     /** Notes that the primary of this standby loads an account, which makes its seat the holder of the documents. */
     public void onLoad(final long accountId, final long fence)
     {
@@ -160,6 +171,11 @@ public final class SharedAccounts
     public void takeOver()
     {
         writes.gate = Runnable::run;
+        watchingSeats().forEach((holding) ->
+        {
+            final long entry = holding.entry;
+            channel.submit((agent) -> agent.watch(holding, entry));
+        });
         holdings().forEach((holding, seat) -> writes.adopt(holding, seat >= 0));
         loads.forEach((fence, accountId) -> release(accounts.newHolding(accountId, fence)));
         loads.clear();

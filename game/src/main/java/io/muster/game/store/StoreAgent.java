@@ -1,5 +1,7 @@
 package io.muster.game.store;
 
+import io.muster.codecs.BalancesReportedDecoder;
+import io.muster.codecs.LedgerReadDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OwnerReadDecoder;
 import io.muster.codecs.OwnerWrittenDecoder;
@@ -46,6 +48,7 @@ public final class StoreAgent implements Agent
     private final StoreEnvironment environment;
     private final StoreCounters counters;
     private final WorldRoutes routes;
+    private final LedgerWatches watches;
     /** These three are null until the spool is open. */
     private Spool spool;
     private OwnerWrites writes;
@@ -69,6 +72,7 @@ public final class StoreAgent implements Agent
         this.counters = new StoreCounters(counters);
         this.counters.limitBytes.setRelease(environment.bytesMax());
         routes = new WorldRoutes(channel, environment.nodeId(), environment.epochClock().time());
+        watches = new LedgerWatches(routes, (seat) -> writes.awaitsOutcome(seat));
         nowNs = environment.clock().nanoTime();
         diskDueNs = nowNs;
         ageDueNs = nowNs;
@@ -92,8 +96,8 @@ public final class StoreAgent implements Agent
     {
         final List<SpoolEntry> recovered = new ArrayList<>();
         spool = new Spool(environment.disk(), environment.segmentBytes(), recovered);
-        writes = new OwnerWrites(spool, routes, counters, environment);
-        loads = new AccountLoads(spool, routes, counters, this::hold);
+        writes = new OwnerWrites(spool, routes, counters, environment, watches);
+        loads = new AccountLoads(spool, routes, counters, this::hold, watches);
         channel.hasSpool = true;
         recovered.sort(Comparator.comparing(SpoolEntry::isDeferred));
         recovered.forEach((entry) -> writes.add(entry, null, 0));
@@ -114,7 +118,7 @@ public final class StoreAgent implements Agent
         {
             return BUSY_TIMER_NS;
         }
-        return spool.isDirty() || isDiskFailing ? INTERVAL_NS : Long.MAX_VALUE;
+        return spool.isDirty() || isDiskFailing || !watches.isEmpty() ? INTERVAL_NS : Long.MAX_VALUE;
     }
 
     /** Begins with the disk, so that the threads that this cycle wakes do not wait for a sync. */
@@ -130,7 +134,7 @@ public final class StoreAgent implements Agent
         }
         if (spool != null)
         {
-            work += loads.poll(nowNs) + writes.send(nowNs);
+            work += loads.poll(nowNs) + writes.send(nowNs) + watches.poll(nowNs);
             publish();
         }
         return work;
@@ -229,7 +233,16 @@ public final class StoreAgent implements Agent
             if (tryOpen())
             {
                 writes.onTableChanged(nowNs);
+                watches.onTableChanged();
             }
+        }
+        else if (templateId == BalancesReportedDecoder.TEMPLATE_ID)
+        {
+            watches.on(new BalancesReportedDecoder().wrapAndApplyHeader(message, 0, header));
+        }
+        else if (templateId == LedgerReadDecoder.TEMPLATE_ID)
+        {
+            watches.on(new LedgerReadDecoder().wrapAndApplyHeader(message, 0, header), nowNs);
         }
         else if (spool != null && templateId == OwnerReadDecoder.TEMPLATE_ID)
         {
@@ -259,11 +272,15 @@ public final class StoreAgent implements Agent
         return spool != null;
     }
 
-    void load(final Holding holding, final long[] collections)
+    void load(final Holding holding, final long[] collections, final boolean isWatching)
     {
         if (tryOpen())
         {
-            loads.start(new AccountLoad(holding, collections, writes.hurry(holding.owner)), nowNs);
+            loads.start(new AccountLoad(holding, collections, writes.hurry(holding.owner), isWatching), nowNs);
+            if (isWatching)
+            {
+                watches.add(holding);
+            }
         }
         else
         {
@@ -330,9 +347,17 @@ public final class StoreAgent implements Agent
         }
     }
 
+    /** Continues to read the ledger for a seat of another node. */
+    void watch(final Holding holding, final long entry)
+    {
+        watches.add(holding).isStale = true;
+        watches.start(holding, entry, nowNs);
+    }
+
     /** Forgets a seat that another node continues. */
     void forget(final Holding holding)
     {
+        watches.remove(holding);
         held.remove(holding);
     }
 
@@ -347,6 +372,7 @@ public final class StoreAgent implements Agent
      */
     void release(final Holding holding)
     {
+        watches.remove(holding);
         if (spool != null)
         {
             loads.cancel(holding);
@@ -362,6 +388,7 @@ public final class StoreAgent implements Agent
     {
         if (spool != null)
         {
+            held.stream().filter((holding) -> holding.client.worker == worker).forEach(watches::remove);
             held.removeIf((holding) -> holding.client.worker == worker && holding.isShared);
             Stream.concat(held.stream(), loads.holdings().stream()).filter((it) -> it.client.worker == worker).toList()
                 .forEach(this::release);

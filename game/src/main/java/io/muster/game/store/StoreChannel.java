@@ -51,7 +51,7 @@ public final class StoreChannel
         this(() -> {});
     }
 
-    /** Passes on SlotsChanged, OwnerRead or OwnerWritten, which must be well-formed. */
+    /** Passes on SlotsChanged, BalancesReported or the reply of a world node, which must be well-formed. */
     public void receive(final DirectBuffer buffer, final int offset, final int length)
     {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);

@@ -2,9 +2,10 @@ package io.muster.game.store;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.game.Account;
+import io.muster.game.BalanceChange;
 import io.muster.game.WriteOutcome;
 
-/** The end of a load or a write, on its way from the spool's thread to an instance. */
+/** The end of a load or a write, or a step in a ledger, on its way from the spool's thread to an instance. */
 public final class StoreReply
 {
     final Holding holding;
@@ -14,12 +15,34 @@ public final class StoreReply
     /** The result of a write; null for a load. */
     final WriteOutcome outcome;
 
+    private long entry = Holding.UNWATCHED;
+    private BalanceChange change;
+
     StoreReply(final Holding holding, final RefusalCode code, final Account account, final WriteOutcome outcome)
     {
         this.holding = holding;
         this.code = code;
         this.account = account;
         this.outcome = outcome;
+    }
+
+    /** Adds the entry of the ledger that the seat has reached, before the reply is sent. */
+    StoreReply at(final long newEntry, final BalanceChange newChange)
+    {
+        entry = newEntry;
+        change = newChange;
+        return this;
+    }
+
+    public long entry()
+    {
+        return entry;
+    }
+
+    /** Returns the change from outside at {@link #entry}, or null. */
+    public BalanceChange change()
+    {
+        return change;
     }
 
     /** Returns the fence of the seat. */

@@ -8,6 +8,7 @@ import io.muster.codecs.ChangeRangesDecoder;
 import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
+import io.muster.codecs.DefineAssetDecoder;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
@@ -32,6 +33,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReleaseSeasonDecoder;
 import io.muster.codecs.RenameGuildDecoder;
+import io.muster.codecs.ReportBalancesDecoder;
 import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.ReportFriendChangeDecoder;
@@ -58,6 +60,7 @@ import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.seat.CountedCommands;
 import io.muster.master.engine.area.Areas;
+import io.muster.master.engine.asset.Assets;
 import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.NodeCommands;
@@ -117,6 +120,8 @@ final class CommandDispatcher
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
     private final RestateBanDecoder restateBan = new RestateBanDecoder();
+    private final DefineAssetDecoder defineAsset = new DefineAssetDecoder();
+    private final ReportBalancesDecoder reportBalances = new ReportBalancesDecoder();
     private final MuteAccountDecoder muteAccount = new MuteAccountDecoder();
     private final UnmuteAccountDecoder unmuteAccount = new UnmuteAccountDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
@@ -144,6 +149,7 @@ final class CommandDispatcher
     private final Friends friends;
     private final Feed feed;
     private final StreamEvents stream;
+    private final Assets assets;
     private final Guilds guilds;
     private final Standbys standbys;
     private final Areas areas;
@@ -162,6 +168,7 @@ final class CommandDispatcher
         final Feed feed,
         final StreamEvents stream,
         final World world,
+        final Assets assets,
         final Guilds guilds,
         final Standbys standbys,
         final Areas areas)
@@ -169,6 +176,7 @@ final class CommandDispatcher
         this.areas = areas;
         this.standbys = standbys;
         this.guilds = guilds;
+        this.assets = assets;
         this.nodes = nodes;
         this.users = users;
         this.requests = requests;
@@ -266,6 +274,10 @@ final class CommandDispatcher
             case OfferStoreDecoder.TEMPLATE_ID -> on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
             case DeclareCollectionDecoder.TEMPLATE_ID ->
                 world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));
+            case DefineAssetDecoder.TEMPLATE_ID ->
+                assets.on(from, defineAsset.wrapAndApplyHeader(buffer, offset, header));
+            case ReportBalancesDecoder.TEMPLATE_ID ->
+                assets.on(reportBalances.wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
             case AcknowledgeFeedDecoder.TEMPLATE_ID ->

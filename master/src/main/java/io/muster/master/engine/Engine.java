@@ -14,6 +14,7 @@ import io.muster.codecs.UpdateOperationDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.area.Areas;
+import io.muster.master.engine.asset.Assets;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.command.Deadlines;
 import io.muster.master.engine.command.DescriptionCommands;
@@ -167,9 +168,10 @@ public final class Engine
 
         final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, blocks, clock,
             store::nextFence, new ResultEvents(directories, stream, feed));
+        final Assets assets = new Assets(directories, events);
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
         final Sanctions sanctions = new Sanctions(world.bans(), mutes, blocks);
-        final Guilds guilds = new Guilds(directories, events, feed, sanctions, presences, clock);
+        final Guilds guilds = new Guilds(directories, events, assets, feed, sanctions, presences, clock);
 
         final Leaderboards leaderboards =
             new Leaderboards(directories, events, feed, clock, world::isDeleted, world.bans());
@@ -181,7 +183,7 @@ public final class Engine
             directories, events, parties, friends, seatRequests, guilds, areas);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
-            new Crashes(directories, clock), friends, feed, stream, world, guilds, standbys, areas);
+            new Crashes(directories, clock), friends, feed, stream, world, assets, guilds, standbys, areas);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);

@@ -334,6 +334,8 @@ public enum ErrorCode
     GUILD_NOT_FOUND(960, ErrorCode.REQUEST, "there is no such guild, or the account is not its member",
         "./muster guild find lists the guilds"),
     GUILD_CHANGE_REFUSED(961, ErrorCode.REFUSED, "a change of a guild was refused", ""),
+    ASSET_REFUSED(1140, ErrorCode.REFUSED, "a request about tradable assets was refused; nothing was changed",
+        "the message names the cause"),
     OWNER_NOT_PARKED(594, ErrorCode.REQUEST, "no game node that replies has parked this owner",
         "./muster store parked lists the parked owners"),
     SHARD_NOT_ADDED(595, ErrorCode.OTHER_RESULT, "the addition of a shard has stopped; all data remains usable",

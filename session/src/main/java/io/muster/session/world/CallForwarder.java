@@ -4,6 +4,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.Flow;
+import io.muster.session.asset.BalanceNotices;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import org.agrona.DirectBuffer;
@@ -26,17 +27,20 @@ public final class CallForwarder
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
     private final WorldNodes world;
     private final PlayerPublisher publisher;
+    private final BalanceNotices balances;
     private final AtomicCounter forwarded;
     private final AtomicCounter malformed;
 
     public CallForwarder(
         final WorldNodes world,
         final PlayerPublisher publisher,
+        final BalanceNotices balances,
         final AtomicCounter forwarded,
         final AtomicCounter malformed)
     {
         this.world = world;
         this.publisher = publisher;
+        this.balances = balances;
         this.forwarded = forwarded;
         this.malformed = malformed;
     }
@@ -60,6 +64,7 @@ public final class CallForwarder
         else
         {
             forwarded.incrementRelease();
+            balances.onCall(player);
             world.call(player, buffer.getByte(offset + ATTEMPT_OFFSET) & 0xFF, buffer, offset, length);
         }
     }

@@ -5,8 +5,11 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.OwnerReadEncoder;
 import io.muster.codecs.OwnerWrittenEncoder;
 import io.muster.codecs.ReadOwnerDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteOwnerDecoder;
+import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.codecs.world.Writers;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles the reads and writes of game nodes and match nodes. A game node has checked its writes against the
@@ -49,7 +53,8 @@ public final class NodeRequests
         {
             final OwnerWrittenEncoder reply = new OwnerWrittenEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .requestId(requestId).owner(write.owner()).writer(write.writer()).number(write.number())
-                .version(outcome.version()).code(outcome.code()).result(outcome.result());
+                .version(outcome.version()).code(outcome.code()).result(outcome.result()).lastEntry(outcome.entry())
+                .newEntries((short)(outcome.result() == WriteResult.STORED ? write.entries() : 0));
             final OwnerWrittenEncoder.BalancesEncoder balances = reply.balancesCount(outcome.balances().size());
             new TreeMap<>(outcome.balances()).forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
             return reply.limit();
@@ -78,13 +83,26 @@ public final class NodeRequests
         final Set<Long> collections = new TreeSet<>();
         packet.collections().forEach((entry) -> collections.add(entry.collection()));
         final Document after = new Document(packet.afterCollection(), packet.afterName(), 0, null);
-        store.read(owner, packet.fence(), collections).thenAccept((state) -> outbox.send(nodeId, (buffer, header) ->
+        read(packet, collections).thenAccept((state) -> outbox.send(nodeId, (buffer, header) ->
             encodePage(new OwnerReadEncoder().wrapAndApplyHeader(buffer, 0, header).requestId(requestId).owner(owner),
             state, after)));
     }
 
+    /** A watching seat leaves a mark with its fence, by which the store lets the player move assets out. */
+    private CompletableFuture<OwnerState> read(final ReadOwnerDecoder packet, final Set<Long> collections)
+    {
+        if (packet.isWatching() != BooleanType.TRUE)
+        {
+            return store.read(packet.owner(), packet.fence(), collections);
+        }
+        return store.write(new Write(packet.owner(), Writers.ofWatchingSeats(), packet.fence(), 0, 0, false, List.of()))
+            .thenCombine(store.read(packet.owner(), packet.fence(), collections), (marked, state) ->
+            marked.result() == WriteResult.UNKNOWN ? OwnerState.refused(RefusalCode.STORE_AWAY) : state);
+    }
+
     private static int encodePage(final OwnerReadEncoder reply, final OwnerState state, final Document after)
     {
+        reply.lastEntry(state.entry());
         final boolean isFirst = after.collection() == Keyword.NONE;
         final Map<String, Long> amounts = isFirst ? new TreeMap<>(state.balances()) : Map.of();
         final OwnerReadEncoder.BalancesEncoder balances = reply.code(state.code()).balancesCount(amounts.size());

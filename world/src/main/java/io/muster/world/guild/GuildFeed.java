@@ -1,5 +1,6 @@
 package io.muster.world.guild;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndGuildTransferEncoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedDecoder;
@@ -7,6 +8,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.Owners;
+import io.muster.world.asset.Assets;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.guild.Transfers.Transfer;
 import io.muster.world.link.Outbox;
@@ -14,6 +16,7 @@ import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.Retention;
+import io.muster.world.store.SeatGuard;
 import io.muster.world.store.Store;
 
 import java.util.List;
@@ -29,15 +32,20 @@ public final class GuildFeed
 {
     static final Retention AUDIT_RETENTION = new Retention(1_000, TimeUnit.DAYS.toMillis(90));
 
+    /** The time for which a strict deposit waits for the last writes of a game that its player has left. */
+    private static final long RELEASE_WAIT_MS = 3_000;
+
     private final Store store;
     private final Outbox outbox;
     private final Transfers transfers;
+    private final Refunds refunds;
 
     public GuildFeed(final Store store, final Outbox outbox, final Consumer<String> warnings)
     {
         this.store = store;
         this.outbox = outbox;
         transfers = new Transfers(store, warnings);
+        refunds = new Refunds(store, transfers, new Assets(outbox), warnings);
     }
 
     static ListKey auditOf(final long guildId)
@@ -54,7 +62,7 @@ public final class GuildFeed
         return switch (change.action())
         {
             case DEPOSIT, WITHDRAW -> transfer(entry, change);
-            case DISBAND -> payOut(guildId, change.accountId()).thenCompose((ignored) -> audit(guildId, entry));
+            case DISBAND -> end(change).thenCompose((ignored) -> audit(guildId, entry));
             case ERASE -> store.erase(Owners.ofGuild(guildId));
             default -> audit(guildId, entry);
         };
@@ -78,7 +86,9 @@ public final class GuildFeed
         final boolean isDeposit = change.action() == GuildAction.DEPOSIT;
         final Transfer transfer = new Transfer(entry.number(), isDeposit ? accountId : guild,
             isDeposit ? guild : accountId, change.text(), change.amount(),
-            (isDeposit ? "deposit, guild " : "withdrawal, guild ") + guildId);
+            (isDeposit ? "deposit, guild " : "withdrawal, guild ") + guildId,
+            change.isStrict() != BooleanType.TRUE ? null :
+            new SeatGuard(entry.number(), change.isSeated() == BooleanType.TRUE, entry.timeMs() + RELEASE_WAIT_MS));
         return transfers.move(transfer)
             .thenCompose((code) -> code == RefusalCode.NONE ?
             audit(guildId, entry).thenApply((ignored) -> code) : CompletableFuture.completedFuture(code))
@@ -87,8 +97,16 @@ public final class GuildFeed
                 .guildId(guildId).revision(revision).accountId(accountId).code(code).limit()));
     }
 
-    /** Gives the assets of a guild that has ended to its last leader. */
-    private CompletableFuture<Void> payOut(final long guildId, final long leaderId)
+    private CompletableFuture<Void> end(final GuildChangedDecoder change)
+    {
+        final long guildId = change.guildId();
+        final long leaderId = change.accountId();
+        return change.isStrict() != BooleanType.TRUE ? payOut(guildId, leaderId, Set.of()) :
+            refunds.returnBound(guildId).thenCompose((bound) -> payOut(guildId, leaderId, bound));
+    }
+
+    /** Gives the assets of a guild that has ended to its last leader, except for the bound assets. */
+    private CompletableFuture<Void> payOut(final long guildId, final long leaderId, final Set<String> bound)
     {
         final long guild = Owners.ofGuild(guildId);
         return store.read(guild, 0, Set.of()).thenCompose((state) ->
@@ -100,13 +118,14 @@ public final class GuildFeed
             {
                 final Transfer transfer = new Transfer(TextHash.of(guildId + " " + balance.getKey()), guild, leaderId,
                     balance.getKey(), balance.getValue(), "end of guild " + guildId);
-                paid = paid.thenCompose((ignored) -> transfers.payOut(transfer));
+                paid = bound.contains(balance.getKey()) ? paid :
+                    paid.thenCompose((ignored) -> transfers.payOut(transfer));
             }
             return CompletableFuture.allOf(paid);
         });
     }
 
-    private static void failOn(final RefusalCode failure, final RefusalCode code)
+    static void failOn(final RefusalCode failure, final RefusalCode code)
     {
         if (code == failure)
         {

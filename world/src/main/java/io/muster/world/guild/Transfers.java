@@ -1,12 +1,14 @@
 package io.muster.world.guild;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WriteResult;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.Writers;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
 import io.muster.world.store.RepeatedWrites;
+import io.muster.world.store.SeatGuard;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 
@@ -31,14 +33,23 @@ final class Transfers
     private final RepeatedWrites writes;
     private final Consumer<String> warnings;
 
-    /** @param id equal in all repeats. */
-    record Transfer(long id, long from, long to, String asset, long amount, String reason)
+    /**
+     * @param id    equal in all repeats.
+     * @param guard of the debit, or null.
+     */
+    record Transfer(long id, long from, long to, String asset, long amount, String reason, SeatGuard guard)
     {
+        Transfer(
+            final long id, final long from, final long to, final String asset, final long amount, final String reason)
+        {
+            this(id, from, to, asset, amount, reason, null);
+        }
+
         /** @param sign of the amount; 0 for an empty write. */
         private Write step(final long owner, final long number, final int sign)
         {
             return new Write(owner, Writers.ofWorld(TextHash.of("guild transfer " + id)), number, 0, 0, false,
-                sign == 0 ? List.of() : List.of(Change.add(asset, sign * amount, reason)));
+                sign == 0 ? List.of() : List.of(Change.add(asset, sign * amount, reason)), sign < 0 ? guard : null);
         }
     }
 
@@ -84,6 +95,7 @@ final class Transfers
         return store.write(transfer.step(owner, number, sign)).thenCompose((outcome) -> switch (outcome.code())
         {
             case STORE_AWAY -> repeat();
+            case SAVE_PENDING -> outcome.result() == WriteResult.UNKNOWN ? repeat() : done(outcome.code());
             case STORE_REJECTED -> cancel(transfer.step(owner, number, 0));
             default -> done(outcome.code());
         });

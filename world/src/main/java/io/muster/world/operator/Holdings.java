@@ -157,7 +157,7 @@ record Holdings(Store store)
             .set("balances", balancesOf(outcome.balances()));
     }
 
-    private static Change changeOf(final String asset, final JsonNode amount, final String reason)
+    static void checkAsset(final String asset)
     {
         if (asset.isEmpty() || asset.getBytes(StandardCharsets.UTF_8).length > StoreLimits.NAME_BYTES_MAX ||
             asset.chars().anyMatch(Character::isISOControl))
@@ -165,6 +165,11 @@ record Holdings(Store store)
             throw ErrorCode.OPTION_INVALID.exception(
                 "the name of an asset has 1 to " + StoreLimits.NAME_BYTES_MAX + " bytes, and no control character");
         }
+    }
+
+    private static Change changeOf(final String asset, final JsonNode amount, final String reason)
+    {
+        checkAsset(asset);
         if (!amount.canConvertToExactIntegral() || !amount.canConvertToLong() || amount.asLong() == 0)
         {
             throw ErrorCode.OPTION_INVALID.exception("the amount of " + asset + " must be a whole number other than 0");

@@ -118,9 +118,9 @@ final class CouchbaseOwner
         final OwnerQuery query = operation.query();
         if (!rows.head.isErased())
         {
-            if (hasMovedMarks && query.writer() != null)
+            if (hasMovedMarks)
             {
-                rows.marks.computeIfAbsent(query.writer(), this::loadMark);
+                query.writers().forEach((writer) -> rows.marks.computeIfAbsent(writer, this::loadMark));
             }
             if (query.entriesMax() > 0 && query.beforeEntry() > 1)
             {

@@ -191,7 +191,7 @@ public final class DatabaseStore implements Store
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
-        return router.submit(new WriteOperation(write));
+        return router.submit(new WriteOperation(write, settings.holderLostAfterMs()));
     }
 
     @Override

@@ -87,10 +87,7 @@ final class GroupLoader
         {
             lists.add(owner, query.list(), nowMs);
         }
-        if (query.writer() != null)
-        {
-            marks.add(new Object[]{ owner, query.writer() });
-        }
+        query.writers().forEach((writer) -> marks.add(new Object[]{ owner, writer }));
         query.documents().forEach((it) -> documents.add(
             new Object[]{ owner, Keyword.text(it.collection()), it.name() }));
         if (query.collections() == null)

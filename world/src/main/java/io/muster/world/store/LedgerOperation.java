@@ -20,7 +20,7 @@ final class LedgerOperation extends Operation<List<LedgerEntry>>
     @Override
     OwnerQuery query()
     {
-        return new OwnerQuery(null, Set.of(), Set.of(), Set.of(), beforeEntry, entriesMax, null);
+        return new OwnerQuery(List.of(), Set.of(), Set.of(), Set.of(), beforeEntry, entriesMax, null);
     }
 
     @Override

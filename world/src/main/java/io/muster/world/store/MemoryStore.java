@@ -101,7 +101,7 @@ public final class MemoryStore implements Store
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
-        return submit(new WriteOperation(write));
+        return submit(new WriteOperation(write, holderLostAfterMs));
     }
 
     @Override

@@ -48,6 +48,17 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
      */
     record Holder(long fence, boolean isHeld, long waitingSinceMs)
     {
+        /** Returns this holder, for whose release somebody waits. */
+        Holder awaited(final long nowMs)
+        {
+            return waitingSinceMs != 0 ? this : new Holder(fence, true, Math.max(1, nowMs));
+        }
+
+        /** An outage of the shard does not count, because the holder's last writes could not arrive during it. */
+        boolean isLost(final long nowMs, final long reachableSinceMs, final long lostAfterMs)
+        {
+            return waitingSinceMs != 0 && nowMs - Math.max(waitingSinceMs, reachableSinceMs) >= lostAfterMs;
+        }
     }
 
     OwnerHead with(final Holder next)

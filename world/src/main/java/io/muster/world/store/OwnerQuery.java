@@ -1,11 +1,12 @@
 package io.muster.world.store;
 
+import java.util.List;
 import java.util.Set;
 
 /**
  * The rows of an owner that an operation needs beside the {@link OwnerHead}.
  *
- * @param writer      the writer whose mark is needed, or null.
+ * @param writers     those whose marks are needed.
  * @param documents   those whose version and length are needed.
  * @param collections those whose documents are needed with their contents; null for all.
  * @param assets      those whose balances are needed; null for all.
@@ -14,13 +15,13 @@ import java.util.Set;
  * @param list        or null.
  */
 record OwnerQuery(
-    Long writer, Set<DocumentKey> documents, Set<Long> collections, Set<String> assets, long beforeEntry,
+    List<Long> writers, Set<DocumentKey> documents, Set<Long> collections, Set<String> assets, long beforeEntry,
     int entriesMax, ListQuery list)
 {
     static final OwnerQuery HEAD = of(null);
 
     static OwnerQuery of(final ListQuery list)
     {
-        return new OwnerQuery(null, Set.of(), Set.of(), Set.of(), 0, 0, list);
+        return new OwnerQuery(List.of(), Set.of(), Set.of(), Set.of(), 0, 0, list);
     }
 }

@@ -11,11 +11,12 @@ import java.util.Map;
  * @param code      NONE, or the reason why nothing was read.
  * @param balances  those that are not zero, by asset.
  * @param documents in {@link Document#ORDER}.
+ * @param entry     the last entry of the ledger.
  */
-public record OwnerState(RefusalCode code, Map<String, Long> balances, List<Document> documents)
+public record OwnerState(RefusalCode code, Map<String, Long> balances, List<Document> documents, long entry)
 {
     public static OwnerState refused(final RefusalCode code)
     {
-        return new OwnerState(code, Map.of(), List.of());
+        return new OwnerState(code, Map.of(), List.of(), 0);
     }
 }

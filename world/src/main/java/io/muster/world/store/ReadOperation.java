@@ -32,7 +32,7 @@ final class ReadOperation extends Operation<OwnerState>
     @Override
     OwnerQuery query()
     {
-        return new OwnerQuery(fence == 0 ? null : fence, Set.of(), collections, null, 0, 0, null);
+        return new OwnerQuery(fence == 0 ? List.of() : List.of(fence), Set.of(), collections, null, 0, 0, null);
     }
 
     @Override
@@ -56,22 +56,14 @@ final class ReadOperation extends Operation<OwnerState>
             result = OwnerState.refused(RefusalCode.SEAT_FENCED);
             return null;
         }
-        if (holder.isHeld() && !isSilentTooLong(holder))
+        if (holder.isHeld() && !holder.isLost(nowMs, reachableSinceMs, holderLostAfterMs))
         {
             result = OwnerState.refused(RefusalCode.SAVE_PENDING);
-            return holder.waitingSinceMs() != 0 ? null :
-                OwnerChanges.of(rows.head.with(new OwnerHead.Holder(holder.fence(), true, Math.max(1, nowMs))), null);
+            return holder.waitingSinceMs() != 0 ? null : OwnerChanges.of(rows.head.with(holder.awaited(nowMs)), null);
         }
         isHolderLost = holder.isHeld();
         result = stateOf(rows);
         return OwnerChanges.of(rows.head.with(new OwnerHead.Holder(fence, true, 0)), null);
-    }
-
-    /** An outage of the shard does not count, because the holder's last writes could not arrive during it. */
-    private boolean isSilentTooLong(final OwnerHead.Holder holder)
-    {
-        return holder.waitingSinceMs() != 0 &&
-            nowMs - Math.max(holder.waitingSinceMs(), reachableSinceMs) >= holderLostAfterMs;
     }
 
     private OwnerState stateOf(final OwnerRows rows)
@@ -85,7 +77,7 @@ final class ReadOperation extends Operation<OwnerState>
             }
         });
         documents.sort(Document.ORDER);
-        return new OwnerState(RefusalCode.NONE, new TreeMap<>(rows.balances), documents);
+        return new OwnerState(RefusalCode.NONE, new TreeMap<>(rows.balances), documents, rows.head.entries());
     }
 
     /** True if this load has taken the documents from a holder that never released them. */

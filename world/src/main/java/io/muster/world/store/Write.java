@@ -1,5 +1,7 @@
 package io.muster.world.store;
 
+import io.muster.codecs.ChangeKind;
+
 import java.util.List;
 
 /**
@@ -10,8 +12,22 @@ import java.util.List;
  * @param fence      a write with a PUT or DELETE is fenced unless this seat is the holder; 0 if no seat writes.
  * @param instanceId for the ledger, or 0.
  * @param isRelease  true if the seat gives up the documents after this write, whatever its result.
+ * @param guard      or null. It is no part of the contents by which the store compares repeats.
  */
 public record Write(
-    long owner, long writer, long number, long fence, long instanceId, boolean isRelease, List<Change> changes)
+    long owner, long writer, long number, long fence, long instanceId, boolean isRelease, List<Change> changes,
+    SeatGuard guard)
 {
+    public Write(
+        final long owner, final long writer, final long number, final long fence, final long instanceId,
+        final boolean isRelease, final List<Change> changes)
+    {
+        this(owner, writer, number, fence, instanceId, isRelease, changes, null);
+    }
+
+    /** Returns the number of entries that the ledger gets if the write is stored. */
+    public int entries()
+    {
+        return (int)changes.stream().filter((it) -> it.kind() == ChangeKind.ADD && it.delta() != 0).count();
+    }
 }

@@ -4,6 +4,7 @@ import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.codecs.world.Writers;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,14 +24,16 @@ final class WriteOperation extends Operation<WriteOutcome>
 
     private final Write write;
     private final long digest;
+    private final long holderLostAfterMs;
     private final RefusalCode formCode;
     private final Set<DocumentKey> documents = new HashSet<>();
     private final Set<String> assets = new HashSet<>();
 
-    WriteOperation(final Write write)
+    WriteOperation(final Write write, final long holderLostAfterMs)
     {
         super(write.owner(), Kind.WRITE);
         this.write = write;
+        this.holderLostAfterMs = holderLostAfterMs;
         digest = digestOf(write);
         formCode = WriteDraft.checkForm(write.changes());
         for (final Change change : formCode == RefusalCode.NONE ? write.changes() : List.<Change>of())
@@ -69,7 +72,9 @@ final class WriteOperation extends Operation<WriteOutcome>
     @Override
     OwnerQuery query()
     {
-        return new OwnerQuery(write.writer(), documents, Set.of(), assets, 0, 0, null);
+        final List<Long> writers =
+            write.guard() == null ? List.of(write.writer()) : List.of(write.writer(), Writers.ofWatchingSeats());
+        return new OwnerQuery(writers, documents, Set.of(), assets, 0, 0, null);
     }
 
     @Override
@@ -87,16 +92,38 @@ final class WriteOperation extends Operation<WriteOutcome>
             return repeat(rows, last);
         }
 
+        final RefusalCode refusal = refusalOf(rows);
+        final OwnerHead.Holder holder =
+            refusal == RefusalCode.SAVE_PENDING ? rows.head.holder().awaited(nowMs) : holderAfter(rows.head.holder());
+        if (refusal == RefusalCode.SAVE_PENDING && nowMs < write.guard().waitUntilMs())
+        {
+            result = new WriteOutcome(WriteResult.UNKNOWN, refusal, 0, Map.of());
+            return OwnerChanges.of(rows.head.with(holder), null);
+        }
         final WriteDraft draft = new WriteDraft(rows, write.instanceId(), nowMs);
-        final RefusalCode code = formCode != RefusalCode.NONE ? formCode :
-            isFenced(rows.head) ? RefusalCode.SEAT_FENCED : draft.apply(write);
+        final RefusalCode code = refusal != RefusalCode.NONE ? refusal : draft.apply(write);
         final long version = code == RefusalCode.NONE ? draft.storedVersion() : 0;
         final Mark mark = new Mark(write.writer(), write.number(), digest, code, version, nowMs);
-        final OwnerHead.Holder holder = holderAfter(rows.head.holder());
         final OwnerChanges changes =
             code == RefusalCode.NONE ? draft.changes(holder, mark) : OwnerChanges.of(rows.head.with(holder), mark);
-        result = new WriteOutcome(resultOf(code), code, version, balancesOf(rows, changes.balances()));
+        result = new WriteOutcome(resultOf(code), code, version, balancesOf(rows, changes.balances()),
+            changes.head().entries(), isOfSeat(rows.head));
         return changes;
+    }
+
+    private RefusalCode refusalOf(final OwnerRows rows)
+    {
+        if (formCode != RefusalCode.NONE || isFenced(rows.head))
+        {
+            return formCode != RefusalCode.NONE ? formCode : RefusalCode.SEAT_FENCED;
+        }
+        return write.guard() == null || rows.head.holder().isLost(nowMs, reachableSinceMs, holderLostAfterMs) ?
+            RefusalCode.NONE : write.guard().refusalOf(rows);
+    }
+
+    private boolean isOfSeat(final OwnerHead head)
+    {
+        return head.holder().isHeld() && head.holder().fence() == write.fence();
     }
 
     private OwnerChanges repeat(final OwnerRows rows, final Mark last)
@@ -109,7 +136,8 @@ final class WriteOperation extends Operation<WriteOutcome>
         }
         final RefusalCode code = isLast ? last.code() : RefusalCode.NONE;
         result = new WriteOutcome(code == RefusalCode.NONE ? WriteResult.DUPLICATE : resultOf(code), code,
-            isLast ? last.version() : StoreLimits.VERSION_FORGOTTEN, balancesOf(rows, Map.of()));
+            isLast ? last.version() : StoreLimits.VERSION_FORGOTTEN, balancesOf(rows, Map.of()),
+            rows.head.entries(), isOfSeat(rows.head));
         return write.isRelease() ? OwnerChanges.of(rows.head.with(holderAfter(rows.head.holder())), null) : null;
     }
 

@@ -151,14 +151,14 @@ class CouchbaseBackendIT
             assertEquals(DatabaseException.Failure.UNKNOWN, error.failure());
             bucket.server().setHiccup(0, 0);
         }
-        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 0, Map.of("coins", 1L)),
+        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 0, Map.of("coins", 1L), 1, false),
             applied(store, grant(1, 1, 1)));
     }
 
     /** Returns an operation that lets the mock stall its replies between the read and the compare-and-set. */
     private Operation<Void> withStalledReply(final Write write)
     {
-        final WriteOperation rules = new WriteOperation(write);
+        final WriteOperation rules = new WriteOperation(write, 0);
         rules.start(System.currentTimeMillis(), 0);
         return new Operation<>(write.owner(), Operation.Kind.WRITE)
         {

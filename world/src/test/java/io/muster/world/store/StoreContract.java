@@ -81,7 +81,7 @@ abstract class StoreContract
     @Test
     void shouldReadNothingOfANewOwner()
     {
-        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of()), read());
+        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of(), 0), read());
         assertEquals(List.of(), ledger());
     }
 
@@ -178,7 +178,8 @@ abstract class StoreContract
     {
         final WriteOutcome outcome = write(put("a", ABSENT, "one"), Change.add("coins", 5, "win"));
 
-        assertEquals(new WriteOutcome(WriteResult.STORED, RefusalCode.NONE, 1, Map.of("coins", 5L)), outcome);
+        assertEquals(new WriteOutcome(WriteResult.STORED, RefusalCode.NONE, 1, Map.of("coins", 5L), 1, false),
+            outcome);
         assertEquals(List.of("a@1=one"), textsOf(otherNode.read(owner, 0, null).join()));
         assertEquals(Map.of("coins", 5L), otherNode.read(owner, 0, Set.of()).join().balances());
     }
@@ -240,7 +241,7 @@ abstract class StoreContract
         final Write first = writeOf(WRITER, 1, put("a", ABSENT, "one"), Change.add("coins", 5, ""));
         store.write(first).join();
 
-        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 1, Map.of("coins", 5L)),
+        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 1, Map.of("coins", 5L), 1, false),
             otherNode.write(first).join());
         store.write(writeOf(WRITER, 2, Change.add("coins", 1, ""))).join();
         assertEquals(WriteResult.DUPLICATE, store.write(first).join().result());
@@ -254,7 +255,8 @@ abstract class StoreContract
         assertEquals(RefusalCode.BALANCE_TOO_LOW, store.write(spend).join().code());
         write(Change.add("coins", 5, ""));
 
-        assertEquals(new WriteOutcome(WriteResult.REFUSED, RefusalCode.BALANCE_TOO_LOW, 0, Map.of("coins", 5L)),
+        assertEquals(
+            new WriteOutcome(WriteResult.REFUSED, RefusalCode.BALANCE_TOO_LOW, 0, Map.of("coins", 5L), 1, false),
             store.write(spend).join());
     }
 

@@ -96,11 +96,13 @@ final class AuditedChanges
             case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
             case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR -> OperationKind.CHANGE_GUILD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
+            case ASSET_PUT -> OperationKind.CHANGE_SETTING;
             case ANNOUNCE, CLOSE_REPORT, CHAT_REMOVE -> OperationKind.MODERATE;
             default -> OperationKind.CHANGE_ACCOUNT;
         };
         final StringBuilder summary = new StringBuilder(call.word());
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
+        arguments.optional("asset").ifPresent((asset) -> summary.append(' ').append(asset.asText()));
         if (call == WorldCall.CHAT_REMOVE)
         {
             summary.append(' ' + arguments.path("channel").asText() + ' ' + arguments.path("number").asLong());
@@ -128,7 +130,7 @@ final class AuditedChanges
         }
         return switch (kind)
         {
-            case CHANGE_LEADERBOARD, MODERATE -> new OperationTarget(TargetKind.CLUSTER, 0);
+            case CHANGE_LEADERBOARD, CHANGE_SETTING, MODERATE -> new OperationTarget(TargetKind.CLUSTER, 0);
             default -> new OperationTarget(TargetKind.ACCOUNT, arguments.path("id").asLong());
         };
     }

@@ -44,6 +44,8 @@ public enum WorldCall
     DISBAND("disbandGuild", "POST /v1/guilds/{id}/disband"),
     EXPEL("kickGuildMember", "POST /v1/guilds/{id}/kick"),
     APPOINT("setGuildLeader", "POST /v1/guilds/{id}/leader"),
+    ASSET_LIST("listAssets", "GET /v1/assets"),
+    ASSET_PUT("putAsset", "POST /v1/assets/define"),
     STATUS("getStore", "GET /v1/store"),
     EVENTS("getEventStream", "GET /v1/event-stream"),
     AUDIT("auditLedger", "GET /v1/store/audit"),

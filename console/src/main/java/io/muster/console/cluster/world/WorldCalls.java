@@ -70,6 +70,8 @@ public final class WorldCalls
             case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/guilds/" + call.word(), arguments));
             case STATUS -> status();
+            case ASSET_LIST -> worldNodes.ask("/assets/list", arguments);
+            case ASSET_PUT -> changes.run(call, arguments, requester, () -> worldNodes.ask("/assets/put", arguments));
             case EVENTS -> eventStream();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);
             case PARKED -> spools.parked();

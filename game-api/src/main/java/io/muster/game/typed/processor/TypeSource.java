@@ -39,7 +39,7 @@ final class TypeSource
     private static final int MESSAGES_MAX = 200;
     private static final Map<String, String> LISTS = new TreeMap<>(Map.of(
         "attributes", "io.muster.game.Attribute", "collections", "io.muster.game.DocumentCollection",
-        "leaderboards", "io.muster.game.Leaderboard", "tags", "String"));
+        "leaderboards", "io.muster.game.Leaderboard", "tags", "String", "tradableAssets", "String"));
 
     final String packageName;
     final String simpleName;

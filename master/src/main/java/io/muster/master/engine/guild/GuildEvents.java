@@ -1,5 +1,6 @@
 package io.muster.master.engine.guild;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedEncoder;
@@ -95,6 +96,8 @@ final class GuildEvents
             .actorId(actorId)
             .accountId(accountId)
             .amount(0)
+            .isStrict(BooleanType.FALSE)
+            .isSeated(BooleanType.FALSE)
             .permissions(0)
             .action(action)
             .rank((short)0);

@@ -1,5 +1,6 @@
 package io.muster.master.engine.guild;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeGuildDecoder;
 import io.muster.codecs.DefineGuildRankDecoder;
 import io.muster.codecs.DescribeGuildDecoder;
@@ -12,6 +13,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameGuildDecoder;
 import io.muster.codecs.TransferGuildAssetDecoder;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.master.engine.asset.Assets;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.Node;
@@ -24,6 +26,7 @@ import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.moderation.Sanctions;
+import io.muster.master.engine.settings.ClusterSettings;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Applies the requests and commands about guilds, and follows the users of their members. */
@@ -31,6 +34,8 @@ public final class Guilds implements SeatFeature
 {
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
+    private final ClusterSettings settings;
+    private final Assets assets;
     private final GuildMembers members;
     private final GuildDirectory guilds;
     private final GuildOffers offers;
@@ -47,12 +52,15 @@ public final class Guilds implements SeatFeature
     public Guilds(
         final Directories directories,
         final Events events,
+        final Assets assets,
         final Feed feed,
         final Sanctions sanctions,
         final Presences presences,
         final LogClock clock)
     {
         users = directories.users();
+        settings = directories.settings();
+        this.assets = assets;
         members = directories.guildMembers();
         guilds = new GuildDirectory(directories.tables());
         offers = new GuildOffers(directories.tables());
@@ -117,14 +125,14 @@ public final class Guilds implements SeatFeature
         }
     }
 
-    /** The store has the assets, so the master only checks the permission. A world node makes the transfer. */
+    /** The store has the assets, so the master only checks the rules. A world node makes the transfer. */
     public void on(final int user, final TransferGuildAssetDecoder request)
     {
         final int guild = guilds.byId(request.guildId());
         request.wrapAsset(text);
         if (admit(user, guild))
         {
-            guildEvents.answer(user, guild, transfer(guild, request.action(), users.accountId(user), request.amount()));
+            guildEvents.answer(user, guild, transfer(guild, request.action(), user, request.amount()));
         }
     }
 
@@ -177,8 +185,9 @@ public final class Guilds implements SeatFeature
         };
     }
 
-    private RefusalCode transfer(final int guild, final GuildAction action, final long actorId, final long amount)
+    private RefusalCode transfer(final int guild, final GuildAction action, final int user, final long amount)
     {
+        final long actorId = users.accountId(user);
         if (action != GuildAction.DEPOSIT && action != GuildAction.WITHDRAW ||
             amount < 1 || amount > StoreLimits.BALANCE_MAX || text.capacity() == 0 || !PlayerName.isText(text))
         {
@@ -186,12 +195,22 @@ public final class Guilds implements SeatFeature
         }
         final RefusalCode code = rosters.refusalOf(
             guild, actorId, action == GuildAction.DEPOSIT ? GuildPermission.DEPOSIT : GuildPermission.WITHDRAW);
-        if (code == RefusalCode.NONE)
+        if (code != RefusalCode.NONE || !assets.mayMove(text))
         {
-            guildEvents.begin(guild, action, actorId, actorId).amount(amount);
-            guildEvents.store(text);
+            return code != RefusalCode.NONE ? code : RefusalCode.ASSET_NOT_TRADABLE;
         }
-        return code;
+        // The store decides by the seat that holds the account. During a join that may be the old or the new seat.
+        final boolean isGuarded = action == GuildAction.DEPOSIT && settings.inForce().isStrict();
+        final boolean isPlayer = isGuarded && users.instanceId(user) != 0 && !users.isSpectator(user);
+        if (isPlayer && users.isPending(user))
+        {
+            return RefusalCode.REQUEST_PENDING;
+        }
+        guildEvents.begin(guild, action, actorId, actorId).amount(amount)
+            .isStrict(isGuarded ? BooleanType.TRUE : BooleanType.FALSE)
+            .isSeated(isPlayer ? BooleanType.TRUE : BooleanType.FALSE);
+        guildEvents.store(text);
+        return RefusalCode.NONE;
     }
 
     /** Applies the change of an operator, whose reason is for the operators' audit and not for the members. */

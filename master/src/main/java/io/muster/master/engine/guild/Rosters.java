@@ -1,5 +1,6 @@
 package io.muster.master.engine.guild;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildPermission;
@@ -337,7 +338,8 @@ final class Rosters
     private void end(final int guild, final long actorId, final DirectBuffer reason)
     {
         final long guildId = guilds.id(guild);
-        events.begin(guild, GuildAction.DISBAND, actorId, guilds.leaderId(guild));
+        events.begin(guild, GuildAction.DISBAND, actorId, guilds.leaderId(guild))
+            .isStrict(settings.inForce().isStrict() ? BooleanType.TRUE : BooleanType.FALSE);
         events.publish(guild, reason);
         while (members.first(guildId) != GuildMembers.NONE)
         {

@@ -1,0 +1,103 @@
+package io.muster.world.asset;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportBalancesEncoder;
+import io.muster.codecs.world.Owners;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.LedgerEntry;
+import io.muster.world.store.ListKey;
+import io.muster.world.store.ListOutcome;
+import io.muster.world.store.ListPage;
+import io.muster.world.store.ListRange;
+import io.muster.world.store.NewEntry;
+import io.muster.world.store.OwnerState;
+import io.muster.world.store.Retention;
+import io.muster.world.store.Store;
+import io.muster.world.store.Write;
+import io.muster.world.store.WriteOutcome;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A store that reports to the master each change of an account's balances that the account's present seat has not made.
+ * All features write through this store, so none can forget the report. The writes of a seat are reported together by
+ * its release, which keeps play out of the log.
+ */
+public record ReportingStore(Store store, Outbox outbox) implements Store
+{
+    @Override
+    public CompletableFuture<WriteOutcome> write(final Write write)
+    {
+        return store.write(write).thenApply((outcome) ->
+        {
+            if (outbox.rules().hasFairPlay() && Owners.isAccount(write.owner()) && isNews(write, outcome))
+            {
+                outbox.command((buffer, header) -> new ReportBalancesEncoder().wrapAndApplyHeader(buffer, 0, header)
+                    .accountId(write.owner()).lastEntry(outcome.entry()).limit());
+            }
+            return outcome;
+        });
+    }
+
+    /** A seat repeats a write whose result is unknown, but an operator may not. */
+    private static boolean isNews(final Write write, final WriteOutcome outcome)
+    {
+        if (outcome.code() == RefusalCode.STORE_AWAY)
+        {
+            return write.fence() == 0 && write.entries() > 0;
+        }
+        return outcome.isApplied() && outcome.entry() > 0 &&
+            (write.isRelease() || !outcome.isOfSeat() && write.entries() > 0);
+    }
+
+    @Override
+    public CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    {
+        return store.read(owner, fence, collections);
+    }
+
+    @Override
+    public CompletableFuture<List<LedgerEntry>> ledger(final long owner, final long beforeEntry, final int entriesMax)
+    {
+        return store.ledger(owner, beforeEntry, entriesMax);
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> append(
+        final ListKey list, final Retention retention, final List<NewEntry> entries)
+    {
+        return store.append(list, retention, entries);
+    }
+
+    @Override
+    public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
+    {
+        return store.page(list, range);
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> replace(final ListKey list, final long number, final byte[] contents)
+    {
+        return store.replace(list, number, contents);
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> markSeen(final ListKey list, final long number)
+    {
+        return store.markSeen(list, number);
+    }
+
+    @Override
+    public CompletableFuture<Void> erase(final long owner)
+    {
+        return store.erase(owner);
+    }
+
+    @Override
+    public void close()
+    {
+        store.close();
+    }
+}

@@ -1,0 +1,56 @@
+package io.muster.world.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
+import io.muster.world.asset.Assets;
+
+/** The commands that list and define tradable assets. */
+public record AssetPages(Assets assets)
+{
+    public void addTo(final OperatorPages pages)
+    {
+        pages.add("/assets/list", (arguments) -> list());
+        pages.add("/assets/put", this::put);
+    }
+
+    private ObjectNode list()
+    {
+        requireLevel();
+        final ObjectNode page = JsonNodeFactory.instance.objectNode().put("isStrict", assets.isStrict());
+        final ArrayNode items = page.putArray("items");
+        OperatorPages.await(assets.list())
+            .forEach((asset, isTradable) -> items.addObject().put("asset", asset).put("tradable", isTradable));
+        return page;
+    }
+
+    private ObjectNode put(final JsonNode arguments)
+    {
+        final String asset = arguments.path("asset").asText();
+        final boolean isTradable = arguments.path("tradable").asBoolean();
+        Holdings.checkAsset(asset);
+        requireLevel();
+        final RefusalCode code = OperatorPages.await(assets.define(asset, isTradable));
+        if (code != RefusalCode.NONE)
+        {
+            throw code == RefusalCode.ASSETS_FULL ?
+                ErrorCode.ASSET_REFUSED.exception(RefusalSentences.of(code)) : OperatorPages.errorOf(code);
+        }
+        return JsonNodeFactory.instance.objectNode().put("asset", asset).put("tradable", isTradable)
+            .put("isStrict", assets.isStrict()).put("outcome", isTradable ? "tradable" : "not tradable");
+    }
+
+    private void requireLevel()
+    {
+        if (!assets.isAvailable())
+        {
+            throw ErrorCode.ASSET_REFUSED.exception(
+                "tradable assets need feature level " + ClusterRules.FAIR_PLAY + "; see ./muster upgrade finalize");
+        }
+    }
+}
