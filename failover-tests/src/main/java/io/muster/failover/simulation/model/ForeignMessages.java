@@ -205,6 +205,16 @@ final class ForeignMessages implements EventObserver
         addWhile(Output::isForeign);
     }
 
+    /**
+     * Adds the foreign messages that a node was sent before it goes down in the same entry. Its NodeDown replaces them,
+     * but they have taken event numbers. Later messages wait, since the node's users are detached first.
+     */
+    void catchUpBeforeDown(final int nodeId)
+    {
+        addWhile((next) -> next.isForeign() &&
+            outputs.stream().filter((it) -> it instanceof NodeOutput event && event.nodeId == nodeId).count() > 1);
+    }
+
     /** Adds the messages of a command or request that the model does not know, also refusals of the request. */
     void passOver()
     {

@@ -81,6 +81,7 @@ final class ModelNodes
 
     void declareDown(final ModelNode node, final RefusalCode code)
     {
+        model.foreign.catchUpBeforeDown(node.id);
         markDown(node);
         model.events.sendLast(node, EventFields.of(NodeDownEncoder.TEMPLATE_ID, code.value()));
     }

@@ -84,6 +84,21 @@ class EngineModelTest
             "SeatClosed CLOSED_BY_OPERATOR", "SeatClosed GAME_FAILED", "UserRefused KICKED")), receivedKinds::toString);
     }
 
+    /** A session node is sent NodeSuspended, which the model does not predict, and then NodeDown. */
+    @Test
+    void shouldCountAnEventForANodeThatGoesDownInTheSameTick()
+    {
+        for (long seed = 401; seed <= 400 + RUNS / 2; seed++)
+        {
+            final RandomEngineRun randomRun =
+                new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
+            randomRun.addWorld();
+            run(randomRun, seed, STEPS / 8, STEPS);
+
+            randomRun.silenceAllNodes();
+        }
+    }
+
     private void run(final long seed, final int stepsBetweenSnapshots)
     {
         run(new RandomEngineRun(seed, receivedKinds), seed, STEPS, stepsBetweenSnapshots);

@@ -66,6 +66,7 @@ final class ModelComparison
         assertEquals(expected.isUp(), engine.nodes().isUp(slot));
         assertEquals(expected.sentEvents().subList(readSeq, expected.sentEvents().size()).stream()
             .map(ModelNode.OutboxEvent::event).toList(), received);
+        assertEquals(expected.sentEvents().size(), engine.nodes().outbox(slot).lastSeq());
         assertEquals(expected.bytes(), engine.nodes().outbox(slot).bytes());
         received.forEach((event) -> receivedKinds.add(kindOf(event)));
     }

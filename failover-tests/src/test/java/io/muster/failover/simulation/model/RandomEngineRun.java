@@ -151,6 +151,19 @@ final class RandomEngineRun
         assertEquals(ApplyResult.APPLIED, apply(new UnsafeBuffer(buffer, 0, length)));
     }
 
+    /** Lets the leases of all nodes expire in the same tick. */
+    void silenceAllNodes()
+    {
+        final List<ScriptedNode> up = nodes.stream().filter((it) -> model.node(it.id) != null && isUp(it)).toList();
+        up.forEach((node) -> apply(node.nextBatch()));
+        up.forEach((node) -> node.isSilent = true);
+        for (final long endMs = model.nowMs + settings.leaseMs(); model.nowMs < endMs;)
+        {
+            passTime();
+        }
+        up.forEach(comparison::receive);
+    }
+
     /** Returns the first replica. */
     Engine engine()
     {
