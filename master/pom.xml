@@ -28,5 +28,11 @@
             <groupId>io.aeron</groupId>
             <artifactId>aeron-cluster</artifactId>
         </dependency>
+        <dependency>
+            <!-- Reads the schema, from which tests draw messages. -->
+            <groupId>uk.co.real-logic</groupId>
+            <artifactId>sbe-tool</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

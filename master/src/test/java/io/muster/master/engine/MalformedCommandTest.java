@@ -2,14 +2,19 @@ package io.muster.master.engine;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +22,8 @@ class MalformedCommandTest
 {
     private static final int RUNS = 2_000;
     private static final int MUTATIONS = 10;
+    private static final int DRAWN_RUNS = Integer.getInteger("drawn.runs", 40);
+    private static final int DRAWN_ROUNDS = 20;
 
     private final TestLog log = new TestLog();
     private final BatchBuilder batch = new BatchBuilder();
@@ -75,6 +82,57 @@ class MalformedCommandTest
         }
 
         assertTrue(refused > 10_000 && applied > 10_000, refused + " were refused, and " + applied + " were not");
+    }
+
+    @Test
+    void shouldNotThrowOnAnyRequestOfTheSchema()
+    {
+        final Set<String> granted = drawRuns(false);
+
+        assertEquals(List.of(), DrawnRun.REQUESTS.stream().map(FRAMES::nameOf)
+            .filter((name) -> !granted.contains(name)).toList(), "requests that never passed all checks");
+    }
+
+    @Test
+    void shouldNotThrowOnAnyCommandOfTheSchema()
+    {
+        assertTrue(drawRuns(true).containsAll(List.of("Create", "CreateParty", "NameGuild")));
+    }
+
+    /** Returns the names of the requests that were granted. */
+    private static Set<String> drawRuns(final boolean hasCommands)
+    {
+        final Set<String> granted = new HashSet<>();
+        for (long seed = 1; seed <= DRAWN_RUNS; seed++)
+        {
+            final DrawnRun run = new DrawnRun(seed, seed % 4 == 0 ? FeatureLevel.WORLD : FeatureLevel.NEWEST);
+            assertDoesNotThrow(() ->
+            {
+                drawRounds(run, hasCommands, granted);
+                run.restore();
+                drawRounds(run, hasCommands, granted);
+            }, "seed " + seed);
+        }
+        return granted;
+    }
+
+    private static void drawRounds(final DrawnRun run, final boolean hasCommands, final Set<String> granted)
+    {
+        for (int round = 0; round < DRAWN_ROUNDS; round++)
+        {
+            for (final int request : DrawnRun.REQUESTS)
+            {
+                if (run.request(request))
+                {
+                    granted.add(FRAMES.nameOf(request));
+                }
+                if (hasCommands)
+                {
+                    run.command();
+                }
+            }
+            run.tick();
+        }
     }
 
     private void applyMutant(final Random random, final TestLog runLog, final DirectBuffer original, final String hint)

@@ -99,6 +99,15 @@ public final class TestNode
         return log.apply(batch);
     }
 
+    /** Sends the next commands. If the master refuses the batch, later commands take their numbers. */
+    void sendOrDrop(final Consumer<BatchBuilder> commands)
+    {
+        if (send(commands).isRefused())
+        {
+            commandSeq -= batch.count();
+        }
+    }
+
     /** Sends the next commands and returns the resulting events. */
     public List<String> exchange(final Consumer<BatchBuilder> commands)
     {
