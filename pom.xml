@@ -622,6 +622,20 @@
                                 </oldVersion>
                             </configuration>
                         </execution>
+                        <execution>
+                            <id>release-25af58f2</id>
+                            <phase>verify</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${project.basedir}/releases/25af58f2/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
                     </executions>
                 </plugin>
                 <plugin>

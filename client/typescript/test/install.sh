@@ -14,6 +14,13 @@ PATH="$PWD/node_modules/.bin:$PATH"
 tsc
 eslint src test
 
+node test/api.mjs > api.txt
+if grep -vxFf api.txt "$source"/../releases/*/typescript.txt
+then
+    echo "a release has promised the lines above: see docs/upgrade.md"
+    exit 1
+fi
+
 npm run --silent bundle
 cmp bundle/muster-client.js "$source/bundle/muster-client.js" ||
     { echo "the bundle is out of date: run 'npm run bundle' in client/typescript"; exit 1; }
@@ -23,7 +30,8 @@ echo "the SDK has $gzipped of at most $gzipped_max bytes, minified and gzipped"
 
 npm pack --silent --pack-destination "$app"
 cp test/*.mjs test/usage.ts test/page.html "$app"
+cp -r "$source/../releases" "$app"
 cd "$app"
 echo '{ "type": "module" }' > package.json
 npm install --offline --no-audit --no-fund ./muster-client-*.tgz
-tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck usage.ts
+tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck usage.ts releases/*/usage.ts

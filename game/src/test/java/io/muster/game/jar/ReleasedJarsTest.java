@@ -1,6 +1,7 @@
 package io.muster.game.jar;
 
 import io.muster.game.GameType;
+import io.muster.game.typed.processor.RulesCompiler;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.agrona.DirectBuffer;
@@ -36,12 +37,40 @@ class ReleasedJarsTest
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"022749e", "85d26fa"})
+    @ValueSource(strings = {"022749e", "85d26fa", "25af58f2"})
     void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
     {
         final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), File::deleteOnExit);
 
         assertEquals(Files.readString(file(release, "rehearsal.txt")), ((Supplier<?>)types.get(0)).get());
+    }
+
+    /** The jar contains the code that the annotation processor of the release generated. */
+    @Test
+    void shouldRehearseATypedGameAsItsReleaseDid() throws Exception
+    {
+        assertRehearsesTavern(
+            GameJarLoader.load(file("25af58f2", "tavern.jar"), File::deleteOnExit).get(0).getClass().getClassLoader());
+    }
+
+    @Test
+    void shouldCompileTheSourceOfATypedGame() throws Exception
+    {
+        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-implicit:none",
+            "-processor", RulesCompiler.class.getName(), "-d", folder.toString(),
+            "-cp", locationOf(GameType.class) + File.pathSeparator + locationOf(DirectBuffer.class),
+            file("25af58f2", "Tavern.java").toString(), file("25af58f2", "TavernRehearsal.java").toString()));
+
+        try (URLClassLoader loader = loader(getClass().getClassLoader(), folder))
+        {
+            assertRehearsesTavern(loader);
+        }
+    }
+
+    private static void assertRehearsesTavern(final ClassLoader loader) throws Exception
+    {
+        assertEquals(Files.readString(file("25af58f2", "tavern.txt")),
+            ((Supplier<?>)loader.loadClass("games.tavern.TavernRehearsal").getConstructor().newInstance()).get());
     }
 
     @Test
