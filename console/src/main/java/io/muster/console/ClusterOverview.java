@@ -8,6 +8,7 @@ import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.find.TextTable;
 import io.muster.console.report.FillingTable;
+import io.muster.console.report.StrictNotice;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -56,6 +57,10 @@ final class ClusterOverview
             summary.path("failureTolerance").asInt(), summary.path("nodes").asLong(),
             summary.path("users").asLong(), summary.path("instances").asLong());
         FillingTable.ofSummary(summary).forEach((table) -> page.printf("%s%n%n", table.warning()));
+        if (summary.has(StrictNotice.FIELD))
+        {
+            page.printf("%s%n%n", summary.get(StrictNotice.FIELD).asText());
+        }
         new TextTable(cluster.items(ClusterCall.MASTERS).stream().map(ClusterOverview::complete).toList()).print(page);
         final List<ObjectNode> operations = cluster.rows("operations", "", "newest", OPERATIONS);
         if (!operations.isEmpty())

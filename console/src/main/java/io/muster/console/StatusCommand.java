@@ -14,6 +14,7 @@ import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.report.FillingTable;
+import io.muster.console.report.StrictNotice;
 import io.muster.node.machine.Endpoint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,8 +107,11 @@ public final class StatusCommand implements MusterCommand
             out.println("Players reach " + node + " at TCP " + Endpoint.of(node.spec().host(), node.spec().tcpPort()) +
                 " and WebSocket " + Endpoint.of(node.spec().host(), node.spec().webSocketPort()) + ".");
         }
-        cluster.leader().flatMap(cluster::status).ifPresent(
-            (leader) -> FillingTable.ofStatus(leader.values()).forEach((table) -> out.println(table.warning())));
+        cluster.leader().flatMap(cluster::status).ifPresent((leader) ->
+        {
+            FillingTable.ofStatus(leader.values()).forEach((table) -> out.println(table.warning()));
+            StrictNotice.of(leader).ifPresent(out::println);
+        });
         printWaiting(out, cluster);
         options.data().ifPresent((data) -> printRestarts(out, BackgroundCluster.file(data)));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));

@@ -109,6 +109,7 @@ final class StatusReport
     {
         counters.featureLevel.setRelease(settings.level().inForce());
         counters.featureLevelSupported.setRelease(settings.level().supported());
+        counters.strict.setRelease(settings.inForce().isStrict() ? 1 : 0);
         final SettingsInForce reported = counters.settings.get();
         if (settings.changes() != (reported == null ? 0 : reported.changes()))
         {

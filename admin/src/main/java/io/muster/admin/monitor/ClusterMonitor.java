@@ -8,6 +8,7 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
+import io.muster.console.report.StrictNotice;
 import io.muster.node.error.CodedException;
 import io.muster.node.metrics.MetricsText;
 
@@ -143,6 +144,8 @@ public final class ClusterMonitor implements AutoCloseable
         final ObjectNode json = JSON.createObjectNode().put("timeMs", now.timeMs()).put("position", now.position())
             .put("replica", now.newest().name()).put("leader", now.leader().map(ProcessReading::name).orElse(null))
             .put("term", now.newest().number(NodeStatus.TERM)).put("failureTolerance", now.failureTolerance());
+        StrictNotice.of(now.newest().number(NodeStatus.FEATURE_LEVEL), now.newest().number(NodeStatus.STRICT))
+            .ifPresent((notice) -> json.put(StrictNotice.FIELD, notice));
         final ObjectNode rates = json.putObject("rates");
         RateSample.NAMES.forEach((name) -> rates.put(name, sample.rounded(name)));
         json.putArray("processes").addAll(now.processes().stream().map(now::toJson).toList());

@@ -49,6 +49,7 @@ final class GameProject
         final String path = packageName.replace('.', '/');
         final String kind = isTyped ? "typed/" : "bytes/";
         write("pom.txt", "pom.xml");
+        write("muster.conf.txt", "muster.conf");
         write("gitignore.txt", ".gitignore");
         write(kind + "README.txt", "README.md");
         write(kind + "Game.txt", "src/main/java/" + path + "/" + className + ".java");

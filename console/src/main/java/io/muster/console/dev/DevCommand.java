@@ -10,6 +10,7 @@ import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
+import io.muster.node.settings.Settings;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,7 +32,7 @@ import java.util.Map;
     header = "Run your game and its page, and rebuild them when you save.",
     description = "All nodes run in this process until Ctrl-C, and keep their data in DIRECTORY/.muster. A saved " +
         "source ends the running instances, and writes the client types again. A match node runs if " +
-        "DIRECTORY/queues exists.",
+        "DIRECTORY/queues exists. Settings are read from DIRECTORY/muster.conf.",
     footer = {
         "  ./muster dev my-game",
         "  ./muster dev my-game --no-page --csharp ../unity/Assets/Games"
@@ -74,7 +75,9 @@ public final class DevCommand implements MusterCommand
         out = new PrintWriter(spec.commandLine().getOut(), true);
         build = new ProjectBuild(root, root.resolve("target/dev"));
         page = new PageServer(root.resolve("web"), ports.adminPort());
-        cluster = new EmbeddedCluster(root.resolve(".muster"), ports, build.jar(), root.resolve("queues"), settings);
+        final Path file = root.resolve("muster.conf");
+        cluster = new EmbeddedCluster(root.resolve(".muster"), ports, build.jar(), root.resolve("queues"),
+            Settings.of(Files.exists(file) ? file : null, settings));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> CloseHelper.quietCloseAll(page, cluster), "stop-dev"));
         start();
         while (true)
@@ -115,6 +118,7 @@ public final class DevCommand implements MusterCommand
             page.start(sessionUrl);
         }
         cluster.awaitHealthy();
+        cluster.applyStrict();
 
         final String open = servesPage ? "Open " + page.awaitUrl() + " in two tabs. " : "";
         out.println("Ready after " + seconds(uptimeMs()) + " with " + String.join(", ", JarGameNames.of(build.jar())) +

@@ -1,14 +1,18 @@
 package io.muster.console.local;
 
+import io.muster.codecs.RefusalCode;
 import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.NodeProgram;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.settings.Settings;
 import org.agrona.CloseHelper;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
 public final class EmbeddedCluster implements AutoCloseable
 {
     private static final long READY_MS = 120_000;
+    private static final String STRICT = "master.strict";
     private static final Map<ProcessKind, Map<String, String>> SMALL = Map.of(
         ProcessKind.MASTER, Map.of("master.usersMax", "2000", "master.instancesMax", "1000", "master.nodesMax", "16",
         "master.standbysMax", "16", "master.logTerm", "1m", "master.witness", "false"),
@@ -29,6 +34,7 @@ public final class EmbeddedCluster implements AutoCloseable
 
     private final ClusterPlan plan;
     private final StatusClient statusClient;
+    private final boolean isStrict;
     private final Map<ProcessKind, CompletableFuture<Node>> nodes = new ConcurrentHashMap<>();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
@@ -39,14 +45,21 @@ public final class EmbeddedCluster implements AutoCloseable
      * @param settings as for {@code up --set}.
      */
     public EmbeddedCluster(final Path data, final PortBlock ports, final Path jar, final Path queues,
-        final Map<String, String> settings)
+        final Settings settings)
     {
         plan = new ClusterPlan(data, data, ports).withAllKinds().games(jar.toAbsolutePath().toString())
             .withSmallLimits()
             .with(ProcessKind.MATCH, "match.queueDir", NodeConfigWriter.quoted(queues.toAbsolutePath().toString()));
         plan.only(Stream.of(ProcessKind.values()).map((kind) -> spec(kind).name()).toList());
         SMALL.forEach((kind, values) -> values.forEach((name, value) -> plan.with(kind, name, value)));
-        new GivenSettings(plan, settings).addToPlan();
+        // Every new project has this setting. GivenSettings would start a JVM of each kind to check it.
+        final Map<String, String> others = new HashMap<>(settings.given());
+        isStrict = others.remove(STRICT) != null && settings.flag(STRICT, false, "");
+        if (!Files.exists(spec(ProcessKind.MASTER).config()))
+        {
+            plan.with(ProcessKind.MASTER, STRICT, String.valueOf(isStrict));
+        }
+        new GivenSettings(plan, others).addToPlan();
         statusClient = new StatusClient(plan.statusTokenFile());
         new NodeConfigWriter(plan).write();
     }
@@ -92,6 +105,31 @@ public final class EmbeddedCluster implements AutoCloseable
             {
                 throw ErrorCode.NODE_START_TIMEOUT.exception(spec(kind).name() + " has not become healthy");
             }
+        }
+    }
+
+    /**
+     * Puts the given value of {@code master.strict} into the log, which may have another value from an earlier run.
+     * The log of an earlier release is first raised to the level that has the setting.
+     *
+     * @throws CodedException if the master does not confirm the change.
+     */
+    public void applyStrict()
+    {
+        if (isStrict && statusClient.read(spec(ProcessKind.MASTER))
+            .filter((master) -> master.number(NodeStatus.FEATURE_LEVEL) < ClusterRules.FAIR_PLAY).isPresent())
+        {
+            change("/settings/feature-level?level=" + ClusterRules.FAIR_PLAY);
+        }
+        change("/settings/change?" + STRICT + "=" + isStrict);
+    }
+
+    private void change(final String path)
+    {
+        final String reply = statusClient.command(spec(ProcessKind.MASTER), path, new byte[0]).orElse("no reply");
+        if (!reply.equals(RefusalCode.NONE.name()))
+        {
+            throw ErrorCode.CHANGE_REFUSED.exception("the master has not applied " + path + ": " + reply);
         }
     }
 

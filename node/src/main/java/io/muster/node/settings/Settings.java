@@ -244,6 +244,13 @@ public final class Settings
             sourceOf(entry.getKey()))).toList();
     }
 
+    /** Returns the given values by name, for a process that passes them on. A list is separated by commas. */
+    public Map<String, String> given()
+    {
+        return config.entrySet().stream().map((given) -> String.join(".", ConfigUtil.splitPath(given.getKey())))
+            .collect(Collectors.toMap((name) -> name, (name) -> commaSeparated(name, "", "")));
+    }
+
     private String sourceOf(final String name)
     {
         final String place = placeOf(name);

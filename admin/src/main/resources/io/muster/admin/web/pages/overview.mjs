@@ -55,10 +55,10 @@ function summary()
 function verdict()
 {
     const [kind, text, advice] = summary();
-    const { leader, term, failureTolerance } = world.cluster;
+    const { leader, term, failureTolerance, strictNotice } = world.cluster;
     const values = [['Leader', leader ?? 'none'], ['Term', term], ['Failure tolerance', failureTolerance]];
     return html`<section class="verdict v-${kind}" aria-live="polite">${shape(kind)}<div><h1>${text}</h1>
-        <p>${advice}</p></div><dl class="may-lose">
+        <p>${advice}</p>${strictNotice && html`<p class="quiet">${strictNotice}</p>`}</div><dl class="may-lose">
         ${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl></section>`;
 }
 

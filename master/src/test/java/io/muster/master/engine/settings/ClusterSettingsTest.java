@@ -2,12 +2,17 @@ package io.muster.master.engine.settings;
 
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RulesChangedDecoder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
+import io.muster.master.engine.TestNode;
 import io.muster.master.engine.command.ApplyResult;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -89,6 +94,27 @@ class ClusterSettingsTest
         final Engine restored = TestLog.restore(EngineSettings.DEFAULT, TestLog.snapshotOf(engine));
 
         assertEquals(7, restored.settings().inForce().scoresMax());
+    }
+
+    @Test
+    void shouldSendTheRulesToNodesFromTheirLevelOn()
+    {
+        change(0, ClusterSetting.FEATURE_LEVEL, FeatureLevel.WORLD);
+        final TestLog log = new TestLog(engine);
+        final TestNode session = TestNode.session(log, 1).up();
+        assertEquals(ApplyResult.MALFORMED, change(1, ClusterSetting.STRICT, 1));
+
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        assertEquals(ApplyResult.MALFORMED, change(2, ClusterSetting.STRICT, 2));
+        change(2, ClusterSetting.STRICT, 1);
+        change(3, ClusterSetting.USERS_MAX, 7);
+
+        assertEquals(List.of("6 FALSE", "6 TRUE"), session.receive(RulesChangedDecoder.TEMPLATE_ID, (buffer, offset) ->
+        {
+            final RulesChangedDecoder rules =
+                new RulesChangedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            return rules.featureLevel() + " " + rules.isStrict();
+        }));
     }
 
     /** A replay can use another limit, but the state stays that of the log. */
