@@ -16,6 +16,7 @@ import static io.muster.match.MatchFixture.json;
 import static io.muster.match.MatchFixture.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The forms of PlayFab and Open Match that no sample uses. */
 class ImportTest
@@ -48,6 +49,31 @@ class ImportTest
         final QueueDefinition stored = new QueueDefinition(json(queue.json.toString()));
         assertEquals(time, secondsOf(run(stored, "[{}," + known + "]")));
         assertEquals("0", secondsOf(run(stored, "[" + known + "," + known + "]")));
+    }
+
+    @Test
+    void shouldTakeAnEmptyObjectForAnAbsentPart()
+    {
+        final String rule = "'DifferenceRules':[{'Name':'d','Difference':1," + SKILL;
+        final String profile = "{'pools':[{'name':'all'";
+
+        assertEquals(playFab(rule + "}]").json, playFab("'RegionSelectionRule':{},'TeamSizeBalanceRule':{}," + rule +
+            ",'LinearExpansion':{},'CustomExpansion':{'DifferenceOverrides':null},'DefaultAttributeValue':{}}]").json);
+        for (final String same : List.of(profile + ",'filters':{}}],'properties':{},'rosters':{}}",
+            profile + "}],'properties':'{}'}", "{'pools':{'all':{}}}"))
+        {
+            assertEquals(new QueueDefinition(json(profile + "}]}")).json, new QueueDefinition(json(same)).json);
+        }
+    }
+
+    @Test
+    void shouldKeepTheEmptyDefaultOfAMap()
+    {
+        final QueueDefinition queue = new QueueDefinition(json("{'ruleLanguageVersion':'1.0','expansions':{}," +
+            "'playerAttributes':[{'name':'maps','type':'string_number_map','default':{}}],'rules':{}," +
+            "'teams':[{'name':'a','minPlayers':2,'maxPlayers':2}]}"));
+
+        assertTrue(queue.json.at("/ruleSet/playerAttributes/0/default").isObject());
     }
 
     @Test

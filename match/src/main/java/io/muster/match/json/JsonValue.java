@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -65,6 +66,33 @@ public final class JsonValue
         {
             ((ArrayNode)node).add(child.node);
         }
+    }
+
+    /**
+     * Removes each property that is an empty object, at any depth. Serializers write one for a part that is not set.
+     *
+     * @param isMeant true for an object and the name of its property, if the property stays although it is empty.
+     */
+    public JsonValue withoutEmptyObjects(final BiPredicate<JsonValue, String> isMeant)
+    {
+        for (final JsonValue child : List.copyOf(children.values()))
+        {
+            child.withoutEmptyObjects(isMeant);
+            if (child.key instanceof String name && child.node.isObject() &&
+                child.node.valueStream().allMatch(JsonNode::isNull) && !isMeant.test(this, name))
+            {
+                children.remove(name);
+                ((ObjectNode)node).remove(name);
+            }
+        }
+
+        return this;
+    }
+
+    /** True if this value is a property with one of some names, in any spelling of {@link #get}. */
+    public boolean isNamed(final String... names)
+    {
+        return key instanceof String name && find(name, List.of(names)) != null;
     }
 
     /** Returns a value that was made from this one. Messages call it by a name, and have no line for it. */

@@ -51,8 +51,9 @@ final class OpenMatchImport
         out.json.put("name", source.get("name").text(""));
         Stream.of((FUNCTION + " imagename").split(" ")).filter(source::has)
             .forEach((name) -> source.get(name).note("not used; no match function is called"));
-        final JsonValue profile = source.has("properties") ?
-            source.get("properties").unquoted().allowFields("playerPool roster playerPools pools rosters") : source;
+        final JsonValue properties = RuleSetEnvelope.contentsOf(source.get("properties"))
+            .allowFields("playerPool roster playerPools pools rosters");
+        final JsonValue profile = properties.names().isEmpty() ? source : properties;
         noteUnused(source, source == profile ? "" : "pools rosters", "properties");
         if (profile.has("playerPool"))
         {

@@ -50,7 +50,7 @@ public final class QueueDefinition
     /** @param name selects one of several rule sets in the document; null if there must be only one. */
     public QueueDefinition(final JsonDocument document, final String name)
     {
-        final JsonValue root = document.root();
+        final JsonValue root = RuleSetEnvelope.contentsOf(document.root());
         final boolean isBare = !RuleSetEnvelope.isQueue(root);
         final JsonValue queue = isBare ? root.derived("", JsonNodeFactory.instance.objectNode()) :
             root.allow("game parameters timeoutSeconds acceptanceSeconds backfill seats requireAccount ruleSet");

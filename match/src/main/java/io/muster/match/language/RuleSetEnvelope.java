@@ -58,9 +58,23 @@ final class RuleSetEnvelope
         return envelope.selected;
     }
 
+    /** Returns a value that may be embedded in a string, without the optional parts that are empty objects. */
+    static JsonValue contentsOf(final JsonValue given)
+    {
+        return given.unquoted().withoutEmptyObjects(RuleSetEnvelope::isEmptyOnPurpose);
+    }
+
+    /** True for the empty default of a map, for a pool without filters, and for the rule set itself. */
+    private static boolean isEmptyOnPurpose(final JsonValue parent, final String name)
+    {
+        return name.equals("default") && parent.node().path("type").asText().equals("string_number_map") ||
+            parent.isNamed("pools", "playerPools") && !parent.node().path("name").isTextual() ||
+            parent.get(name).isNamed("playerPool") && !parent.get("roster").node().isEmpty() || name.equals("ruleSet");
+    }
+
     private void collect(final JsonValue given, final String outerName)
     {
-        final JsonValue json = given.unquoted();
+        final JsonValue json = contentsOf(given);
         if (json.node().isArray())
         {
             json.list().forEach((element) -> collect(element, outerName));
