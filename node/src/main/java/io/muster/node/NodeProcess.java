@@ -62,8 +62,19 @@ public final class NodeProcess
         try
         {
             final NodeArguments arguments = NodeArguments.parse(args);
-            final Settings settings = startLog(arguments);
-            final Node node = nodeOf.apply(settings);
+            final List<String> warnings = new ArrayList<>();
+            final Settings settings;
+            final Node node;
+            try
+            {
+                settings = startLog(arguments, warnings);
+                node = nodeOf.apply(settings);
+            }
+            finally
+            {
+                // Warnings have the format of the log, and may explain a failure.
+                warnings.forEach(Settings::printWarning);
+            }
             settings.rejectUnknown();
             if (arguments.printsSettings())
             {
@@ -93,21 +104,14 @@ public final class NodeProcess
         System.exit(exitStatus());
     }
 
-    /** Reads the settings and starts the log. Warnings have the format of the log, and may explain a failure. */
-    private Settings startLog(final NodeArguments arguments)
+    /** Reads the settings and starts the log. */
+    private Settings startLog(final NodeArguments arguments, final List<String> warnings)
     {
-        final List<String> warnings = new ArrayList<>();
-        try
-        {
-            final Settings settings = Settings.of(arguments.config(), arguments.overrides(), warnings::add);
-            final LogFormat format = LogFormat.of(settings);
-            log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
-            return settings;
-        }
-        finally
-        {
-            warnings.forEach(Settings::printWarning);
-        }
+        final Settings settings = Settings.of(arguments.config(), arguments.overrides(), warnings::add);
+        final LogFormat format = LogFormat.of(settings);
+        log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
+
+        return settings;
     }
 
     private void runUntilStopped(final Node node) throws InterruptedException

@@ -118,8 +118,8 @@ public final class WorldNode implements Node
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
         new AccountPages(accounts.operations(), new ReportingStore(store, outbox), events).addTo(commands);
-        new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
-            .addTo(commands);
+        new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
+            () -> outbox.rules().hasFairPlay()).addTo(commands);
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);

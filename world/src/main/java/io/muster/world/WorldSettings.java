@@ -1,5 +1,6 @@
 package io.muster.world;
 
+import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.world.sql.DatabasePassword;
 import io.muster.world.sql.DatabaseUrl;
@@ -36,7 +37,8 @@ final class WorldSettings
         // The node prints its settings, so a URL with a password must be refused before.
         if (!storeUrl.isEmpty())
         {
-            DatabaseUrl.parse("store.url", storeUrl);
+            DatabaseUrl.parse("store.url", storeUrl).doubt()
+                .ifPresent((doubt) -> settings.warn(ErrorCode.VALUE_DOUBTFUL, "store.url", doubt));
         }
     }
 

@@ -3,10 +3,12 @@ package io.muster.codecs.leaderboard;
 import io.muster.codecs.LeaderboardRecordDecoder;
 import io.muster.codecs.world.StoreLimits;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,38 +18,79 @@ import java.util.regex.Pattern;
  */
 public record SeasonRewards(List<Tier> tiers)
 {
-    private static final Pattern TIER = Pattern.compile("([1-9]\\d{0,8})(?:-([1-9]\\d{0,8}))?:(.+)");
-    private static final Pattern AMOUNT =
-        Pattern.compile("([\\w.-]{1," + StoreLimits.NAME_BYTES_MAX + "})=([1-9]\\d{0,14})");
+    private static final long AMOUNT_MAX = 999_999_999_999_999L;
+    private static final String RANKS = "([1-9]\\d{0,8})(?: ?[-\u2013] ?([1-9]\\d{0,8}))? ?: ?";
+    private static final String PLAIN_ASSET = "[\\w.-]+";
+    /** Any other name does not begin with a digit, so that misspelt ranks never become a part of it. */
+    private static final String ASSET = "(" + PLAIN_ASSET + "|[^\\d #,;=:\\p{C}][^,;=\\p{C}]*?) ?=";
+    /** An amount may have separators, so it ends only where the next ranks or the next asset begin. */
+    private static final Pattern REWARD = Pattern.compile("(?:[,; ]*" + RANKS + "|(?!^) ?, ?)" + ASSET +
+        " ?([^=:]+?)(?:[,; ]*$|(?=[,; ]+" + RANKS + "| ?, ?" + ASSET + "))");
 
     /** An amount of a currency or an item for each rank of a range, both ends included. */
     public record Tier(int firstRank, int lastRank, String asset, long amount)
     {
     }
 
-    /** Parses rewards; an empty text has none. @throws IllegalArgumentException with a sentence for the author. */
+    /** Parses the {@link #text} of rewards. @throws IllegalArgumentException with a sentence for the author. */
     public static SeasonRewards of(final String text)
     {
+        return of(text, Long::parseLong);
+    }
+
+    /**
+     * Parses rewards as people write them. An empty text and {@code none} have no rewards.
+     *
+     * @param amounts parses an amount, or throws an IllegalArgumentException that continues a sentence about it.
+     * @throws IllegalArgumentException with a sentence for the author.
+     */
+    public static SeasonRewards of(final String given, final ToLongFunction<String> amounts)
+    {
+        final String text = given.replaceAll("[\\s\\h]+", " ").trim().replaceFirst("^(?i)none$", "");
         final List<Tier> tiers = new ArrayList<>();
-        for (final String word : text.isEmpty() ? new String[0] : text.trim().split(" +"))
+        final Matcher reward = REWARD.matcher(text).useAnchoringBounds(false);
+        int firstRank = 0;
+        int lastRank = 0;
+        for (int at = 0; at < text.length(); at = reward.end())
         {
-            final Matcher tier = TIER.matcher(word);
-            require(tier.matches(), word);
-            final int firstRank = Integer.parseInt(tier.group(1));
-            final int lastRank = tier.group(2) == null ? firstRank : Integer.parseInt(tier.group(2));
-            for (final String part : tier.group(3).split(",", -1))
+            require(reward.region(at, text.length()).lookingAt(), text.substring(at).strip());
+            if (reward.group(1) != null)
             {
-                final Matcher amount = AMOUNT.matcher(part);
-                require(amount.matches() && firstRank <= lastRank, word);
-                tiers.add(new Tier(firstRank, lastRank, amount.group(1), Long.parseLong(amount.group(2))));
+                firstRank = Integer.parseInt(reward.group(1));
+                lastRank = reward.group(2) == null ? firstRank : Integer.parseInt(reward.group(2));
             }
+            final long amount = amountOf(reward.group(4), amounts);
+            require(firstRank <= lastRank && amount > 0 && amount <= AMOUNT_MAX &&
+                bytesOf(reward.group(3)) <= StoreLimits.NAME_BYTES_MAX && !reward.group(3).matches(".* \\d.*:.*"),
+                reward.group().strip());
+            tiers.add(new Tier(firstRank, lastRank, reward.group(3), amount));
         }
-        if (text.length() > LeaderboardRecordDecoder.rewardsLength() || tiers.size() > StoreLimits.CHANGES_MAX)
+        final SeasonRewards rewards = new SeasonRewards(List.copyOf(tiers));
+        if (bytesOf(rewards.text()) > LeaderboardRecordDecoder.rewardsLength() ||
+            tiers.size() > StoreLimits.CHANGES_MAX)
         {
             throw new IllegalArgumentException("rewards have at most " + LeaderboardRecordDecoder.rewardsLength() +
-                " characters and " + StoreLimits.CHANGES_MAX + " amounts");
+                " bytes and " + StoreLimits.CHANGES_MAX + " amounts");
         }
-        return new SeasonRewards(List.copyOf(tiers));
+
+        return rewards;
+    }
+
+    private static long amountOf(final String text, final ToLongFunction<String> amounts)
+    {
+        try
+        {
+            return amounts.applyAsLong(text);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new IllegalArgumentException("the amount '" + text + "' of a reward " + ex.getMessage(), ex);
+        }
+    }
+
+    private static int bytesOf(final String text)
+    {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     private static void require(final boolean isValid, final String word)
@@ -57,6 +100,27 @@ public record SeasonRewards(List<Tier> tiers)
             throw new IllegalArgumentException("the reward '" + word +
                 "' is not RANKS:ASSET=AMOUNT with a positive amount, such as 1:coins=100,crown=1 or 2-10:coins=10");
         }
+    }
+
+    /** Returns the form in which the log has the rewards. */
+    public String text()
+    {
+        final StringBuilder text = new StringBuilder();
+        String previous = "";
+        for (final Tier tier : tiers)
+        {
+            final String ranks = " " + tier.firstRank + (tier.lastRank == tier.firstRank ? "" : "-" + tier.lastRank);
+            text.append(ranks.equals(previous) ? "," : ranks + ":").append(tier.asset).append('=').append(tier.amount);
+            previous = ranks;
+        }
+
+        return text.toString().strip();
+    }
+
+    /** Returns the rewards whose assets a world node of feature level 5 can read: ASCII letters, digits and _ . - */
+    public SeasonRewards withPlainAssets()
+    {
+        return new SeasonRewards(tiers.stream().filter((tier) -> tier.asset.matches(PLAIN_ASSET)).toList());
     }
 
     /** Returns the amounts for a rank, sorted by asset. */

@@ -2,7 +2,9 @@ package io.muster.codecs.world;
 
 import io.muster.codecs.ChatKind;
 
+import java.text.Normalizer;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The ids of chat channels: the kind in the highest byte, and a key. Stored data depends on these rules. */
 public final class ChatChannels
@@ -11,6 +13,9 @@ public final class ChatChannels
     public static final long ANNOUNCEMENTS = of(ChatKind.ANNOUNCEMENTS, 0);
 
     private static final String NAMED = "named:";
+    /** The characters and lengths that session nodes allow. Only marks let a name exceed 16 code points. */
+    private static final Pattern NAME = Pattern.compile("(?=.*[\\p{L}\\p{Nd}])(?=.{2,16}$|.+[\\p{M}\\u200C\\u200D])" +
+        "[\\p{L}\\p{Nd}\\p{Mn}\\p{Mc}\\u200C\\u200D\\u30FB\\u00B7 _.'-]+");
 
     private ChatChannels()
     {
@@ -81,10 +86,12 @@ public final class ChatChannels
                 return of(ChatKind.valueOf(parts[0].toUpperCase(Locale.ROOT)), key);
             }
         }
-        final String name = (text.startsWith(NAMED) ? text.substring(NAMED.length()) : text).strip();
-        if (name.isEmpty() || name.contains(":"))
+        final String name = Normalizer.normalize(text.replaceFirst("^" + NAMED, ""), Normalizer.Form.NFKC)
+            .replaceAll("\\p{Zs}+", " ").replace('\u2019', '\'').strip();
+        if (!NAME.matcher(name).matches())
         {
-            throw new IllegalArgumentException("a channel is a name, announcements, or one of guild, party, " +
+            throw new IllegalArgumentException("no channel is named '" + text + "'; a channel is a name of 2 to 16 " +
+                "letters, digits, spaces and - _ . ' such as lobby, or announcements, or one of guild, party, " +
                 "instance, inbox, sent and notifications with a colon and an id");
         }
         return of(ChatKind.NAMED, NameKey.ofFolded(NameKey.fold(name)).high());

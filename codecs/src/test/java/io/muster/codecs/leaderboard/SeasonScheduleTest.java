@@ -1,9 +1,13 @@
 package io.muster.codecs.leaderboard;
 
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,5 +31,33 @@ class SeasonScheduleTest
     void shouldRefuseAScheduleThatIsNotValid(final String text, final String zone)
     {
         assertThrows(IllegalArgumentException.class, () -> SeasonSchedule.of(text, zone));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "Weekly | weekly", "@daily | daily", "@weekly | 0 0 * * 7", "@yearly | 0 0 1 1 *", "None | ''",
+        "0 0 1 JAN,APR,JUL,OCT * | 0 0 1 1,4,7,10 *", "0\t4 ? * Monday | 0 4 * * 1", "0 0 * * sat-sun | 0 0 * * 6-7",
+        "0 0 1 nov-feb * | 0 0 1 11-12,1-2 *", "0 0 * * Sunday-Tuesday | 0 0 * * 0-2", "0 0 1, 15 * * | 0 0 1,15 * *",
+        "0 */24 * * MON | 0 */24 * * MON" })
+    void shouldConvertTheUsualFormsOfCron(final String given, final String stored)
+    {
+        assertEquals(stored, ScheduleSpellings.schedule(given, Assertions::fail));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "*/90 * * * *", "0 */48 * * *", "0 0 */45 * *", "0 0 1 */18 *", "0 0 * * */14" })
+    void shouldReportAStepThatExceedsItsField(final String given)
+    {
+        final List<String> reports = new ArrayList<>();
+
+        assertEquals(given, ScheduleSpellings.schedule(given, reports::add));
+        assertEquals(1, reports.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "utc, UTC", "america/new york, America/New_York", "utc+2, UTC+2", "+02:00, +02:00" })
+    void shouldReadAZoneInAnyCase(final String given, final String stored)
+    {
+        assertEquals(stored, ScheduleSpellings.zone(given));
     }
 }

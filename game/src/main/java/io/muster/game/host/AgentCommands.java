@@ -54,7 +54,8 @@ final class AgentCommands
         this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
         collections = new CollectionDeclarations(types);
-        leaderboards = new LeaderboardDeclarations(types);
+        leaderboards = new LeaderboardDeclarations(
+            types.stream().flatMap((type) -> type.leaderboards().stream()).distinct().toList());
         assets = new AssetDeclarations(types);
         registeredCapacity = settings.instancesMax;
         capacity = registeredCapacity;
@@ -77,6 +78,7 @@ final class AgentCommands
     {
         level = version;
         crashes.onEvent(version);
+        leaderboards.onLevel(version);
     }
 
     void onRules(final ClusterRules rules)

@@ -5,10 +5,14 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ScoreOperator;
 import io.muster.codecs.ScoreOrder;
+import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.codecs.leaderboard.SeasonRewards;
-import io.muster.codecs.leaderboard.SeasonSchedule;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
+import io.muster.node.settings.Settings;
+import io.muster.node.text.UnitParser;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.List;
@@ -23,10 +27,12 @@ final class LeaderboardDeclarations
 
     private int next;
     private boolean hasStore;
+    private boolean hasFairPlay;
+    private boolean areRewardsWithheld;
 
-    LeaderboardDeclarations(final List<GameType> types)
+    LeaderboardDeclarations(final List<Leaderboard> boards)
     {
-        boards = types.stream().flatMap((type) -> type.leaderboards().stream()).distinct().toList();
+        this.boards = boards;
     }
 
     /** @throws IllegalArgumentException if a schedule, a zone or rewards are not valid. */
@@ -36,14 +42,33 @@ final class LeaderboardDeclarations
         {
             try
             {
-                SeasonSchedule.of(board.schedule().isEmpty() ? "daily" : board.schedule(), board.zone());
-                SeasonRewards.of(board.rewards());
+                // A jar with such a step has always started.
+                ScheduleSpellings.schedule(
+                    board.schedule(), (longStep) -> warn(ErrorCode.VALUE_DOUBTFUL, board, longStep));
+                ScheduleSpellings.zone(board.zone());
+                SeasonRewards.of(board.rewards(), UnitParser::wholeNumber);
             }
             catch (final IllegalArgumentException ex)
             {
                 throw new IllegalArgumentException(
                     "the leaderboard " + board.name() + " of " + type.name() + ": " + ex.getMessage(), ex);
             }
+        }
+    }
+
+    private static void warn(final ErrorCode code, final Leaderboard board, final String sentence)
+    {
+        Settings.printWarning(code.code() + " the leaderboard " + board.name() + ": " + sentence);
+    }
+
+    /** Declares the leaderboards again when all world nodes can read their rewards. */
+    void onLevel(final int level)
+    {
+        hasFairPlay = level >= ClusterRules.FAIR_PLAY;
+        if (hasFairPlay && areRewardsWithheld)
+        {
+            areRewardsWithheld = false;
+            next = 0;
         }
     }
 
@@ -69,12 +94,27 @@ final class LeaderboardDeclarations
                 .scoreOperator(ScoreOperator.valueOf(board.operator().name()))
                 .order(board.isAscending() ? ScoreOrder.ASCENDING : ScoreOrder.DESCENDING)
                 .subOrder(board.isSubAscending() ? ScoreOrder.ASCENDING : ScoreOrder.DESCENDING)
-                .schedule(board.schedule()).zone(board.zone()).rewards(board.rewards());
+                .schedule(ScheduleSpellings.schedule(board.schedule(), (reportedByCheck) -> {}))
+                .zone(ScheduleSpellings.zone(board.zone())).rewards(rewardsOf(board).text());
             if (!master.send(buffer, 0, encoder.limit()))
             {
                 return false;
             }
         }
         return true;
+    }
+
+    private SeasonRewards rewardsOf(final Leaderboard board)
+    {
+        final SeasonRewards all = SeasonRewards.of(board.rewards(), UnitParser::wholeNumber);
+        final SeasonRewards readable = hasFairPlay ? all : all.withPlainAssets();
+        if (!readable.equals(all))
+        {
+            areRewardsWithheld = true;
+            warn(ErrorCode.VALUE_IGNORED, board, "below feature level 6 the rewards are only '" + readable.text() +
+                "'; finalize the upgrade before the season ends");
+        }
+
+        return readable;
     }
 }

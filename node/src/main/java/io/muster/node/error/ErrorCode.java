@@ -367,9 +367,12 @@ public enum ErrorCode
     SETTING_REPEATED(931, ErrorCode.REQUEST,
         "a settings file gives a setting twice; the process continues with the later value", "delete one of the lines"),
     VALUE_DOUBTFUL(932, ErrorCode.REQUEST,
-        "a value may be read otherwise than meant, because of a comment sign, a backslash or a variable;" +
+        "a value may be read otherwise than meant, such as a path with ~ or a text with a comment sign;" +
         " the process continues",
         "--print-settings shows the value"),
+    VALUE_IGNORED(1180, ErrorCode.REQUEST,
+        "an option, a setting or a part of a secret file has no effect; the command or the process continues",
+        "remove the part, or add what the message names"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

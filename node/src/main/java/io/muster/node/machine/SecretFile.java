@@ -45,10 +45,45 @@ public final class SecretFile
             decode(setting, file, bytes).lines().map(TextFile::strip).toList();
     }
 
-    /** Returns the first line with its spaces, which may belong to a password. */
-    public static String firstLine(final String setting, final Path file)
+    /** Returns the whole text. The file is read once, since it may be a pipe. */
+    public static String text(final String setting, final Path file)
     {
-        return decode(setting, file, bytes(setting, file)).lines().findFirst().orElse("");
+        return decode(setting, file, bytes(setting, file));
+    }
+
+    /** Returns the first line with its spaces, which may belong to a password. */
+    public static String firstLineOf(final String text)
+    {
+        return text.lines().findFirst().orElse("");
+    }
+
+    /** Returns a warning with its code if the first line of a file may not be the secret that was meant. */
+    public static Optional<String> doubtOf(final String setting, final Path file, final String text)
+    {
+        final String first = firstLineOf(text);
+        final String place = " " + setting + ": the first line of " + file + " is the secret, ";
+        if (hasLaterText(text))
+        {
+            return Optional.of(ErrorCode.VALUE_IGNORED.code() + place + "and the text after that line is ignored");
+        }
+
+        return Optional.ofNullable(!first.equals(TextFile.strip(first)) ? "the spaces around it" :
+            first.matches("[\"'\\p{Pi}].*[\"'\\p{Pf}]") ? "its quotation marks" :
+            first.matches("(.*\\s)?(#|//)\\s.*") ? "what looks like a comment" :
+            first.matches("(?i)(export )?\\w*(secret|password|key) ?(=|: )[^=].*") ? "the name at its start" : null)
+            .map((part) -> ErrorCode.VALUE_DOUBTFUL.code() + place + "including " + part);
+    }
+
+    /** True if the first line is a comment or the header of a format, which others can guess, and text follows. */
+    public static boolean hasHeading(final String text)
+    {
+        return hasLaterText(text) &&
+            TextFile.strip(firstLineOf(text)).matches("(#|;|//|/\\*|--|<!--).*\\s.*|\\p{Punct}+");
+    }
+
+    private static boolean hasLaterText(final String text)
+    {
+        return text.lines().skip(1).anyMatch((line) -> !TextFile.strip(line).isEmpty());
     }
 
     private static String decode(final String setting, final Path file, final byte[] bytes)

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.HomePaths;
 import io.muster.node.text.TextFile;
 import io.muster.node.text.UnitParser;
 
@@ -106,6 +107,10 @@ public final class Settings
         final boolean isList = config.hasPath(name) && config.getValue(name).valueType() == ConfigValueType.LIST;
         final String value = !isList ? valueOf(name, defaultValue) :
             config.getList(name).stream().map((part) -> textOf(name, part)).collect(Collectors.joining(","));
+        if (value.contains(";"))
+        {
+            warn(ErrorCode.VALUE_DOUBTFUL, name, "the semicolon is part of a value; only commas separate values");
+        }
         return declareText(name, value, defaultValue, sentence);
     }
 
@@ -116,6 +121,7 @@ public final class Settings
             throw error(SETTING_MALFORMED, name,
                 "the quotes would be part of the value; only \" encloses a text, and only in .conf and .json files");
         }
+        HomePaths.doubtOf(value).ifPresent((doubt) -> warn(ErrorCode.VALUE_DOUBTFUL, name, doubt));
         declare(name, value, defaultValue == null ? "required" : quoted(defaultValue), sentence);
         return value;
     }
@@ -201,6 +207,25 @@ public final class Settings
         {
             throw new CodedException(SETTINGS_CONTRADICT, sentence);
         }
+    }
+
+    /** Warns about a setting, with its file and line. */
+    public void warn(final ErrorCode code, final String name, final String sentence)
+    {
+        source.warn(error(code, name, sentence).getMessage());
+    }
+
+    /** Warns about each of some settings that is given, although the setting that they depend on is off. */
+    public void warnOfUnused(final String needed, final boolean isOn, final String... names)
+    {
+        Stream.of(names).filter((name) -> !isOn && !valueOf(name, "").isEmpty())
+            .forEach((name) -> warn(ErrorCode.VALUE_IGNORED, name, "has no effect without " + needed));
+    }
+
+    /** True if a size is given as a number alone. */
+    public boolean lacksUnit(final String name)
+    {
+        return unquotedValueOf(name, "").matches(".*\\d");
     }
 
     /** Rejects undeclared settings, and missing ones without a default. Call it after all settings were read. */

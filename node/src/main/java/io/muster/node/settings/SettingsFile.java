@@ -67,6 +67,11 @@ final class SettingsFile
         return withSplitKeys(parse(file).resolve());
     }
 
+    void warn(final String warning)
+    {
+        warnings.accept(warning);
+    }
+
     /** Returns the file, line and environment variable from which a setting has its value, or {@code null}. */
     String variablePlace(final String name)
     {

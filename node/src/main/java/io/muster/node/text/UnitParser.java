@@ -31,6 +31,8 @@ public final class UnitParser
         Pattern.compile("[1-9]\\d{0,2}([.,' ])\\d{3}(\\1\\d{3})*|[1-9]\\d?(,\\d\\d)+,\\d{3}");
 
     private static final List<Unit> TIMES = List.of(
+        new Unit("y", TimeUnit.DAYS.toNanos(365), "(?i)y|yrs?|years?"),
+        new Unit("w", TimeUnit.DAYS.toNanos(7), "(?i)w|wks?|weeks?"),
         new Unit("d", TimeUnit.DAYS.toNanos(1), "(?i)d|days?"),
         new Unit("h", TimeUnit.HOURS.toNanos(1), "(?i)h|hrs?|hours?"),
         new Unit("m", TimeUnit.MINUTES.toNanos(1), "m|(?i:mins?|minutes?)"),
@@ -106,7 +108,8 @@ public final class UnitParser
     /** Returns a duration in the largest unit that gives a whole number. */
     public static String durationText(final long durationNs)
     {
-        return durationNs == 0 ? "0s" : shortest(durationNs, TIMES.subList(1, TIMES.size()));
+        return durationNs == 0 ? "0s" :
+            shortest(durationNs, TIMES.stream().dropWhile((unit) -> !unit.symbol.equals("h")).toList());
     }
 
     /** Returns a size in the largest unit with factors of 1,024 that gives a whole number. */

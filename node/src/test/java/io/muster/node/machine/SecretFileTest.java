@@ -12,8 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,7 +54,7 @@ class SecretFileTest
             final Path file = Files.write(file("rw-------"), ("\uFEFF" + token + " \r\n").getBytes(charset));
 
             assertEquals(token, AccessToken.read("token", file).value());
-            assertEquals(token + " ", SecretFile.firstLine("password", file));
+            assertEquals(token + " ", SecretFile.firstLineOf(SecretFile.text("password", file)));
         }
     }
 
@@ -72,5 +74,18 @@ class SecretFileTest
     {
         final Path file = Files.writeString(folder.resolve("secret"), "secret");
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+    }
+
+    @Test
+    void shouldDoubtAFirstLineThatIsNotTheSecretAlone()
+    {
+        for (final String text : List.of("# db\nxyz", "\nxyz", "xyz ", "\"xyz\"", "xyz # db", "DB_PASSWORD=xyz"))
+        {
+            assertFalse(SecretFile.doubtOf("a", Path.of("b"), text).orElseThrow().contains("xyz"), text);
+        }
+        for (final String text : List.of("xyz\n\n", "#xyz", "x y//z", "xyzkey=="))
+        {
+            assertEquals(Optional.empty(), SecretFile.doubtOf("a", Path.of("b"), text), text);
+        }
     }
 }

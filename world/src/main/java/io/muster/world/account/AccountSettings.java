@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.world.sql.DatabaseUrl;
 
@@ -10,6 +11,12 @@ import java.util.stream.Stream;
 /** The settings of the accounts of a world node. */
 public final class AccountSettings
 {
+    private static final int MIB = 1 << 20;
+    /** The part of the heap that hashes leave to the node, or half of a smaller heap. */
+    private static final long HEAP_RESERVE_BYTES = 96 * MIB;
+    /** A block of Argon2 has 1 KiB, and the headers of two objects. */
+    private static final long BLOCK_BYTES = 1_088;
+
     final String passwordFile;
     final long tokenLifetimeMs;
     final int hashMemoryKib;
@@ -30,7 +37,7 @@ public final class AccountSettings
         if (!url.isEmpty())
         {
             // A URL with a password is refused before the settings are printed.
-            url();
+            url().doubt().ifPresent((doubt) -> settings.warn(ErrorCode.VALUE_DOUBTFUL, "accounts.url", doubt));
         }
         passwordFile = settings.text("accounts.passwordFile", "", "file with the password of that database");
         tokenLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs("accounts.tokenLifetime", "720h", "1s",
@@ -38,7 +45,13 @@ public final class AccountSettings
         hashMemoryKib = (int)(settings.bytes("accounts.hashMemory", "19m", "8k", "1g",
             "memory of one Argon2id hash of a password; the heap needs it for each thread") / 1024);
         hashIterations = settings.count("accounts.hashIterations", 2, 1, 100, "passes of an Argon2id hash");
-        hashThreads = settings.count("accounts.hashThreads", 2, 1, 256, "threads that hash passwords");
+        hashThreads = threadsThatFit(
+            settings, settings.count("accounts.hashThreads", 2, 1, 256, "threads that hash passwords"));
+        if (settings.lacksUnit("accounts.hashMemory") && hashMemoryKib <= 1024)
+        {
+            settings.warn(ErrorCode.VALUE_DOUBTFUL, "accounts.hashMemory", "a size without a unit counts bytes, so a" +
+                " hash gets only " + hashMemoryKib + " KiB; the m of Argon2 counts KiB, so add the unit k");
+        }
         hashesWaitingMax = settings.count("accounts.hashesWaitingMax", 64, 1, 4_096,
             "limit of passwords that wait for a thread; further ones are refused with AUTH_BUSY");
         networkFailuresMax = settings.count("accounts.networkFailuresMax", 100, 0, 100_000,
@@ -52,6 +65,28 @@ public final class AccountSettings
         settings.require(issuers.stream().map((it) -> it.issuer).distinct().count() == issuers.size(),
             "accounts.issuers: two names have the same issuer");
         steam = new SteamSettings(settings);
+    }
+
+    /** Otherwise anybody could end the node with an OutOfMemoryError, by logging in with a password. */
+    private int threadsThatFit(final Settings settings, final int wanted)
+    {
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        final long hashBytes = hashMemoryKib * BLOCK_BYTES;
+        final long fitting = (heapBytes - Math.min(heapBytes / 2, HEAP_RESERVE_BYTES)) / hashBytes;
+        // Some collectors report less than the flag.
+        final String advice = "in a heap of " + heapBytes / MIB + " MiB; start the node with -Xmx" +
+            (wanted * hashBytes + HEAP_RESERVE_BYTES) * 6 / 5 / MIB + "m, or lower accounts.hashMemory";
+        if (fitting == 0)
+        {
+            throw ErrorCode.MEMORY_SHORT.exception("the hash of a password has no room " + advice);
+        }
+        if (fitting < wanted)
+        {
+            settings.warn(ErrorCode.VALUE_IGNORED, "accounts.hashThreads",
+                "the node uses " + fitting + ", since more hashes have no room " + advice);
+        }
+
+        return (int)Math.min(wanted, fitting);
     }
 
     DatabaseUrl url()

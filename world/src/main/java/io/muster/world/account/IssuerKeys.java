@@ -1,6 +1,8 @@
 package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
@@ -9,6 +11,7 @@ import com.nimbusds.jose.util.Resource;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
+import io.muster.node.text.TextFile;
 import io.muster.node.tls.PemFile;
 
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Finds the keys of an issuer. They come from the settings alone: a token cannot name a key or its address. */
@@ -38,21 +42,51 @@ final class IssuerKeys
     }
 
     /** Reads the file of a key. Keys at a URL are fetched when the first token arrives. */
-    static JWSKeySelector<SecurityContext> of(final IssuerSettings issuer, final ServiceRequests requests)
+    static JWSKeySelector<SecurityContext> of(
+        final IssuerSettings issuer, final ServiceRequests requests, final Consumer<String> warnings)
     {
         if (issuer.secretFile.isEmpty() && issuer.publicKeyFile.isEmpty())
         {
             return published(issuer, requests);
         }
-        final List<Key> key = issuer.secretFile.isEmpty() ? List.of(publicKey(issuer)) : secrets(issuer);
+        final List<Key> key = issuer.secretFile.isEmpty() ? List.of(publicKey(issuer)) : secrets(issuer, warnings);
+        warnOfUnfitKey(issuer, key.get(key.size() - 1), warnings);
+
         return (header, context) -> issuer.algorithms.contains(header.getAlgorithm()) ? key : List.of();
+    }
+
+    /** The node still starts, for the other kinds of login. A public key cannot fit both default algorithms. */
+    private static void warnOfUnfitKey(final IssuerSettings issuer, final Key key, final Consumer<String> warnings)
+    {
+        final List<String> unfit =
+            issuer.algorithms.stream().filter((it) -> !fits(key, it)).map(JWSAlgorithm::getName).sorted().toList();
+        final boolean isSecret = !issuer.secretFile.isEmpty();
+        if (isSecret ? !unfit.isEmpty() : unfit.size() == issuer.algorithms.size())
+        {
+            warnings.accept(ErrorCode.ISSUER_KEY_UNUSABLE.code() + " " + issuer.prefix + "algorithms: the key in " +
+                issuer.secretFile + issuer.publicKeyFile + " does not fit " + String.join(" or ", unfit) +
+                ", so all such tokens are refused; " + (isSecret ? "HS384 needs 48 bytes, and HS512 needs 64" :
+                "RS and PS need RSA, and ES256, ES384 and ES512 need the curves P-256, P-384 and P-521"));
+        }
+    }
+
+    private static boolean fits(final Key key, final JWSAlgorithm algorithm)
+    {
+        if (key instanceof ECPublicKey ec)
+        {
+            return JWSAlgorithm.Family.EC.contains(algorithm) &&
+                Curve.forJWSAlgorithm(algorithm).contains(Curve.forECParameterSpec(ec.getParams()));
+        }
+
+        return key instanceof RSAPublicKey ? JWSAlgorithm.Family.RSA.contains(algorithm) :
+            key.getEncoded().length * Byte.SIZE >= Integer.parseInt(algorithm.getName().substring("HS".length()));
     }
 
     /**
      * Returns the first line as text, and also as the bytes of the file where those differ. An issuer that reads the
      * same file may take a byte order mark for a part of the secret, as earlier releases did.
      */
-    private static List<Key> secrets(final IssuerSettings issuer)
+    private static List<Key> secrets(final IssuerSettings issuer, final Consumer<String> warnings)
     {
         final String setting = issuer.prefix + "secretFile";
         final Path file = Path.of(issuer.secretFile);
@@ -63,9 +97,11 @@ final class IssuerKeys
         {
             lines.add(asUtf8.lines().findFirst().orElse(""));
         }
+        String text = asUtf8;
         try
         {
-            lines.add(SecretFile.firstLine(setting, file));
+            text = TextFile.decode(setting + ": " + file, bytes, ErrorCode.CONFIG_MALFORMED);
+            lines.add(SecretFile.firstLineOf(text));
         }
         catch (final CodedException notText)
         {
@@ -74,6 +110,12 @@ final class IssuerKeys
                 throw notText;
             }
         }
+        if (SecretFile.hasHeading(text))
+        {
+            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(setting + ": the first line of " + file +
+                " is a comment or a header, and would be the key; the file must contain only the secret");
+        }
+        SecretFile.doubtOf(setting, file, text).ifPresent(warnings);
         final List<Key> keys = lines.stream().map((line) -> line.getBytes(StandardCharsets.UTF_8))
             .filter((secret) -> secret.length >= SECRET_BYTES_MIN)
             .<Key>map((secret) -> new SecretKeySpec(secret, "HMAC")).toList();

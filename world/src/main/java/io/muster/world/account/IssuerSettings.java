@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import com.nimbusds.jose.JWSAlgorithm;
 import io.muster.node.settings.Settings;
+import io.muster.node.text.TextFile;
 
 import java.util.Map;
 import java.util.Set;
@@ -37,13 +38,13 @@ final class IssuerSettings
         final IssuerPreset preset = PRESETS.getOrDefault(name, NO_PRESET);
         prefix = "accounts.issuer." + name + ".";
         issuer = settings.text(prefix + "issuer", preset.issuer, "the claim iss of its tokens");
-        audiences = wordsOf(settings.commaSeparated(prefix + "audience", "", "accepted values of the claim aud"));
+        audiences = partsOf(",", settings.commaSeparated(prefix + "audience", "", "accepted values of the claim aud"));
         secretFile = settings.text(prefix + "secretFile", "", "file with a shared secret of at least 32 bytes");
         publicKeyFile = settings.text(prefix + "publicKeyFile", "", "PEM file with a public key, RSA or EC");
         final boolean hasFile = !secretFile.isEmpty() || !publicKeyFile.isEmpty();
         jwksUrl = settings.text(prefix + "jwksUrl", hasFile ? "" : preset.jwksUrl,
             "URL of its public keys; without a URL or a file they are found by OIDC discovery");
-        algorithms = wordsOf(settings.commaSeparated(prefix + "algorithms",
+        algorithms = partsOf("[,\\s]", settings.commaSeparated(prefix + "algorithms",
             secretFile.isEmpty() ? preset.algorithms : "HS256",
             "accepted algorithms of signatures")).stream().map(JWSAlgorithm::parse).collect(Collectors.toSet());
 
@@ -60,8 +61,9 @@ final class IssuerSettings
             prefix + (jwksUrl.isEmpty() ? "issuer" : "jwksUrl") + ServiceRequests.URL_RULE);
     }
 
-    private static Set<String> wordsOf(final String text)
+    private static Set<String> partsOf(final String separator, final String text)
     {
-        return Stream.of(text.split("[,\\s]+")).filter((it) -> !it.isEmpty()).collect(Collectors.toSet());
+        return Stream.of(text.split(separator)).map(TextFile::strip).filter((it) -> !it.isEmpty())
+            .collect(Collectors.toSet());
     }
 }

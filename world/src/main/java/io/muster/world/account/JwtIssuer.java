@@ -36,7 +36,7 @@ final class JwtIssuer implements AutoCloseable
         this.settings = settings;
         this.clock = clock;
         requests = new ServiceRequests("the issuer " + settings.issuer, warnings);
-        processor.setJWSKeySelector(IssuerKeys.of(settings, requests));
+        processor.setJWSKeySelector(IssuerKeys.of(settings, requests, warnings));
         processor.setJWTClaimsSetVerifier((claims, context) -> check(claims));
     }
 

@@ -19,6 +19,7 @@ final class SteamSettings
         url = settings.text("accounts.steam.url", "https://partner.steam-api.com", "address of Steam's web API");
         settings.require(appId == 0 || !identity.isEmpty() && !keyFile.isEmpty(),
             "accounts.steam.appId needs accounts.steam.identity and accounts.steam.keyFile");
+        settings.warnOfUnused("accounts.steam.appId", appId != 0, "accounts.steam.identity", "accounts.steam.keyFile");
         settings.require(ServiceRequests.isSecure(url), "accounts.steam.url" + ServiceRequests.URL_RULE);
     }
 }

@@ -174,6 +174,13 @@ record Holdings(Store store)
         {
             throw ErrorCode.OPTION_INVALID.exception("the amount of " + asset + " must be a whole number other than 0");
         }
+        // Such an asset can still be taken, so that an operator can remove it.
+        if (amount.asLong() > 0 && asset.matches(" .*|.* |.*[\\p{Z}\\p{Cf}&&[^ \\u200C\\u200D]].*"))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("the name of the asset '" + asset +
+                "' has a space at an end or an invisible character, so it would look like another asset");
+        }
+
         return Change.add(asset, amount.asLong(), reason);
     }
 

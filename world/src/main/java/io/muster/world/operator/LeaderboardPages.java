@@ -12,10 +12,11 @@ import io.muster.codecs.ReportScoreEncoder;
 import io.muster.codecs.ScoreOperator;
 import io.muster.codecs.ScoreOrder;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.codecs.leaderboard.SeasonRewards;
-import io.muster.codecs.leaderboard.SeasonSchedule;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.UnitParser;
 import io.muster.world.account.Account;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.account.AccountState;
@@ -31,12 +32,14 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static io.muster.codecs.leaderboard.LeaderboardLimits.PAGE_ENTRIES_MAX;
 
 /** The commands that read and change leaderboards. The master recognizes a repeated change by its {@code keyHash}. */
-public record LeaderboardPages(LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts)
+public record LeaderboardPages(
+    LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts, BooleanSupplier hasFairPlay)
 {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** Below the time for which callers wait, so that they learn the cause. */
@@ -81,28 +84,51 @@ public record LeaderboardPages(LeaderboardReader reader, LeaderboardChanges chan
         return page.next().isEmpty() ? json : json.put("next", page.next());
     }
 
-    private ObjectNode put(final JsonNode arguments)
+    /** What the request does not name stays as it is. */
+    private ObjectNode put(final JsonNode given)
     {
-        final String schedule = arguments.path("schedule").asText();
-        final String zone = arguments.path("zone").asText("UTC");
-        final String rewards = arguments.path("rewards").asText();
+        final ObjectNode arguments = await(reader.list()).stream().filter((it) -> it.name().equals(nameOf(given)))
+            .findFirst().map(LeaderboardPages::jsonOf).orElseGet(JSON::createObjectNode).setAll((ObjectNode)given);
         final long key = arguments.path("keyHash").asLong();
         try
         {
-            SeasonSchedule.of(schedule.isEmpty() ? "daily" : schedule, zone);
-            SeasonRewards.of(rewards);
+            final String schedule = given.optional("schedule").map((it) -> scheduleOf(it.asText()))
+                .orElse(arguments.path("schedule").asText());
+            final String zone = ScheduleSpellings.zone(arguments.path("zone").asText("UTC"));
+            final String rewards = rewardsOf(arguments.path("rewards").asText());
             final long board = Keyword.of(nameOf(arguments));
             final ScoreOperator operator = ScoreOperator.valueOf(wordOf(arguments, "operator", "best", "last", "sum"));
             final ScoreOrder order = ScoreOrder.valueOf(wordOf(arguments, "order", "descending", "ascending"));
             final ScoreOrder subOrder = ScoreOrder.valueOf(wordOf(arguments, "subOrder", "descending", "ascending"));
             return resultOf("defined", await(changes.send(key, (buffer, header) -> new DefineLeaderboardEncoder()
                 .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).scoreOperator(operator).order(order)
-                .subOrder(subOrder).schedule(schedule).zone(zone).rewards(rewards).limit())));
+                .subOrder(subOrder).schedule(schedule).zone(zone).rewards(rewards).limit())))
+                .put("schedule", schedule).put("zone", zone).put("rewards", rewards);
         }
         catch (final IllegalArgumentException ex)
         {
             throw ErrorCode.OPTION_INVALID.exception(ex.getMessage() + "; nothing was changed", ex);
         }
+    }
+
+    private static String scheduleOf(final String text)
+    {
+        return ScheduleSpellings.schedule(text, (longStep) ->
+        {
+            throw new IllegalArgumentException(longStep);
+        });
+    }
+
+    private String rewardsOf(final String text)
+    {
+        final SeasonRewards rewards = SeasonRewards.of(text, UnitParser::wholeNumber);
+        if (!hasFairPlay.getAsBoolean() && !rewards.equals(rewards.withPlainAssets()))
+        {
+            throw new IllegalArgumentException(
+                "below feature level 6 the asset of a reward has only A-Z a-z 0-9 _ . -; finalize the upgrade first");
+        }
+
+        return rewards.text();
     }
 
     /** Returns one of some words in capitals. The first word is the default. */

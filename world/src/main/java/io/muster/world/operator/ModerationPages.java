@@ -17,6 +17,7 @@ import io.muster.world.profile.Profiles;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -29,6 +30,8 @@ public final class ModerationPages
     private static final int REPORTS_DEFAULT = 100;
     private static final int REPORTS_MAX = 1_000;
     private static final int WAIT_S = 12;
+    private static final Set<ChatKind> READ_ONLY =
+        Set.of(ChatKind.ANNOUNCEMENTS, ChatKind.NOTIFICATIONS, ChatKind.SENT);
     private static final List<String> OUTCOMES = List.of("upheld", "dismissed");
 
     private final Profiles profiles;
@@ -69,6 +72,11 @@ public final class ModerationPages
         }
 
         final long channelId = channelOf(arguments);
+        if (channelId != 0 && READ_ONLY.contains(ChatChannels.kindOf(channelId)))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("players cannot write to " + ChatChannels.text(channelId) +
+                "; a mute without a channel holds everywhere");
+        }
         final String given = arguments.path("channel").asText();
         final String channel = bytesOf(given) <= NameStringEncoder.lengthMaxValue() &&
             given.chars().noneMatch(Character::isISOControl) ? given : ChatChannels.text(channelId);

@@ -3,6 +3,7 @@ package io.muster.world.operator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.HomePaths;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.store.DatabaseStore;
 import io.muster.world.store.StoreStatus;
@@ -61,6 +62,10 @@ public final class StorePages
         }
         if (!given.isEmpty())
         {
+            HomePaths.doubtOf(given).ifPresent((doubt) ->
+            {
+                throw ErrorCode.OPTION_INVALID.exception(doubt);
+            });
             return DatabaseUrl.parse("the URL of the shard", given).toString();
         }
         if (urls.get(0).product() != DatabaseUrl.Product.SQLITE)

@@ -1,6 +1,7 @@
 package io.muster.world.sql;
 
 import io.muster.node.machine.SecretFile;
+import io.muster.node.settings.Settings;
 
 import java.nio.file.Path;
 
@@ -19,6 +20,13 @@ public final class DatabasePassword
      */
     public static String read(final String setting, final String file)
     {
-        return file.isEmpty() ? "" : SecretFile.firstLine(setting, Path.of(file));
+        if (file.isEmpty())
+        {
+            return "";
+        }
+        final String text = SecretFile.text(setting, Path.of(file));
+        SecretFile.doubtOf(setting, Path.of(file), text).ifPresent(Settings::printWarning);
+
+        return SecretFile.firstLineOf(text);
     }
 }

@@ -3,6 +3,7 @@ package io.muster.world.sql;
 import io.muster.node.error.ErrorCode;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The address of a database. It never contains a password, so it may be printed and stored. */
 public final class DatabaseUrl
@@ -66,6 +67,13 @@ public final class DatabaseUrl
     public Product product()
     {
         return product;
+    }
+
+    /** Returns a sentence if other programs read this URL differently. */
+    public Optional<String> doubt()
+    {
+        return Optional.of(text).filter((it) -> it.matches("sqlite:(//[^/]|file:).*"))
+            .map((it) -> "all that follows sqlite: is the path, so the file is " + file().toAbsolutePath());
     }
 
     /** Returns the file of an SQLite database. */

@@ -46,6 +46,9 @@ public final class StreamSettings
         credentials = settings.choice("events.kinesis.credentials", KinesisCredentials.ENVIRONMENT,
             "source of the credentials for AWS");
 
+        settings.warnOfUnused("events.webhook.url", webhook != null, WebhookSink.SECRET_SETTING);
+        settings.warnOfUnused(
+            "events.kinesis.stream", !stream.isEmpty(), "events.kinesis.region", "events.kinesis.endpoint");
         settings.require(webhook == null || !secretFile.isEmpty(),
             "events.webhook.url needs " + WebhookSink.SECRET_SETTING);
         settings.require(stream.matches("[\\w.-]{0,128}"), "events.kinesis.stream is 1 to 128 of A-Z a-z 0-9 _ . -");

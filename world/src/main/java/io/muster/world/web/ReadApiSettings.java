@@ -28,9 +28,12 @@ public final class ReadApiSettings
         host = Endpoint.withoutBrackets(
             settings.text("readApi.host", "127.0.0.1", "address of this machine on which the read API listens"));
         port = settings.count("readApi.port", 0, 0, 65_535, "HTTP port of the read API for web sites; 0: off");
+        // A browser leaves the default port out of its origin.
         origins = Stream.of(settings.commaSeparated("readApi.corsOrigins", "",
             "web sites whose scripts may call the read API, such as https://example.com; * for all").split(","))
-            .map((origin) -> origin.strip().toLowerCase(Locale.ROOT)).filter((origin) -> !origin.isEmpty()).toList();
+            .map((origin) -> origin.strip().toLowerCase(Locale.ROOT))
+            .map((origin) -> origin.replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2"))
+            .filter((origin) -> !origin.isEmpty()).toList();
         proxies = settings.count("readApi.proxies", 0, 0, 8,
             "proxies in front of the read API that each append an address to X-Forwarded-For");
         addressRate = settings.count("readApi.addressRate", 20, 1, 1_000_000, "requests a second of one address");

@@ -165,6 +165,36 @@ class ExternalLoginsTest
     }
 
     @Test
+    void shouldNeverUseACommentAsASecret() throws IOException
+    {
+        final String commented = file("# The shared secret of our login backend\n" + SECRET);
+
+        assertEquals(ErrorCode.ISSUER_KEY_UNUSABLE, assertThrows(CodedException.class,
+            () -> startWithIssuer("studio", "issuer", url, "secretFile", commented)).error());
+    }
+
+    @Test
+    void shouldSeparateAudiencesOnlyAtCommas() throws Exception
+    {
+        startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "audience", "web, My Game");
+
+        expect(NONE, mac(claims().audience("My Game")));
+        expect(TOKEN_FOREIGN, mac(claims().audience("Game")));
+    }
+
+    @Test
+    void shouldNameAKeyThatFitsNoAlgorithm() throws Exception
+    {
+        startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "algorithms", "HS512");
+        assertTrue(node.warnings.toString().contains("does not fit HS512"), node.warnings::toString);
+
+        final String pem = file("-----BEGIN PUBLIC KEY-----\n" +
+            Base64.getMimeEncoder().encodeToString(ec.toPublicKey().getEncoded()) + "\n-----END PUBLIC KEY-----\n");
+        startWithIssuer("studio", "issuer", url, "publicKeyFile", pem, "algorithms", "ES384,RS256");
+        assertTrue(node.warnings.toString().contains("does not fit ES384 or RS256"), node.warnings::toString);
+    }
+
+    @Test
     void shouldNeverUseAPublicKeyAsASecret() throws Exception
     {
         for (final JWK key : List.of(rsa, ec))

@@ -54,7 +54,8 @@ class HoldingsTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "{}", "[1]", "{'': 1}", "{'a\\n': 1}", "{'a': 0}", "{'a': 1.5}", "{'a': '1'}",
+    @ValueSource(strings = { "{'coins ': 5}", "{'\u00A0coins': 5}", "{'co\u200Bins': 5}",
+        "{}", "[1]", "{'': 1}", "{'a\\n': 1}", "{'a': 0}", "{'a': 1.5}", "{'a': '1'}",
         "{'a': 99999999999999999999}", "{'a': 1, 'abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvw': 1}" })
     void shouldRefuseMalformedAssets(final String assets)
     {
