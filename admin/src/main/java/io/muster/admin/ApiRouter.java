@@ -1,9 +1,5 @@
 package io.muster.admin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.muster.admin.access.Caller;
 import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.Role;
@@ -19,13 +15,10 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.AuthenticationHandler;
 import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.openapi.router.OpenAPIRoute;
-import io.vertx.ext.web.openapi.router.RequestExtractor;
 import io.vertx.ext.web.openapi.router.RouterBuilder;
 import io.vertx.openapi.contract.OpenAPIContract;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -42,7 +35,6 @@ final class ApiRouter
     private static final List<Integer> FAILURES = List.of(400, 401, 404, 405, 406, 413, 415, 431, INTERNAL_ERROR);
     private static final String CALLER = "caller";
     private static final String IS_HEAD = "isHead";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Vertx vertx;
     private final RequestCredentials credentials;
@@ -66,7 +58,7 @@ final class ApiRouter
 
     Router router(final OpenAPIContract contract)
     {
-        final RouterBuilder builder = RouterBuilder.create(vertx, contract, RequestExtractor.withBodyHandler())
+        final RouterBuilder builder = RouterBuilder.create(vertx, contract, RequestContents::extract)
             .rootHandler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
             .rootHandler((AuthenticationHandler)this::authenticate);
         builder.getRoutes().forEach(this::add);
@@ -154,15 +146,12 @@ final class ApiRouter
             .onFailure(context::fail);
     }
 
-    private static ApiRequest requestOf(final RoutingContext context) throws JsonProcessingException
+    private static ApiRequest requestOf(final RoutingContext context)
     {
-        final Map<String, String> parameters = new LinkedHashMap<>();
-        context.queryParams().forEach(parameters::put);
-        parameters.putAll(context.pathParams());
-        final String body = context.body().asString();
-        final JsonNode json = body == null || body.isBlank() ? MissingNode.getInstance() : JSON.readTree(body);
-        return new ApiRequest(context.get(CALLER), RequestCredentials.via(context.request()), parameters,
-            context.request().getHeader("Idempotency-Key"), json);
+        final RequestContents contents = RequestContents.of(context);
+
+        return new ApiRequest(context.get(CALLER), RequestCredentials.via(context.request()), contents.parameters(),
+            context.request().getHeader("Idempotency-Key"), contents.body());
     }
 
     private void send(final RoutingContext context, final ApiReply reply)

@@ -16,7 +16,8 @@ final class ContractViolations
 {
     private static final String ROOT = "#/";
     /** Findings that only lead to the next one. A field that the schema does not allow has no others. */
-    private static final String WITHOUT_CAUSE = "(?s)False boolean schema.*|Property .* does not match .*schema\\.?";
+    private static final String WITHOUT_CAUSE =
+        "(?s)A subschema had errors.*|False boolean schema.*|Property .* does not match .*schema\\.?";
 
     private ContractViolations()
     {
@@ -26,7 +27,7 @@ final class ContractViolations
     {
         final List<OutputUnit> findings = findingsOnFields(invalid);
         return reworded(findings.stream().filter((finding) -> !finding.getError().matches(WITHOUT_CAUSE)).findFirst()
-            .map((finding) -> fieldOf(finding) + " is invalid: " + finding.getError())
+            .map((finding) -> fieldOf(finding) + " is invalid: " + causeOf(finding))
             .or(() -> findings.stream().findFirst().map((finding) -> fieldOf(finding) + " is unknown"))
             .orElse(invalid.getMessage()));
     }
@@ -40,6 +41,14 @@ final class ContractViolations
         }
         return schema.getOutputUnit().getErrors().stream()
             .filter((finding) -> finding.getInstanceLocation().startsWith(ROOT)).toList();
+    }
+
+    /** Vert.x has the same sentence for too many properties as for too few. */
+    private static String causeOf(final OutputUnit finding)
+    {
+        return finding.getError().replaceFirst("Instance does not have at least (\\d+) properties",
+            "the number of its entries must be at " +
+            (finding.getKeywordLocation().endsWith("maxProperties") ? "most $1" : "least $1"));
     }
 
     private static String fieldOf(final OutputUnit finding)

@@ -29,7 +29,7 @@ record WorldEndpoints(WorldCalls calls)
         return OperationCalls.replyOf(begun);
     }
 
-    /** Takes only the parameters of the contract, since the query of a request may have any others. */
+    /** Returns the body with the parameters, of which world nodes expect some as numbers. */
     private static ObjectNode argumentsOf(final ApiRequest request)
     {
         final ObjectNode arguments =

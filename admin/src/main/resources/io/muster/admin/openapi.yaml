@@ -555,7 +555,7 @@ paths:
   /v1/areas/{area}/define:
     post:
       operationId: putArea
-      summary: Creates an area, or replaces its definition.
+      summary: Creates an area, which needs a game and a capacity, or changes the given fields.
       x-role: admin
       parameters:
         - name: area
@@ -572,7 +572,6 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              required: [game, capacity]
               properties:
                 game: {type: string, maxLength: 16}
                 capacity: {type: integer, minimum: 1, maximum: 200, description: The seats of a layer.}
@@ -580,7 +579,7 @@ paths:
                 policy: {type: string, enum: [fill, spread]}
                 layersMax: {type: integer, minimum: 1, maximum: 4096}
                 idleMs: {type: integer, minimum: 0, description: The time after which an empty layer closes.}
-                parameters: {type: object, maxProperties: 8, description: Numbers and words for the game.}
+                parameters: {type: object, maxProperties: 16, description: Numbers and words; null removes one.}
             examples:
               town: {value: {game: realm, capacity: 50}}
       responses:
@@ -905,7 +904,7 @@ paths:
   /v1/leaderboards/{board}/define:
     post:
       operationId: putLeaderboard
-      summary: Creates a leaderboard, or replaces its schedule, zone and rewards.
+      summary: Creates a leaderboard, or changes the given fields. An empty text removes the schedule or the rewards.
       x-role: admin
       parameters:
         - {$ref: "#/components/parameters/board"}

@@ -49,6 +49,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -197,6 +199,45 @@ class AdminServerTest
         }
 
         assertTrue(AUDIT.toString().contains("/v1/accounts/search") && !AUDIT.toString().contains("ada@"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+        "accounts/7/grant | {'assets': {'a': 1, 'a': 2}} | line 1 of the body: assets.a is given twice",
+        "accounts/7/grant | {'assets': {'a': 1}} {} | text follows the end",
+        "accounts/7/grant | {'assets': {'a' 1}} | line 1 of the body: not JSON",
+        "accounts/7/ban | {'reason': null} | reason is invalid: its type is null, and must be string",
+        "accounts/7/ban | {'reason': 'a', 'untilMs': 1893456000000000} | counts milliseconds",
+        "accounts/7/mute | {'reason': 'a', 'untilMs': 1893456000} | counts milliseconds",
+        "accounts/7/ban?untilMs=1893456000000 | {'reason': 'a'} | the parameter untilMs is unknown",
+        "leaderboards/a/strike?id=8 | {'id': 7} | the parameter id is unknown",
+        "guilds/1/kick | {'accountId': 18446744073709551623} | accountId is too large",
+        "keys/revoke | {'user': 'ada'} | the field user is unknown" })
+    void shouldRefuseARequestThatWouldDoSomethingElse(final String path, final String body, final String cause)
+        throws Exception
+    {
+        final HttpResponse<String> response = post("/v1/" + path, body.replace('\'', '"'), token);
+
+        assertEquals(400, response.statusCode(), response::body);
+        assertTrue(response.body().contains(cause), response::body);
+    }
+
+    @Test
+    void shouldReadABodyAsAFileAndNameTheLimitOfAssets() throws Exception
+    {
+        final String assets =
+            IntStream.range(0, 33).mapToObj((i) -> "\"a" + i + "\": 1,").collect(Collectors.joining());
+        final String reply = post("/v1/accounts/7/grant", "\uFEFF{// a\n\"assets\": {" + assets + "}}", token).body();
+
+        assertTrue(reply.contains("the number of its entries must be at most 32"), reply);
+    }
+
+    @Test
+    void shouldNotSilentlyIgnoreAParameterOfARead() throws Exception
+    {
+        assertProblem(400, "M0370", get("/v1/users?where=node=11&where=state=seated"));
+        assertProblem(400, "M0370", get("/v1/users?limit=5.0"));
+        assertEquals(List.of("name"), get("/v1/tokens?name=ci").headers().allValues("X-Muster-Ignored"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.muster.console.local.ForegroundProcess;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -14,7 +15,6 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
-import picocli.CommandLine;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -117,26 +117,33 @@ public final class Muster implements Runnable
             return helped;
         }
         final List<CommandLine> commands = parsed.asCommandLineList();
-        final CommandLine last = commands.get(commands.size() - 1);
-        try
-        {
-            CommandRegistry.check(last);
-        }
-        catch (final CodedException ex)
-        {
-            return fail(ex, last);
-        }
+
         final Optional<List<String>> flags = isOwnJvm ? Optional.empty() : commands.stream()
             .flatMap((command) -> command.getCommand() instanceof MusterCommand found ?
                 found.ownJvm().stream() : Stream.empty())
             .findFirst();
         if (flags.isEmpty())
         {
-            return new RunLast().execute(parsed);
+            return checkAndRun(parsed, commands.get(commands.size() - 1));
         }
         final List<String> command = inOwnJvm(flags.get());
         command.addAll(parsed.originalArgs());
         return ForegroundProcess.run(command);
+    }
+
+    /** Only the process that runs a command checks it, so that each warning is printed once. */
+    private static int checkAndRun(final ParseResult parsed, final CommandLine command)
+    {
+        try
+        {
+            CommandRegistry.check(command);
+        }
+        catch (final CodedException ex)
+        {
+            return fail(ex, command);
+        }
+
+        return new RunLast().execute(parsed);
     }
 
     @Override

@@ -10,7 +10,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Revokes the keys with which users resume their sessions. */
@@ -37,9 +36,6 @@ public final class RevokeKeysCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @ParentCommand
-    private UsersCommand users;
-
     @Mixin
     private ClusterOption options;
 
@@ -63,7 +59,7 @@ public final class RevokeKeysCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--client-id needs the name of a user");
         }
-        final Cluster cluster = (options.isGiven() ? options : users.clusterOption()).cluster();
+        final Cluster cluster = options.cluster();
         cluster.call(isAll ? ClusterCall.REVOKE_ALL_KEYS : ClusterCall.REVOKE_KEYS,
             isAll ? Cluster.arguments() : Cluster.arguments().put("user", name).put("clientId", isClientId));
         spec.commandLine().getOut().println(isAll ? "The keys of all users are revoked." :

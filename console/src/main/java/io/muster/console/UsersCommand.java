@@ -1,6 +1,5 @@
 package io.muster.console;
 
-import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.remote.ListingOptions;
 import picocli.CommandLine.Command;
@@ -24,12 +23,6 @@ public final class UsersCommand implements MusterCommand
 
     @Mixin
     private ListingOptions listing;
-
-    /** Returns the options that precede a subcommand. */
-    ClusterOption clusterOption()
-    {
-        return listing.clusterOption();
-    }
 
     @Override
     public Integer call()

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MusterTest
@@ -106,6 +107,35 @@ class MusterTest
     {
         assertEquals(2, run("users", "--server", "https://127.0.0.1:1", "revoke", "ada"));
         assertTrue(err.toString().contains("--server needs --token-file"), err.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "account grant ada coins=100 coins=50 --data DIR | M0201 coins is given twice",
+        "area put a --parameter b=1 --parameter b=2 --data DIR | M0201 b is given twice",
+        "area put a --idle 1500ms --data DIR | is not a whole number of seconds",
+        "area put a --idle 4w --data DIR | not 2419200",
+        "area put a --parameter b=1.5 --data DIR | M0932 b is a word for the game",
+        "notify --all f\uFFFD\uFFFDr --data DIR | M0201 TEXT has characters that are not in the encoding",
+        "reports --data DIR close 1 upheld | no cluster is up in DIR",
+        "users --where node=11 revoke --all --data DIR | M0201 --where does not limit revoke",
+        "nodes --token-file a --data DIR | M1180 --token-file has no effect without --server",
+        "drain game-1 --status --cancel --data DIR | M1180 --cancel has no effect beside --status",
+        "nodes --data=~/none | M0932 --data: ~ is not expanded",
+        "up --set a=1 --set a=2 --first-port 1 | M0931 --set a is given twice" })
+    void shouldNotSilentlyDoSomethingElse(final String line, final String message)
+    {
+        assertNotEquals(0, run(line.replace("DIR", folder.toString()).split(" ")));
+        assertTrue(err.toString().contains(message.replace("DIR", folder.toString())), err::toString);
+    }
+
+    @Test
+    void shouldNotReplaceATextByTheContentsOfAFile() throws IOException
+    {
+        final String text = "@" + Files.writeString(folder.resolve("ada"), "secret");
+
+        assertEquals(text, Muster.commandLine(true, "notify").parseArgs("notify", "--all", text).subcommand()
+            .matchedPositionalValue(0, ""));
     }
 
     @Test

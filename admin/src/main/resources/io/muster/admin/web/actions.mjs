@@ -183,11 +183,11 @@ const kick = id => askBefore(() =>
     return {
         title: `Kick ${user?.name ?? 'user ' + id}`,
         notice: `The player is logged out${user?.instance ? ` and loses its seat in instance ${user.instance}` : ''}.`,
-        checks: [leaderCheck(), serverCheck('The user exists', 'kick', id)],
+        checks: [leaderCheck(), serverCheck('The user exists', 'kick', 'id:' + id)],
         steps: ['The master removes the user.', 'Its session node closes the connection.'],
         keeps: ['The player can log in again, as a new user.'],
-        command: `./muster kick ${id}`,
-        request: { kind: 'kick', target: id }
+        command: `./muster kick id:${id}`,
+        request: { kind: 'kick', target: 'id:' + id }
     };
 });
 

@@ -31,12 +31,6 @@ public final class AreaCommand implements MusterCommand
     @Mixin
     private ListingOptions listing;
 
-    /** Returns the cluster that the options of a subcommand name, or else those before it. */
-    Cluster cluster(final ClusterOption ofSubcommand)
-    {
-        return (ofSubcommand.isGiven() ? ofSubcommand : listing.clusterOption()).cluster();
-    }
-
     @Override
     public Integer call()
     {
@@ -63,7 +57,7 @@ public final class AreaCommand implements MusterCommand
         @Override
         public Integer call()
         {
-            parent.cluster(options).call(ClusterCall.DELETE_AREA, Cluster.arguments().put("area", name));
+            options.cluster().call(ClusterCall.DELETE_AREA, Cluster.arguments().put("area", name));
             parent.spec.commandLine().getOut().println("The area " + name + " is deleted.");
             return 0;
         }

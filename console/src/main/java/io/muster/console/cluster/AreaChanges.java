@@ -1,6 +1,7 @@
 package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.DefineAreaEncoder;
 import io.muster.codecs.GameTypes;
@@ -8,12 +9,15 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -38,9 +42,12 @@ final class AreaChanges
         message.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     }
 
-    /** @param area the arguments of putArea in the admin API. */
-    JsonNode put(final JsonNode area)
+    /** @param given the arguments of putArea in the admin API. What they do not name stays as it is. */
+    JsonNode put(final ObjectNode given)
     {
+        final String name = given.path("area").asText();
+        final ObjectNode area = changed(present(name), given);
+        require(area.has("game") && area.has("capacity"), "a new area needs a game and a capacity");
         final int capacity = number(area, "capacity", 0, 1, CAPACITY_MAX);
         final String policy = area.path("policy").asText("fill");
         final JsonNode parameters = area.path("parameters");
@@ -55,13 +62,39 @@ final class AreaChanges
         final DefineAreaEncoder.AttributesEncoder group = message.attributesCount(parameters.size());
         for (final Map.Entry<String, JsonNode> it : parameters.properties())
         {
-            final boolean isNumber = it.getValue().isIntegralNumber() && it.getValue().canConvertToLong();
+            final boolean isNumber = it.getValue().isNumber();
+            require(!isNumber || it.getValue().canConvertToExactIntegral() && it.getValue().canConvertToLong(),
+                "the parameter " + it.getKey() + " is no whole number of 64 bits; a word needs quotes");
             group.next().name(wordOf("the name of a parameter", it.getKey()))
                 .kind(isNumber ? AttributeKind.INTEGER : AttributeKind.KEYWORD)
                 .value(isNumber ? it.getValue().asLong() : wordOf("a value", it.getValue().asText()));
         }
 
-        return send(area.path("area").asText(), "defined");
+        return send(name, "defined").set("definition", area.without("area"));
+    }
+
+    /** Returns the definition in force, which is empty for a new area. A follower may lack the latest change. */
+    private ObjectNode present(final String name)
+    {
+        final Records records = new Records(
+            new Replicas(cluster, cluster.leader().map(List::of).orElse(cluster.nodes(ProcessKind.MASTER))));
+
+        return records.all("areas", "").stream().filter((row) -> row.path("name").asText().equals(name)).findFirst()
+            .orElseGet(Cluster::arguments)
+            .retain("game", "capacity", "reserve", "policy", "layersMax", "idleMs", "parameters");
+    }
+
+    /** A default reserve follows the capacity. A parameter that is null is removed. */
+    private static ObjectNode changed(final ObjectNode present, final ObjectNode given)
+    {
+        if (present.path("reserve").asInt() == present.path("capacity").asInt() / SEATS_PER_RESERVE)
+        {
+            present.remove("reserve");
+        }
+        final ObjectNode parameters = present.withObjectProperty("parameters");
+        given.path("parameters").forEachEntry(parameters::set);
+
+        return present.<ObjectNode>setAll(given).set("parameters", parameters.removeNulls());
     }
 
     JsonNode delete(final String name)
@@ -70,7 +103,7 @@ final class AreaChanges
         return send(name, "deleted");
     }
 
-    private JsonNode send(final String name, final String outcome)
+    private ObjectNode send(final String name, final String outcome)
     {
         final byte[] body = Arrays.copyOf(buffer.byteArray(), message.area(wordOf("an area", name)).limit());
         final RefusalCode code = cluster.nodes(ProcessKind.MASTER).stream()

@@ -2,6 +2,7 @@ package io.muster.console.cluster;
 
 import io.muster.codecs.OperationKind;
 import io.muster.console.DataFolderOption;
+import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.WaitNotice;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
@@ -61,6 +62,11 @@ public final class ClusterOption
     /** Returns the cluster as it is now. @throws CodedException NOT_UP, or an error in a file or an option. */
     public Cluster cluster()
     {
+        if (isRemote())
+        {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "beside --server", "--hosts", "--config", "--data");
+        }
+
         return isRemote() ? new RemoteCluster(api(), notice()) : direct();
     }
 
@@ -117,6 +123,11 @@ public final class ClusterOption
         if (isRemote())
         {
             throw unfit("the status pages of the nodes; use --data, --hosts or --config");
+        }
+        ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --server", "--token-file");
+        if (data().isEmpty())
+        {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "beside --hosts or --config", "--data");
         }
         if (hosts == null && config != null)
         {

@@ -3,10 +3,12 @@ package io.muster.console.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.find.IdOrName;
 import io.muster.console.find.Records;
 import io.muster.console.find.TargetFinder;
 import io.muster.node.error.CodedException;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,14 +39,13 @@ final class TicketReports
      */
     JsonNode explain(final String idOrName)
     {
-        final boolean isId = idOrName.matches("\\d{1,18}");
-        List<List<String>> explanations =
-            nodes.explain(isId ? Long.parseLong(idOrName) : new TargetFinder(records).userId(idOrName));
-        if (isId && explanations.isEmpty())
+        final IdOrName given = IdOrName.of(idOrName);
+        final List<List<String>> explanations =
+            new ArrayList<>(nodes.explain(given.mayBeId() ? given.id() : new TargetFinder(records).userId(idOrName)));
+        if (given.mayBeId() && given.mayBeName())
         {
-            // A name may consist of digits.
-            explanations = findUser("name=\"" + idOrName + '"').map((user) -> nodes.explain(user.path("id").asLong()))
-                .orElse(explanations);
+            findUser("name=\"" + idOrName + '"').map((user) -> user.path("id").asLong())
+                .filter((id) -> id != given.id()).map(nodes::explain).ifPresent(explanations::addAll);
         }
         final ObjectNode reply = Cluster.arguments();
         final ArrayNode all = reply.putArray("explanations");

@@ -1,11 +1,11 @@
 package io.muster.console.command;
 
 import io.muster.node.BuildVersion;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine;
 
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,8 @@ public final class CommandRegistry
         main.addSubcommand(new HelpCommand());
         complete(main);
         OptionRangeValidator.acceptSeparators(main);
-        return main.setUsageHelpWidth(WIDTH);
+        // A text such as @daily or @ada would be replaced by the contents of a file with that name.
+        return main.setExpandAtFiles(false).setUsageHelpWidth(WIDTH);
     }
 
     private static String firstWord(final MusterCommand command)
@@ -80,6 +81,7 @@ public final class CommandRegistry
     /** Performs checks that picocli does not have: number ranges, empty names, and write access for {@code --json}. */
     public static void check(final CommandLine command)
     {
+        ArgumentChecks.check(command);
         OptionRangeValidator.check(command);
         EmptyNames.check(command);
         command.getMixins().values().stream().filter(JsonFileOption.class::isInstance)

@@ -10,10 +10,16 @@ import picocli.CommandLine.TypeConversionException;
 
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Applies the {@link OptionRange} of each option: documents it on the help page, and checks the given value. */
 final class OptionRangeValidator
 {
+    private static final Map<String, TimeUnit> TIME_UNITS =
+        Map.of("s", TimeUnit.SECONDS, "min", TimeUnit.MINUTES, "days", TimeUnit.DAYS);
+
     private OptionRangeValidator()
     {
     }
@@ -32,9 +38,33 @@ final class OptionRangeValidator
                 final String[] lines = option.description().clone();
                 lines[lines.length - 1] += limits;
                 spec.remove(option);
-                spec.addOption(option.toBuilder().description(lines).build());
+                final OptionSpec.Builder described = option.toBuilder().description(lines);
+                if (TIME_UNITS.containsKey(range.unit()))
+                {
+                    described.converters((text) -> time(text, TIME_UNITS.get(range.unit()), option.type()));
+                }
+                spec.addOption(described.build());
             }
         }
+    }
+
+    /** Reads an option that counts a unit of time. It also takes a duration such as {@code 60s} or {@code 2h}. */
+    private static Object time(final String text, final TimeUnit unit, final Class<?> type)
+    {
+        final boolean isDuration = text.matches(".*\\d.*\\p{L}");
+        final long durationNs = isDuration ? new DurationConverter().convert(text) : 0;
+        if (type == double.class || type == Double.class)
+        {
+            return isDuration ? (double)durationNs / unit.toNanos(1) : decimal(text);
+        }
+        if (durationNs % unit.toNanos(1) != 0)
+        {
+            throw new TypeConversionException(
+                "'" + text + "' is not a whole number of " + unit.name().toLowerCase(Locale.ROOT));
+        }
+
+        return (int)number(
+            isDuration ? Long.toString(durationNs / unit.toNanos(1)) : text, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     /** @throws ParameterException that names the option and its range. */

@@ -7,6 +7,7 @@ import io.muster.codecs.crash.CrashLimits;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
+import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -59,6 +60,10 @@ public final class CrashesCommand implements MusterCommand
         if (instanceId != null && instanceId <= 0)
         {
             throw ErrorCode.OPTION_INVALID.exception("the id of an instance is at least 1, not " + instanceId);
+        }
+        if (instanceId != null)
+        {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "beside an instance", "--where", "--limit");
         }
         final List<JsonNode> crashes = read(options.cluster());
         final PrintWriter out = spec.commandLine().getOut();

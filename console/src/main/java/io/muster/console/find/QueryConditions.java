@@ -30,6 +30,8 @@ final class QueryConditions
 
     private static final Pattern TERM =
         Pattern.compile("([^\\s=<>]+)(<=|>=|=|<|>)('[^']*'|\"[^\"]*\"|\\S+)(?=\\s|$)");
+    /** A number or a range whose thousands may be separated, as in 1_000. */
+    private static final String GROUPED = "-?\\d+(_\\d{3})*(\\.\\.-?\\d+(_\\d{3})*)?";
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18})\\.\\.(-?\\d{1,18})");
 
@@ -46,7 +48,9 @@ final class QueryConditions
         {
             require(terms.substring(end, matcher.start()).isBlank(), terms.substring(end, matcher.start()).trim());
             end = matcher.end();
-            add(matcher.group(1), matcher.group(2), matcher.group(3), matcher.group());
+            final boolean isGrouped = !matcher.group(1).matches("name|tag") && matcher.group(3).matches(GROUPED);
+            add(matcher.group(1), matcher.group(2),
+                isGrouped ? matcher.group(3).replace("_", "") : matcher.group(3), matcher.group());
         }
         require(terms.substring(end).isBlank(), terms.substring(end).trim());
     }
@@ -65,6 +69,7 @@ final class QueryConditions
         if (name.equals("type") && isEqual)
         {
             require(value.matches("[a-z0-9-]{1," + GameTypes.LENGTH + "}"), term);
+            require(gameType.isEmpty() || gameType.equals(value), term);
             gameType = value;
         }
         else if (name.equals("tag") && isEqual)

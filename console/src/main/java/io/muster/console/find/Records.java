@@ -3,6 +3,7 @@ package io.muster.console.find;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -37,11 +38,27 @@ public final class Records
         return find(table, where, null, Integer.MAX_VALUE);
     }
 
-    /** Returns a user by id or name. */
+    /** Returns the first of {@link #users}. */
     public Optional<ObjectNode> user(final String idOrName)
     {
-        return idOrName.matches("\\d{1,18}") ? byId("users", Long.parseLong(idOrName)) :
-            find("users", "name=\"" + idOrName + '"', null, 1).stream().findFirst();
+        return users(idOrName).stream().findFirst();
+    }
+
+    /** Returns the user that has an {@link IdOrName} as its id, and then the user that has it as its name. */
+    List<ObjectNode> users(final String idOrName)
+    {
+        final IdOrName given = IdOrName.of(idOrName);
+        final List<ObjectNode> users = new ArrayList<>();
+        if (given.mayBeId())
+        {
+            byId("users", given.id()).ifPresent(users::add);
+        }
+        if (given.mayBeName())
+        {
+            users.addAll(find("users", "name=\"" + given.text() + '"', null, 1));
+        }
+
+        return users;
     }
 
     /** Returns a record by id. */

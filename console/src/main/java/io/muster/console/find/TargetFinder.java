@@ -33,7 +33,14 @@ public final class TargetFinder
      */
     public long userId(final String idOrName)
     {
-        return records.user(idOrName).map(TargetFinder::idOf).orElseThrow(() ->
+        final List<Long> ids = records.users(idOrName).stream().map(TargetFinder::idOf).distinct().toList();
+        if (ids.size() > 1)
+        {
+            throw ErrorCode.OPTION_INVALID.exception(idOrName + " is the id of one user and the name of another;" +
+                " write id:" + idOrName + " or name:" + idOrName);
+        }
+
+        return ids.stream().findFirst().orElseThrow(() ->
         {
             final List<String> names = records.find("users", "", null, SUGGESTIONS_FROM).stream()
                 .map((user) -> user.path("name").asText()).toList();

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import io.muster.node.text.HomePaths;
 import io.muster.node.text.JsonFile;
 import io.muster.node.text.TextFile;
 
@@ -12,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The settings file of a host agent, in JSON. Only this file names processes and their commands, so no request can run
@@ -74,6 +78,8 @@ public record HostSettings(
         require(json, "directory", directory != null);
         require(json, "logs", logs != null);
         require(json, "processes", processes != null);
+        Stream.of(directory, logs, builds).filter(Objects::nonNull).flatMap((path) -> HomePaths.doubtOf(path).stream())
+            .forEach((it) -> Settings.printWarning(ErrorCode.VALUE_DOUBTFUL.code() + " " + json.placeOf("") + it));
         if (port < 0 || port > PORT_MAX)
         {
             throw ErrorCode.SETTING_OUT_OF_RANGE.exception(

@@ -28,6 +28,9 @@ final class GivenSettings
 {
     private static final Pattern DECLARED = Pattern.compile("^(\\S+) = ", Pattern.MULTILINE);
 
+    /** These settings exist only for the names in {@code accounts.issuers}, so the second run checks their names. */
+    private static final String OF_ISSUER = "accounts.issuer.";
+
     private final ClusterPlan plan;
     private final Map<String, String> values;
 
@@ -57,6 +60,8 @@ final class GivenSettings
         });
 
         final Map<ProcessKind, List<String>> names = declaredNames();
+        names.values().stream().filter((ofKind) -> ofKind.contains("accounts.issuers")).forEach(
+            (ofKind) -> values.keySet().stream().filter((name) -> name.startsWith(OF_ISSUER)).forEach(ofKind::add));
         final TreeSet<String> known = new TreeSet<>();
         names.values().forEach(known::addAll);
         values.keySet().stream().filter((name) -> !known.contains(name)).findFirst().ifPresent((name) ->
@@ -69,7 +74,9 @@ final class GivenSettings
         names.values().removeIf(List::isEmpty);
 
         writer.write();
-        printSettings(List.copyOf(names.keySet()), (kind) -> arguments(kind, names.get(kind)));
+        printSettings(List.copyOf(names.keySet()), (kind) -> arguments(kind, names.get(kind))).values().stream()
+            .flatMap(String::lines).filter((line) -> line.startsWith("muster: ")).distinct()
+            .forEach(System.err::println);
         names.forEach((kind, ofKind) ->
             ofKind.forEach((name) -> plan.with(kind, name, NodeConfigWriter.quoted(values.get(name)))));
     }

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Creates a queue or its next version. */
 @Command(
@@ -60,8 +61,9 @@ public final class PutQueueCommand implements MusterCommand
         QueueRegistry.nameOf(name);
         final ObjectNode given = RuleFiles.read(file, spec).json;
         final Cluster cluster = options.cluster();
-        final ObjectNode json =
-            QueueRows.of(cluster).find(name).map((row) -> changed(row.get("definition"), given)).orElse(given);
+        final Optional<JsonNode> present = QueueRows.of(cluster).find(name).map((row) -> row.get("definition"));
+        final ObjectNode json = present.map((definition) -> changed(definition, given)).orElse(given);
+        present.ifPresent((definition) -> json.putIfAbsent("game", definition.get("game")));
         if (game != null)
         {
             json.put("game", game);
@@ -72,6 +74,8 @@ public final class PutQueueCommand implements MusterCommand
         }
         final Operation change = cluster.run(Cluster.change("change-queue", name, reason).set("definition", json));
         spec.commandLine().getOut().println(change.text("phase"));
+        present.stream().flatMap(JsonNode::propertyStream).filter((it) -> !json.has(it.getKey()))
+            .forEach((it) -> spec.commandLine().getOut().println("Removed, since the file lacks it: " + it));
         if (cluster.items(ClusterCall.GAMES).stream().noneMatch((row) -> row.get("name").equals(json.get("game"))))
         {
             spec.commandLine().getErr()

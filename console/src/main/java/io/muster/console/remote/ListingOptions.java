@@ -36,11 +36,6 @@ public final class ListingOptions
     @Option(names = "--json", description = "print JSON instead of a table")
     private boolean isJson;
 
-    public ClusterOption clusterOption()
-    {
-        return options;
-    }
-
     /** Prints the records. @param standardOrder used without {@code --order}; may be null. */
     public void print(final PrintWriter out, final String table, final String standardOrder)
     {

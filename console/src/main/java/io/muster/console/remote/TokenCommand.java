@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.muster.console.cluster.AdminClient;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
+import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -67,7 +68,7 @@ public final class TokenCommand implements MusterCommand
 
     @Option(names = "--days", paramLabel = "DAYS", defaultValue = "90",
         description = "days until the token expires")
-    @OptionRange(min = 1, max = 3_650)
+    @OptionRange(min = 1, max = 3_650, unit = "days")
     private int days;
 
     @Option(names = "--json", description = "print JSON")
@@ -80,6 +81,10 @@ public final class TokenCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), action == Action.create ?
                 "give the new token a name, such as ci" : "give the id of the token; ./muster token list shows it");
+        }
+        if (action != Action.create)
+        {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "beside " + action, "--role", "--days");
         }
         final AdminClient client = options.data().map(LocalAdminApi::client).orElseGet(options::api);
         final JsonNode reply = switch (action)

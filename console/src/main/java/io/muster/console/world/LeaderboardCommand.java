@@ -51,9 +51,18 @@ public final class LeaderboardCommand implements MusterCommand
         if (options.confirm(isConfirmed, "This change of " + arguments.path("board").asText() + " is final. Continue?"))
         {
             final JsonNode result = options.call(call, arguments);
-            options.printChange(result, arguments.path("board").asText() + ": " + result.path("outcome").asText());
+            options.printChange(result, arguments.path("board").asText() + ": " + result.path("outcome").asText() +
+                (result.has("schedule") ? " with " + definitionOf(result) : ""));
         }
+
         return 0;
+    }
+
+    private static String definitionOf(final JsonNode board)
+    {
+        return (board.path("schedule").asText().isEmpty() ? "no schedule" :
+            "the schedule " + board.path("schedule") + " in " + board.path("zone").asText()) + " and " +
+            (board.path("rewards").asText().isEmpty() ? "no rewards" : "the rewards " + board.path("rewards"));
     }
 
     @Command(name = "list", header = "List the leaderboards.",
@@ -135,7 +144,7 @@ public final class LeaderboardCommand implements MusterCommand
         }
     }
 
-    @Command(name = "put", header = "Create a leaderboard, or replace its schedule, zone and rewards.",
+    @Command(name = "put", header = "Create a leaderboard, or change the given parts of its definition.",
         footer = "  ./muster leaderboard put wins --operator sum --schedule weekly")
     static final class PutBoard implements MusterCommand
     {
@@ -161,7 +170,7 @@ public final class LeaderboardCommand implements MusterCommand
         private String subOrder;
 
         @Option(names = "--schedule", paramLabel = "CRON",
-            description = "hourly, daily, weekly, monthly or five fields of cron")
+            description = "hourly, daily, weekly, monthly, five fields of cron, or none")
         private String schedule;
 
         @Option(names = "--zone", paramLabel = "ZONE",
@@ -169,7 +178,7 @@ public final class LeaderboardCommand implements MusterCommand
         private String zone;
 
         @Option(names = "--rewards", paramLabel = "TEXT",
-            description = "such as '1:coins=100 2-10:coins=10'")
+            description = "such as '1:coins=100 2-10:coins=10', or none")
         private String rewards;
 
         @Override

@@ -87,4 +87,12 @@ class QueryConditionsTest
     {
         return new Condition(Keyword.of(field), ConditionTest.RANGE, low, high);
     }
+
+    @Test
+    void shouldReadSeparatedThousandsAndRefuseASecondType()
+    {
+        assertEquals(new QueryConditions("id=1000 load=2000..3000").conditions,
+            new QueryConditions("id=1_000 load=2_000..3_000").conditions);
+        assertThrows(CodedException.class, () -> new QueryConditions("type=arena type=lobby"));
+    }
 }

@@ -69,6 +69,16 @@ class GivenSettingsTest
         assertEquals(ErrorCode.OPTION_INVALID, refusal(name, "7").error());
     }
 
+    @Test
+    void shouldPassOnTheSettingsOfAnIssuerAndRefuseAHashAboveTheHeap()
+    {
+        final GivenSettings given = new GivenSettings(plan.storing(), Map.of("accounts.issuers", "google",
+            "accounts.issuer.google.audience", "My Game", "accounts.hashMemory", "1g"));
+
+        final CodedException refusal = assertThrows(CodedException.class, given::addToPlan);
+        assertTrue(refusal.getMessage().matches("M0113 .* -Xmx\\d+m.*"), refusal::getMessage);
+    }
+
     private CodedException refusal(final String name, final String value)
     {
         return assertThrows(CodedException.class, new GivenSettings(plan, Map.of(name, value))::addToPlan);

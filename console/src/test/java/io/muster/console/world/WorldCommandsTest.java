@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -84,6 +85,25 @@ class WorldCommandsTest
         assertEquals(2, run("account delete 1234 --confirm 1234"));
 
         assertTrue(err.toString().startsWith("muster: M0592 '1234' matches several accounts"), err::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "42, 'write id:42 for ada, or id:50 for 42'", "id:42, --confirm 42", "name:42, --confirm 50" })
+    void shouldNotTakeANameOfDigitsForAnId(final String account, final String message) throws IOException
+    {
+        serve("world-1", Map.of("/accounts/find", "{'items': [{'id': 42, 'name': 'ada'}, {'id': 50, 'name': '42'}]}"));
+
+        assertEquals(2, run("account delete " + account + " --confirm no"));
+        assertTrue(err.toString().contains(message), err::toString);
+    }
+
+    @Test
+    void shouldNotTakeDigitsWithALeadingZeroForAnId() throws IOException
+    {
+        serve("world-1", Map.of("/accounts/find", ADA));
+
+        assertEquals(2, run("account ban 007 --for 2w --reason cheating --yes"));
+        assertTrue(err.toString().contains("no account matches '007'"), err::toString);
     }
 
     @Test

@@ -4,8 +4,8 @@ import io.muster.codecs.CaptureWay;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.text.MessagePrinter;
 import io.muster.replay.text.MessageNames;
+import io.muster.replay.text.MessagePrinter;
 
 import java.util.List;
 
@@ -45,7 +45,7 @@ public record CaptureFilter(
     /** @param typeIs type of the message. */
     boolean accepts(final CaptureCursor item, final MessagePrinter message, final String typeIs)
     {
-        return takesType(typeIs) &&
+        return (takesType(typeIs) || message.contains(type)) &&
             (instanceId == 0 || isOfInstance(item.reader(), message)) &&
             (nodeId == 0 || nodeId == item.reader().nodeId() || message.namesNode(nodeId)) &&
             (user == null || user.matches(item, message));

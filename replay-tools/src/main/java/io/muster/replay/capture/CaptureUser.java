@@ -3,6 +3,7 @@ package io.muster.replay.capture;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserRefusedDecoder;
+import io.muster.console.find.IdOrName;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.text.MessagePrinter;
@@ -35,11 +36,11 @@ public final class CaptureUser
     /** @param user an id, or a name, which several users may have had one after another. */
     public static CaptureUser of(final Path dir, final String user)
     {
-        final boolean isId = user.matches("\\d{1,18}");
-        final CaptureUser result = new CaptureUser(isId ? null : user);
-        if (isId)
+        final IdOrName given = IdOrName.of(user);
+        final CaptureUser result = new CaptureUser(given.mayBeId() ? null : given.text());
+        if (given.mayBeId())
         {
-            result.ids.add(Long.parseLong(user));
+            result.ids.add(given.id());
         }
         else
         {

@@ -1,13 +1,14 @@
 package io.muster.replay.dump;
 
+import io.muster.console.find.IdOrName;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.capture.CaptureDump;
 import io.muster.replay.capture.CaptureFilter;
 import io.muster.replay.capture.CaptureUser;
-import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogComparison;
 import io.muster.replay.log.LogDirectory;
+import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.text.MessageNames;
 import picocli.CommandLine.Command;
@@ -63,7 +64,7 @@ public final class DumpCommand implements Callable<Integer>
     private Long to;
 
     @Option(names = "--user", paramLabel = "U", description = "only messages about this user: an id, or a player's" +
-        " name, which needs a first pass over all messages")
+        " name, which needs a first pass over all messages; name:42 for a name of digits")
     private String user;
 
     @Option(names = "--instance", paramLabel = "I", description = "only messages that name this instance")
@@ -164,10 +165,11 @@ public final class DumpCommand implements Callable<Integer>
 
     private LogFilter filter(final ReplicaFiles files)
     {
-        final boolean isId = user != null && user.matches("\\d{1,18}");
-        final Set<Long> ids = user == null ? null : isId ? Set.of(Long.parseLong(user)) : UserIdLookup.named(user,
-            files);
-        return new LogFilter(ids, isId ? null : user, instanceId, nodeId, typeNamed(type), isAll);
+        final IdOrName given = IdOrName.of(user == null ? "" : user);
+        final Set<Long> ids = user == null ? null :
+            given.mayBeId() ? Set.of(given.id()) : UserIdLookup.named(user, files);
+
+        return new LogFilter(ids, given.mayBeId() ? null : given.text(), instanceId, nodeId, typeNamed(type), isAll);
     }
 
     private static String typeNamed(final String type)

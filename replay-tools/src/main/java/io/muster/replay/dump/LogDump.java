@@ -93,7 +93,7 @@ public final class LogDump
             }
             return;
         }
-        if (!batch.wrapCommands(entry.buffer(), entry.offset(), entry.length()))
+        if (!batch.wrapEntry(entry.buffer(), entry.offset(), entry.length()))
         {
             writeMalformed(entry);
             return;
@@ -145,7 +145,7 @@ public final class LogDump
             text.mark();
             begin(entry, batch.nodeId(), batch.incarnation(), batch.seq());
             message.print(batch.buffer(), batch.offset(), batch.length());
-            if (filter.accepts(message.type(), message))
+            if (filter.accepts(message))
             {
                 end();
             }

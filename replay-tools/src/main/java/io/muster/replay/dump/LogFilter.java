@@ -44,11 +44,12 @@ record LogFilter(Set<Long> userIds, String userName, long instanceId, int nodeId
     }
 
     /** True if a command is selected. */
-    boolean accepts(final String name, final MessagePrinter message)
+    boolean accepts(final MessagePrinter message)
     {
-        final boolean isUser = userIds == null || userIds.contains(message.userId()) ||
+        final boolean isUser = userIds == null || userIds.stream().anyMatch(message::namesUser) ||
             userName != null && userName.equals(message.name());
-        return isUser && (instanceId == 0 || message.instanceId() == instanceId) &&
-            (type == null || type.equals(name));
+
+        return isUser && (instanceId == 0 || message.namesInstance(instanceId)) &&
+            (type == null || message.contains(type));
     }
 }

@@ -3,6 +3,7 @@ package io.muster.replay.instance;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.command.ArgumentChecks;
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.journal.JournalReplay;
@@ -83,6 +84,7 @@ public final class InstanceCommand implements Callable<Integer>
         final InstanceReplay replay = new InstanceReplay(capture, instanceId == null ? 0 : instanceId, types);
         if (instanceId == null)
         {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --instance", "--to-tick", "--also", "--writes");
             return list();
         }
         otherCaptures.forEach(replay::also);

@@ -2,8 +2,8 @@ package io.muster.replay.prompt;
 
 import io.muster.replay.log.LogEntry;
 import io.muster.replay.log.LogEntryKind;
-import io.muster.replay.state.ReplayedMaster;
 import io.muster.replay.state.OutboxPoller;
+import io.muster.replay.state.ReplayedMaster;
 import io.muster.replay.text.BatchedMessages;
 import io.muster.replay.text.MessagePrinter;
 import org.agrona.DirectBuffer;
@@ -49,7 +49,7 @@ final class ReplayStep
             return false;
         }
         final LogEntry entry = master.entry();
-        if (entry.kind() == LogEntryKind.BATCH && batch.wrapCommands(entry.buffer(), entry.offset(), entry.length()))
+        if (entry.kind() == LogEntryKind.BATCH && batch.wrapEntry(entry.buffer(), entry.offset(), entry.length()))
         {
             while (batch.next())
             {

@@ -108,12 +108,13 @@ public final class ReplayQueries
         while (entries.size() < ENTRIES_MAX && reader.next())
         {
             final boolean isBatch = reader.entry().kind() == LogEntryKind.BATCH &&
-                batch.wrapCommands(reader.entry().buffer(), reader.entry().offset(), reader.entry().length());
+                batch.wrapEntry(reader.entry().buffer(), reader.entry().offset(), reader.entry().length());
             while (isBatch && batch.next())
             {
                 text.setLength(0);
                 message.print(batch.buffer(), batch.offset(), batch.length());
-                add(entries, reader, "node " + batch.nodeId() + " #" + batch.seq(), text.toString());
+                add(entries, reader, batch.nodeId() == 0 ? "operator" : "node " + batch.nodeId() + " #" + batch.seq(),
+                    text.toString());
             }
             if (!isBatch && reader.entry().kind() != LogEntryKind.TICK)
             {

@@ -136,7 +136,7 @@ public final class LogStatistics
 
     private int addBatch(final LogEntry entry)
     {
-        if (!batch.wrapCommands(entry.buffer(), entry.offset(), entry.length()))
+        if (!batch.wrapEntry(entry.buffer(), entry.offset(), entry.length()))
         {
             malformed += ProbeEntries.idOf(entry.buffer(), entry.offset(), entry.length()) == 0 ? 1 : 0;
             return 0;

@@ -22,6 +22,7 @@ public final class BatchedMessages
     private EventBatchDecoder.EventsDecoder events;
     private DirectBuffer buffer;
     private boolean areCommands;
+    private boolean isSingle;
     private int nodeId;
     private long incarnation;
     private long firstSeq;
@@ -49,6 +50,28 @@ public final class BatchedMessages
         return true;
     }
 
+    /**
+     * Wraps an entry of the log. A command of an operator is an entry of its own, which has the node 0 and no number.
+     *
+     * @return false for a probe, and for bytes that are no complete message.
+     */
+    public boolean wrapEntry(final DirectBuffer source, final int at, final int bytes)
+    {
+        if (wrapCommands(source, at, bytes))
+        {
+            return true;
+        }
+        isSingle = FRAMES.isWhole(source, at, bytes) && ProbeEntries.idOf(source, at, bytes) == 0;
+        count = isSingle ? 1 : 0;
+        nodeId = 0;
+        incarnation = 0;
+        firstSeq = 0;
+        offset = at;
+        length = bytes;
+
+        return isSingle;
+    }
+
     /** @return false if the bytes are not a complete EventBatch. */
     public boolean wrapEvents(final DirectBuffer source, final int at, final int bytes)
     {
@@ -72,6 +95,7 @@ public final class BatchedMessages
         buffer = source;
         count = 0;
         index = -1;
+        isSingle = false;
         return FRAMES.isWhole(source, at, bytes) && FrameSchema.templateId(source, at) == templateId;
     }
 
@@ -83,6 +107,10 @@ public final class BatchedMessages
             return false;
         }
         index++;
+        if (isSingle)
+        {
+            return true;
+        }
         if (areCommands)
         {
             commands.next();

@@ -10,8 +10,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -43,6 +45,7 @@ public final class MessagePrinter implements MessageVisitor
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Map<String, LongHashSet> named = Map.of(USER, new LongHashSet(), INSTANCE, new LongHashSet(),
         NODE, new LongHashSet(), GAME_NODE, new LongHashSet());
+    private final List<String> types = new ArrayList<>();
     private final TypedSnapshots typedSnapshots = new TypedSnapshots();
     private String type = "";
     private long stateKey;
@@ -90,6 +93,7 @@ public final class MessagePrinter implements MessageVisitor
         connectionId = 0;
         name = "";
         named.values().forEach(LongHashSet::clear);
+        types.clear();
     }
 
     private void writeBytes(final DirectBuffer buffer, final int offset, final int length)
@@ -115,6 +119,12 @@ public final class MessagePrinter implements MessageVisitor
     public String type()
     {
         return type;
+    }
+
+    /** True if the message has a type, or carries a message of that type, as UserRequest carries Create. */
+    public boolean contains(final String messageName)
+    {
+        return types.contains(messageName);
     }
 
     /** True if the message names this user by id, also in a group. */
@@ -164,6 +174,7 @@ public final class MessagePrinter implements MessageVisitor
     {
         isFirst = false;
         type = depth == 0 ? messageName : type;
+        types.add(messageName);
         text.append(isJson ? "{\"type\":\"" : "").append(messageName).append(isJson ? "\"" : "");
     }
 

@@ -14,7 +14,7 @@ public final class SignificantEntries implements Predicate<LogEntry>
     public boolean test(final LogEntry entry)
     {
         return entry.kind() == LogEntryKind.BATCH ?
-            batch.wrapCommands(entry.buffer(), entry.offset(), entry.length()) && batch.count() > 0 :
+            batch.wrapEntry(entry.buffer(), entry.offset(), entry.length()) && batch.count() > 0 :
             entry.kind() != LogEntryKind.TICK;
     }
 }

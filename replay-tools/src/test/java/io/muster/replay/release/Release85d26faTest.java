@@ -1,5 +1,6 @@
 package io.muster.replay.release;
 
+import io.muster.console.Muster;
 import io.muster.match.rating.Rating;
 import io.muster.match.rating.RatingFile;
 import io.muster.replay.incident.Incident;
@@ -11,8 +12,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,6 +68,18 @@ class Release85d26faTest
     {
         return release.commands().stream().map((command) -> dynamicTest(
             command, () -> Release.assertContains(command, release.expected(command), release.actual(command))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "BeginOperation", "Create" })
+    void shouldDumpTheCommandsOfOperatorsAndNestedRequestsByTheirType(final String type)
+    {
+        final StringWriter out = new StringWriter();
+        Muster.run(new PrintWriter(out), new PrintWriter(new StringWriter()),
+            "log", "dump", release.path("data/master-0").toString(), "--type", type);
+
+        assertTrue(out.toString().contains(type + " "), out::toString);
+        assertFalse(out.toString().contains("UserEnter"), out::toString);
     }
 
     @Test

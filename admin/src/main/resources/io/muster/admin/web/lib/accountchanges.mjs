@@ -69,7 +69,7 @@ const grant = asking((id, { asset = '', amount = '' }) => ({
         [/^-?[1-9]\d{0,14}$/.test(amount), 'The amount is a whole number other than 0']],
     steps: ['The balance changes, unless it would fall below zero.', 'The ledger gets an entry with the reason.'],
     keeps: ['All other balances, and all documents.'],
-    command: `./muster account grant ${id} ${quoted(`${asset.trim()}=${amount}`)}`,
+    command: `./muster account grant id:${id} ${quoted(`${asset.trim()}=${amount}`)}`,
     path: `/v1/accounts/${id}/grant`,
     body: { assets: { [asset.trim()]: Number(amount) } }
 }));
@@ -81,7 +81,7 @@ const ban = asking((id, { hours = '24', reason = '' }) => ({
     checks: [[Boolean(reason.trim()), 'The ban has a reason']],
     steps: ['The account is logged out everywhere, and loses its seat.', 'Its logins are refused.'],
     keeps: ['Its name, documents, balances and ratings.'],
-    command: `./muster account ban ${id}` + (hours && ` --for ${hours}h`),
+    command: `./muster account ban id:${id}` + (hours && ` --for ${hours}h`),
     path: `/v1/accounts/${id}/ban`,
     body: { untilMs: endOf(hours) }
 }));
@@ -91,7 +91,7 @@ const unban = asking(id => ({
     notice: 'The player can log in again at once.',
     steps: ['The ban ends.'],
     keeps: ['The entry of the ban in the audit.'],
-    command: `./muster account unban ${id}`,
+    command: `./muster account unban id:${id}`,
     path: `/v1/accounts/${id}/unban`
 }));
 
@@ -102,7 +102,7 @@ const mute = asking((id, { hours = '24', reason = '' }) => ({
     checks: [[Boolean(reason.trim()), 'The mute has a reason']],
     steps: ['Its messages are refused in all channels.'],
     keeps: ['Its earlier messages.', 'Its right to read and to play.'],
-    command: `./muster account mute ${id}` + (hours && ` --for ${hours}h`),
+    command: `./muster account mute id:${id}` + (hours && ` --for ${hours}h`),
     path: `/v1/accounts/${id}/mute`,
     body: { untilMs: endOf(hours) }
 }));
@@ -112,7 +112,7 @@ const unmute = asking(id => ({
     notice: 'The player can write again at once.',
     steps: ['All mutes of the account end.'],
     keeps: ['The entries of the mutes in the audit.'],
-    command: `./muster account unmute ${id}`,
+    command: `./muster account unmute id:${id}`,
     path: `/v1/accounts/${id}/unmute`
 }));
 
@@ -134,7 +134,7 @@ const logOut = asking(id => ({
     notice: 'The player must log in with a credential again.',
     steps: ['The account is logged out everywhere, and loses its seat.', 'Its tokens are revoked.'],
     keeps: ['Its credentials, and all that it owns.'],
-    command: `./muster account logout ${id}`,
+    command: `./muster account logout id:${id}`,
     path: `/v1/accounts/${id}/logout`
 }));
 
@@ -150,7 +150,7 @@ const exportAccount = asking(id => ({
     notice: 'The file contains personal data, but no password or token.',
     steps: [`The browser saves account-${id}.json.`],
     keeps: ['Everything.'],
-    command: `./muster account export ${id}`,
+    command: `./muster account export id:${id}`,
     path: `/v1/accounts/${id}/export`,
     onDone: data => download(`account-${id}.json`, data)
 }));
@@ -161,7 +161,7 @@ const deleteAccount = asking(id => ({
     steps: ['The account is logged out everywhere.', 'Its credentials, documents, balances and ledger are deleted.'],
     keeps: ['Its id, which is never used again.', 'Backups, captures and the log, until they expire.'],
     typed: id,
-    command: `./muster account delete ${id} --confirm ${id}`,
+    command: `./muster account delete id:${id} --confirm ${id}`,
     path: `/v1/accounts/${id}/delete`
 }));
 

@@ -12,12 +12,19 @@ import io.muster.console.operate.OperationClient;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Carries out the calls of operators on a cluster whose status pages this process can reach. */
 public final class WorldCalls
 {
+    private static final long EPOCH_MS_MIN = 100_000_000_000L;
+    private static final long EPOCH_MS_MAX = 1_000_000_000_000_000L;
+    /** Callers write the largest number of Java or JavaScript, or the last date of JavaScript, for no end. */
+    private static final Set<Long> NO_END = Set.of(Long.MAX_VALUE, (1L << 53) - 1, 8_640_000_000_000_000L);
+
     private final Supplier<LocalCluster> cluster;
     private final WorldNodes worldNodes;
     private final Spools spools;
@@ -42,6 +49,7 @@ public final class WorldCalls
      */
     public ObjectNode call(final WorldCall call, final ObjectNode arguments, final Requester requester)
     {
+        arguments.optional("untilMs").ifPresent((end) -> requireMilliseconds(end.asLong()));
         final String page = "/accounts/" + call.word();
         final long id = arguments.path("id").asLong();
         return switch (call)
@@ -77,6 +85,16 @@ public final class WorldCalls
             case PARKED -> spools.parked();
             case RETRY, SKIP -> changes.run(call, arguments, requester, () -> spools.change(call, id));
         };
+    }
+
+    /** A time in seconds would lie in 1970, and a time in microseconds beyond the year 50,000. */
+    private static void requireMilliseconds(final long untilMs)
+    {
+        if ((untilMs < EPOCH_MS_MIN || untilMs > EPOCH_MS_MAX) && !NO_END.contains(untilMs))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("untilMs counts milliseconds since 1970, so " + untilMs + " is " +
+                Instant.ofEpochMilli(untilMs) + "; convert the time, or leave the field out for no end");
+        }
     }
 
     /** Returns the addition of a shard, whose arguments are those of its endpoint. Nothing has changed yet. */

@@ -53,7 +53,7 @@ public final class RestartCommand implements MusterCommand
             return options.request(grace.addTo(options.change("restart", name, build), isNow), "Restart " + name + "?");
         }
         new NodeChange(options, name).stop(
-            OperationKind.RESTART, isNow ? null : grace.drain(), build);
+            OperationKind.RESTART, grace.drainUnless(isNow), build);
         return options.finish();
     }
 }

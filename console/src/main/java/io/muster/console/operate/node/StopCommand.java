@@ -49,7 +49,7 @@ public final class StopCommand implements MusterCommand
             return options.request(grace.addTo(options.change("stop", name, null), isNow), "Stop " + name + "?");
         }
         new NodeChange(options, name).stop(
-            OperationKind.STOP, isNow ? null : grace.drain(), null);
+            OperationKind.STOP, grace.drainUnless(isNow), null);
         return options.finish();
     }
 }

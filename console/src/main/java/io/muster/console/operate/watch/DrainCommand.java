@@ -1,6 +1,7 @@
 package io.muster.console.operate.watch;
 
 import io.muster.console.cluster.Cluster;
+import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.DurationConverter;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
@@ -120,6 +121,12 @@ public final class DrainCommand implements MusterCommand
         {
             throw new ParameterException(
                 spec.commandLine(), "--deadline is from 1s to 168h, and --spread at most 1h");
+        }
+        if (isStatus || isCancelled)
+        {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), isStatus ? "beside --status" : "beside --cancel",
+                isStatus ? "--cancel" : "--status", "--deadline", "--at-deadline", "--spread", "--joins", "--move",
+                "--keep", "--force", "--stop");
         }
         options.clusterOption().refuseWithServer("--stop");
         final Cluster client = options.clusterOption().cluster();

@@ -3,6 +3,7 @@ package io.muster.console.operate.watch;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.ClusterOption;
+import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -53,6 +54,10 @@ public final class OperationsCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (isRunning)
+        {
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "beside --running", "--limit");
+        }
         final Operations client = options.cluster();
         final List<Operation> operations = isRunning ? client.findActive() : client.find("", limit);
         final PrintWriter out = spec.commandLine().getOut();

@@ -1,6 +1,8 @@
 package io.muster.master.engine.area;
 
 import io.muster.codecs.AreaRecordDecoder;
+import io.muster.codecs.CellKind;
+import io.muster.codecs.Cells;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -11,9 +13,11 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import io.muster.master.engine.table.Tables;
+import org.agrona.MutableDirectBuffer;
 
 import java.util.List;
 
@@ -56,6 +60,21 @@ final class AreaDirectory
     {
         table = tables.add(AREAS);
         byName = (UniqueIndex)table.index(UNIQUE, NAME);
+        table.show(new ResultColumn("parameters", CellKind.ATTRIBUTES, 0, DEFINITION.bytes(), null,
+            (into, index, area, nowMs) -> writeParameters(into, index, area)));
+    }
+
+    private int writeParameters(final MutableDirectBuffer into, final int index, final int area)
+    {
+        final DefineAreaDecoder.AttributesDecoder parameters = definitionOf(area).attributes();
+        into.putByte(index, (byte)parameters.count());
+        int end = index + 1;
+        while (parameters.hasNext())
+        {
+            end += Cells.putAttribute(into, end, parameters.next().name(), parameters.value(), parameters.kind());
+        }
+
+        return end - index;
     }
 
     /** Returns the area with a keyword as its name, or {@link Slab#NONE}. */
@@ -76,8 +95,13 @@ final class AreaDirectory
 
     InstanceRequest requestOf(final int area)
     {
-        return requestOf(stored.wrapAndApplyHeader(
-            table.slab().buffer(area), table.slab().offset(area) + DEFINITION.offset(), header));
+        return requestOf(definitionOf(area));
+    }
+
+    private DefineAreaDecoder definitionOf(final int area)
+    {
+        return stored.wrapAndApplyHeader(
+            table.slab().buffer(area), table.slab().offset(area) + DEFINITION.offset(), header);
     }
 
     /** Adds an area from a command that is well-formed. */
