@@ -334,6 +334,7 @@ namespace Muster.Protocol
         InstanceLocked = 203,
         CodeUnknown = 204,
         CodesTooMany = 205,
+        CreateForbidden = 420,
         SpectatorsFull = 206,
         Spectating = 207,
         WatchesTooMany = 208,

@@ -753,6 +753,7 @@
             <validValue name="INSTANCE_LOCKED" description="The game accepts no more players">203</validValue>
             <validValue name="CODE_UNKNOWN" description="No room or party has this code">204</validValue>
             <validValue name="CODES_TOO_MANY" description="Too many codes were wrong; wait before the next one">205</validValue>
+            <validValue name="CREATE_FORBIDDEN" sinceVersion="6" description="Only queues and areas create instances of this game">420</validValue>
             <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206</validValue>
             <validValue name="SPECTATING" description="A spectator cannot send inputs">207</validValue>
             <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
@@ -1350,7 +1351,7 @@
     </sbe:message>
     <sbe:message name="StartInstance" id="90" semanticType="master>game" description="Starts an instance; the reply is InstanceStarted or InstanceNotStarted">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="seed" id="2" type="int64" description="The seed of the game's random numbers"/>
+        <field name="seed" id="2" type="int64" description="The seed of the game's random numbers below feature level 6. From that level on the game node draws a secret key"/>
         <field name="gameType" id="3" type="GameType"/>
         <field name="seatsMax" id="4" type="uint8"/>
         <field name="matchId" id="10" type="int64" sinceVersion="5" description="The match for which the instance is created, or 0"/>
@@ -1796,6 +1797,7 @@
             <field name="kind" id="11" type="AttributeKind"/>
         </group>
         <data name="parameters" id="12" type="parameterBytes" sinceVersion="2" description="As in StartInstance"/>
+        <data name="randomKey" id="84" type="varSecret" sinceVersion="6" description="The key of the game's random numbers, 32 bytes; seed is then the first counter. Empty if the instance began below feature level 6"/>
     </sbe:message>
     <sbe:message name="GameAsked" id="171" semanticType="game>game" sinceVersion="1" description="The game's joinAttempt was called; it accepted the player if GameJoined is the next call">
         <field name="instanceId" id="1" type="int64"/>
@@ -1933,6 +1935,7 @@
         <data name="state" id="11" type="longBytes" description="The snapshot that the game wrote"/>
         <data name="parameters" id="12" type="parameterBytes" sinceVersion="2" description="As in StartInstance"/>
         <data name="label" id="41" type="labelBytes" sinceVersion="5" description="As in DescribeInstance"/>
+        <data name="randomKey" id="84" type="varSecret" sinceVersion="6" description="As in GameBegun"/>
     </sbe:message>
     <sbe:message name="GameStateSent" id="182" semanticType="game>game" sinceVersion="2" description="During the previous call the game set a state for one seat or for all">
         <field name="instanceId" id="1" type="int64"/>
@@ -2307,6 +2310,23 @@
         <group name="nodes" id="3" dimensionType="shortGroup" description="Up, not draining, and with the databases of the cluster">
             <field name="nodeId" id="4" type="int32"/>
         </group>
+    </sbe:message>
+    <sbe:message name="DeclareSamples" id="840" semanticType="game>master" sinceVersion="6" description="Names the sample games among the games of the registration; all others are the studio's own. The reply is SamplesListed">
+        <group name="samples" id="1" dimensionType="groupSizeEncoding">
+            <field name="gameType" id="2" type="GameType"/>
+            <field name="board" id="3" type="Keyword" description="The leaderboard of the sample; 0 if it has none, or if an own game declares the same name"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="SamplesListed" id="841" semanticType="master>game,match" sinceVersion="6" description="The sample games of the cluster. They are off while hasOwnGames and master.strict are both true">
+        <field name="hasOwnGames" id="1" type="BooleanType" description="TRUE if any game node has ever had a game that is no sample"/>
+        <group name="samples" id="2" dimensionType="groupSizeEncoding">
+            <field name="gameType" id="3" type="GameType"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="SampleRecord" id="842" semanticType="master>master" sinceVersion="6" description="A sample game that a node has declared">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="gameType" id="2" type="GameType" description="Empty in the one record that shows that the cluster has own games"/>
+        <field name="board" id="3" type="Keyword" description="As in DeclareSamples"/>
     </sbe:message>
     <sbe:message name="DeclareCollection" id="302" semanticType="game>master" sinceVersion="5" description="Declares a collection of documents; follows the first SlotsChanged of an incarnation. The latest declaration of a name counts">
         <field name="collection" id="1" type="Keyword"/>

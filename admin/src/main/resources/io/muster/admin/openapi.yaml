@@ -62,6 +62,7 @@ paths:
       summary: Starting and running game instances.
       x-role: viewer
       x-table: instances
+      x-hidden-from-viewer: [code]
       parameters: *query
       responses: *records
   /v1/parties:
@@ -70,6 +71,7 @@ paths:
       summary: Parties, with their leaders and sizes.
       x-role: viewer
       x-table: parties
+      x-hidden-from-viewer: [code]
       parameters: *query
       responses:
         "200": {$ref: "#/components/responses/Records"}

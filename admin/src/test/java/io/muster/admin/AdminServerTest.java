@@ -419,6 +419,14 @@ class AdminServerTest
 
     /** The names of players and operators are hidden from viewers, also from their conditions. */
     @Test
+    void shouldNotLetViewersSearchByCode() throws Exception
+    {
+        final String viewer = newToken(Role.VIEWER);
+        assertProblem(403, "M0313", get("/v1/parties?where=code=abcdef", viewer));
+        assertProblem(403, "M0313", get("/v1/instances?where=code=abcdef", viewer));
+    }
+
+    @Test
     void shouldNotLetViewersSearchByName() throws Exception
     {
         final String viewer = newToken(Role.VIEWER);

@@ -137,6 +137,15 @@ public interface GameType
         return false;
     }
 
+    /**
+     * True if players may create instances, with parameters and seats of their choice. Otherwise only queues and areas
+     * create instances, so the game can trust {@link Stage#parameters}; a player is refused with CREATE_FORBIDDEN.
+     */
+    default boolean playersMayCreate()
+    {
+        return true;
+    }
+
     /** True if only players with an account may join. A visitor is refused with ACCOUNT_REQUIRED. */
     default boolean requiresAccount()
     {

@@ -486,6 +486,7 @@ public final class Rehearsal extends LegacyRehearsal
         check(!from.isOver(), "the game is over");
         final Stage stage = from.stage();
         runner.advance(stage.tick());
+        runner.stage().random().useKey(stage.random().key());
         runner.stage().random().restore(stage.random().state());
         for (int place = 0; place < from.placesMax(); place++)
         {

@@ -51,7 +51,7 @@ public interface Stage extends LegacyStage
     /** Returns the parameters of this instance, from the request that created it. */
     GameParameters parameters();
 
-    /** Returns the game's only source of random numbers, seeded with the instance's seed. */
+    /** Returns the game's only source of random numbers. See {@link GameRandom} for what players can predict. */
     GameRandom random();
 
     /** Returns the attributes and tags by which players and operators find this instance. The game sets them. */

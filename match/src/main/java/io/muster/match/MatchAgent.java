@@ -17,6 +17,7 @@ import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.QueuePartDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResultsDecoder;
+import io.muster.codecs.SamplesListedDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.WithdrawTicketDecoder;
 import io.muster.codecs.frame.Flow;
@@ -28,6 +29,7 @@ import io.muster.match.queue.MatchQueue;
 import io.muster.match.queue.QueueHost;
 import io.muster.match.queue.QueueRegistry;
 import io.muster.match.queue.RangeLoad;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.link.LinkListener;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
@@ -256,6 +258,12 @@ public final class MatchAgent implements Agent, LinkListener
     }
 
     @Override
+    public void onRules(final ClusterRules rules)
+    {
+        host.samples.on(rules);
+    }
+
+    @Override
     public void onRegistered(final long leaseMs)
     {
         initialQueues.forEach((name, definition) -> host.commands.putQueue(name, 0, definition, (code) -> {}));
@@ -269,6 +277,7 @@ public final class MatchAgent implements Agent, LinkListener
         counters.draining.setRelease(0);
         host.commands.clear();
         queues.clear();
+        host.samples.clear();
         sessionNodes.forEachInt(backend::onSessionNodeGone);
         sessionNodes.clear();
         worldNodes.forEachInt(backend::onWorldNodeGone);
@@ -288,6 +297,8 @@ public final class MatchAgent implements Agent, LinkListener
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, offset, header));
             case QueueChangedDecoder.TEMPLATE_ID -> queues.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
             case QueuePartDecoder.TEMPLATE_ID -> queues.on(queuePart.wrapAndApplyHeader(buffer, offset, header));
+            case SamplesListedDecoder.TEMPLATE_ID ->
+                host.samples.on(new SamplesListedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LogTimeDecoder.TEMPLATE_ID -> on(logTime.wrapAndApplyHeader(buffer, offset, header));
             case BackfillSeatDecoder.TEMPLATE_ID -> onSeat(buffer, offset, length);
             case SlotsChangedDecoder.TEMPLATE_ID -> on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));

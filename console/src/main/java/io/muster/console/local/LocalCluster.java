@@ -201,7 +201,7 @@ public final class LocalCluster implements AutoCloseable
         return nodes(ProcessKind.GAME).stream()
             .flatMap((node) -> status(node).stream())
             .flatMap((status) -> Stream.of(status.text(NodeStatus.GAME_TYPES).split(",")))
-            .distinct().sorted().toList();
+            .filter((name) -> !name.isEmpty()).distinct().sorted().toList();
     }
 
     /** Returns the endpoints for players: host:port of each session node. */

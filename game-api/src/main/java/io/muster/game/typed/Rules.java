@@ -30,6 +30,9 @@ public @interface Rules
 
     boolean requiresAccount() default false;
 
+    /** False if only queues and areas create instances. */
+    boolean playersMayCreate() default true;
+
     boolean wantsStandby() default true;
 
     /** The number of past ticks that {@link TypedGame#seenBy} can return. */

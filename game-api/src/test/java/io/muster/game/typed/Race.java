@@ -4,7 +4,7 @@ import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 
 /** A game without views: 16 runners on a plane, as in the arena. */
-@Rules(name = "race", seatsMax = 16)
+@Rules(name = "race", seatsMax = 16, playersMayCreate = false)
 public final class Race extends TypedGame<Race.Track>
 {
     static final class Runner

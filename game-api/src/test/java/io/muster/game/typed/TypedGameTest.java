@@ -34,6 +34,13 @@ class TypedGameTest
     }
 
     @Test
+    void shouldDeclareWhoCreatesTheGame()
+    {
+        assertEquals(List.of(true, false),
+            List.of(new BazaarType().playersMayCreate(), new RaceType().playersMayCreate()));
+    }
+
+    @Test
     void shouldShowAHandToItsOwnerAndGoldToItsTeam()
     {
         test.state().traders.get(0).gold = -1L << 40;

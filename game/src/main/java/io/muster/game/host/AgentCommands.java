@@ -24,6 +24,7 @@ final class AgentCommands
     private static final int ZONES_LEVEL = 5;
 
     final CrashSender crashes;
+    final SampleSwitch samples;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ChangeCapacityEncoder changeCapacity = new ChangeCapacityEncoder();
@@ -39,6 +40,7 @@ final class AgentCommands
     private final int registeredCapacity;
     private final long zone;
     private final String region;
+    private boolean declaresSamples;
     private boolean isZoneSent;
     private int level;
     private int capacity;
@@ -53,10 +55,11 @@ final class AgentCommands
         region = settings.region;
         this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
-        collections = new CollectionDeclarations(types);
-        leaderboards = new LeaderboardDeclarations(
-            types.stream().flatMap((type) -> type.leaderboards().stream()).distinct().toList());
         assets = new AssetDeclarations(types);
+        collections = new CollectionDeclarations();
+        leaderboards = new LeaderboardDeclarations(List.of());
+        samples = new SampleSwitch(types);
+        selectDeclarations();
         registeredCapacity = settings.instancesMax;
         capacity = registeredCapacity;
         sentCapacity = registeredCapacity;
@@ -84,12 +87,14 @@ final class AgentCommands
     void onRules(final ClusterRules rules)
     {
         assets.onRules(rules);
+        samples.on(rules);
     }
 
     /** Discards all commands: the master has removed this node and its instances. */
     void linkDown()
     {
         declarations.markSent();
+        samples.linkDown();
         collections.linkDown();
         leaderboards.linkDown();
         abandoned.clear();
@@ -140,9 +145,20 @@ final class AgentCommands
     /** Sends all pending commands. Returns false when the link's window is full; the caller retries later. */
     boolean send(final MasterPort master)
     {
-        return declarations.sendPending(master) && collections.sendPending(master) &&
+        if (declaresSamples != samples.mayDeclare())
+        {
+            selectDeclarations();
+        }
+        return declarations.sendPending(master) && samples.sendPending(master) && collections.sendPending(master) &&
             leaderboards.sendPending(master) && sendZone(master) && sendCapacity(master) &&
             (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master);
+    }
+
+    private void selectDeclarations()
+    {
+        declaresSamples = samples.mayDeclare();
+        collections.select(samples);
+        leaderboards.select(samples);
     }
 
     private boolean sendZone(final MasterPort master)

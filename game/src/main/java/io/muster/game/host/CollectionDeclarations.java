@@ -16,13 +16,15 @@ final class CollectionDeclarations
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final DeclareCollectionEncoder encoder = new DeclareCollectionEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
-    private final List<DocumentCollection> collections;
+    private List<DocumentCollection> collections;
     private int next;
     private boolean hasStore;
 
-    CollectionDeclarations(final List<GameType> types)
+    /** Begins the declarations again, with or without those of the samples. */
+    void select(final SampleSwitch samples)
     {
-        collections = types.stream().flatMap((type) -> type.collections().stream()).distinct().toList();
+        collections = samples.declarations(GameType::collections, DocumentCollection::name);
+        next = 0;
     }
 
     /** Handles a slot table, which shows that the master knows the command. */

@@ -16,6 +16,7 @@ import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SamplesListedDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StartStandbyDecoder;
@@ -139,6 +140,8 @@ final class EventRouter implements LinkListener
                 events.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             }
             case BalancesReportedDecoder.TEMPLATE_ID -> store.receive(buffer, offset, length);
+            case SamplesListedDecoder.TEMPLATE_ID ->
+                commands.samples.on(new SamplesListedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case StreamSwitchedDecoder.TEMPLATE_ID ->
                 events.on(streamSwitched.wrapAndApplyHeader(buffer, offset, header));
             default -> counters.eventsUnknown.increment();

@@ -80,6 +80,12 @@ public final class GameAgent implements Agent
         return counters.registered.get() != 0;
     }
 
+    /** True unless the type is a sample that is off. Thread-safe. */
+    boolean runs(final GameType type)
+    {
+        return commands.samples.runs(type);
+    }
+
     /** True while this node takes no new instances, so that it can stop. Thread-safe. */
     public boolean isDraining()
     {

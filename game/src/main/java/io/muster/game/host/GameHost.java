@@ -39,7 +39,7 @@ public final class GameHost implements AutoCloseable
                 channel.commands(), channel.toPlayers(), environment.journals().get(),
                 new StoreClient(environment.store(), i), environment.events().newRecorder(), counted,
                 environment.reports()),
-                environment.loader(), counters));
+                environment.loader(), environment.secrets(), counters));
         }
         agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted));
     }

@@ -43,6 +43,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
+import java.security.SecureRandom;
 import java.util.List;
 
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
@@ -102,6 +103,7 @@ public final class GameNode implements Node
             () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
             spool.channel(),
             events,
+            new SecureRandom(),
             log);
         final GameHost host =
             new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
@@ -122,7 +124,8 @@ public final class GameNode implements Node
             .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .problem(log::problem).probes(probes(threads, log))
-            .text("game_types", gameTypes::names).text("game_seats", gameTypes::seats)
+            .text("game_types", () -> gameTypes.only(host.agent()::runs).names())
+            .text("game_seats", () -> gameTypes.only(host.agent()::runs).seats())
             .text("slowest_instances", ticks::status)
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .metrics((text) -> text.metric("muster_game_events_lost_total", "events of games that were dropped")

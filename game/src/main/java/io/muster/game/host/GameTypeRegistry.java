@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -97,6 +98,12 @@ public final class GameTypeRegistry
     public List<GameType> types()
     {
         return types;
+    }
+
+    /** Returns the registry of some of the types. */
+    GameTypeRegistry only(final Predicate<GameType> isKept)
+    {
+        return new GameTypeRegistry(types.stream().filter(isKept).toList(), jars);
     }
 
     /** Starts to reload jars that are rebuilt. @param onReport receives messages for the operator. */

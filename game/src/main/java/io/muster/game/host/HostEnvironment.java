@@ -9,6 +9,7 @@ import io.muster.node.link.LinkListener;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * The connections of the game agent and its workers to everything outside them.
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  * @param journals creates the journal of one worker.
  * @param store    the connection to the spool's thread.
  * @param events   the sender of the events that games record.
+ * @param secrets  draws the keys of instances, on the threads of all workers. Predictable only in tests.
  * @param reports  receives events that an operator must know.
  */
 public record HostEnvironment(
@@ -28,6 +30,7 @@ public record HostEnvironment(
     Supplier<Journal> journals,
     StoreChannel store,
     EventSender events,
+    RandomGenerator secrets,
     HostListener reports)
 {
     private static final int EVENT_RING_BYTES = 64 << 10;
@@ -38,9 +41,10 @@ public record HostEnvironment(
         final PlayPort players,
         final Executor loader,
         final Supplier<Journal> journals,
+        final RandomGenerator secrets,
         final HostListener reports)
     {
         this(linkOf, players, loader, journals, new StoreChannel(), new EventSender(0, EVENT_RING_BYTES, () -> 0),
-            reports);
+            secrets, reports);
     }
 }

@@ -23,8 +23,7 @@ final class LeaderboardDeclarations
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final DefineLeaderboardEncoder encoder = new DefineLeaderboardEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private final List<Leaderboard> boards;
-
+    private List<Leaderboard> boards;
     private int next;
     private boolean hasStore;
     private boolean hasFairPlay;
@@ -33,6 +32,13 @@ final class LeaderboardDeclarations
     LeaderboardDeclarations(final List<Leaderboard> boards)
     {
         this.boards = boards;
+    }
+
+    /** Begins the declarations again, with or without those of the samples. */
+    void select(final SampleSwitch samples)
+    {
+        boards = samples.declarations(GameType::leaderboards, Leaderboard::name);
+        next = 0;
     }
 
     /** @throws IllegalArgumentException if a schedule, a zone or rewards are not valid. */

@@ -10,6 +10,7 @@ import io.muster.codecs.seat.Causes;
 import io.muster.game.Arrival;
 import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
+import io.muster.game.GameRandom;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
@@ -105,6 +106,12 @@ public final class Instance implements InstanceAccounts.JoinListener
     public long id()
     {
         return id;
+    }
+
+    /** Returns the generator of the game, which gets its key before {@link #start}. */
+    public GameRandom random()
+    {
+        return runner.stage().random();
     }
 
     /** Returns the handlers of packets. The caller continues with {@link #applyEffects}. */

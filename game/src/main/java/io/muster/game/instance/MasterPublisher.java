@@ -24,6 +24,7 @@ import io.muster.game.InstanceDescription;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRoom;
 import io.muster.game.runner.GameRunner;
+import io.muster.node.link.ClusterRules;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -101,6 +102,12 @@ public final class MasterPublisher
     boolean knowsBalances()
     {
         return level >= ReadOwnerEncoder.isWatchingSinceVersion();
+    }
+
+    /** True if every node that may continue an instance knows the keys of random numbers. */
+    public boolean knowsRandomKeys()
+    {
+        return level >= ClusterRules.FAIR_PLAY;
     }
 
     /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */

@@ -43,6 +43,7 @@ final class JarGameType implements GameType
     {
         return List.of("seatsMin " + type.seatsMin(), "seatsMax " + type.seatsMax(),
             "ticksPerSecond " + type.ticksPerSecond(), "inputBytesMax " + type.inputBytesMax(),
+            "playersMayCreate " + type.playersMayCreate(),
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
             "collections " + type.collections(), "usesStore " + type.usesStore(),
             "leaderboards " + type.leaderboards(), "tradableAssets " + type.tradableAssets(),
@@ -139,6 +140,12 @@ final class JarGameType implements GameType
     public boolean usesStore()
     {
         return declared.usesStore();
+    }
+
+    @Override
+    public boolean playersMayCreate()
+    {
+        return declared.playersMayCreate();
     }
 
     @Override

@@ -173,6 +173,8 @@ final class CallReplayer
             return "live: created and loaded, replay: threw " + prepared.failure();
         }
         runner = new GameRunner(setup, prepared.game(), outputs);
+        message.wrapRandomKey(bytes);
+        runner.stage().random().useKey(bytes);
         runner.init();
         return prepared.checksum() == loadedChecksum ? null :
             "live: loaded data with checksum " + loadedChecksum + ", replay: " + prepared.checksum();

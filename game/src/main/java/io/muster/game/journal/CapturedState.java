@@ -30,6 +30,8 @@ final class CapturedState
     /** False before schema version 5, which records neither the room nor spectators. */
     final boolean hasRoom;
     final long random;
+    /** Empty for a generator without a key. Valid as long as the message is. */
+    final DirectBuffer randomKey = new UnsafeBuffer(new byte[0]);
     final long tags;
     final long tick;
     final long loadedChecksum;
@@ -91,6 +93,7 @@ final class CapturedState
         message.wrapParameters(bytes);
         parameters = all.withBytes(bytes, 0, bytes.capacity());
         message.wrapLabel(label);
+        message.wrapRandomKey(randomKey);
     }
 
     private void seat(final GameStateDecoder.PlayersDecoder it, final CapturedAccounts accounts)
@@ -148,6 +151,7 @@ final class CapturedState
     private void restoreHostsPart(final GameRunner runner)
     {
         runner.advance(tick);
+        runner.stage().random().useKey(randomKey);
         runner.stage().random().restore(random);
         runner.timers().restore(timers);
         runner.restoreWrites(writeCount);

@@ -22,7 +22,7 @@ final class GameStateWriter
         GameStateEncoder.TimersEncoder.sbeHeaderSize() +
         GameStateEncoder.PlayersEncoder.sbeHeaderSize() +
         GameStateEncoder.stateHeaderLength() + GameStateEncoder.parametersHeaderLength() +
-        GameStateEncoder.labelHeaderLength();
+        GameStateEncoder.labelHeaderLength() + GameStateEncoder.randomKeyHeaderLength();
     private static final int PLAYER_BYTES = GameStateEncoder.PlayersEncoder.sbeBlockLength() +
         GameStateEncoder.PlayersEncoder.nameHeaderLength() + GameStateEncoder.PlayersEncoder.joinDataHeaderLength() +
         GameStateEncoder.PlayersEncoder.ticketHeaderLength();
@@ -54,7 +54,7 @@ final class GameStateWriter
                 PLAYER_BYTES + cursor.names[place].length + player.joinData().capacity() + cursor.tickets[place].length;
         }
         return FIXED_BYTES + players + snapshotBytes + stage.parameters().bytes().capacity() +
-            runner.room().label().capacity() +
+            runner.room().label().capacity() + stage.random().key().capacity() +
             stage.description().attributeCount() * GameStateEncoder.AttributesEncoder.sbeBlockLength() +
             cursor.parameterNames.length * GameStateEncoder.ParameterAttributesEncoder.sbeBlockLength() +
             runner.timers().count() * GameStateEncoder.TimersEncoder.sbeBlockLength();
@@ -99,7 +99,8 @@ final class GameStateWriter
         writePlayers(cursor, runner);
         final DirectBuffer parameters = stage.parameters().bytes();
         return message.putState(state, 0, state.capacity()).putParameters(parameters, 0, parameters.capacity())
-            .putLabel(runner.room().label(), 0, runner.room().label().capacity()).limit();
+            .putLabel(runner.room().label(), 0, runner.room().label().capacity())
+            .putRandomKey(stage.random().key(), 0, stage.random().key().capacity()).limit();
     }
 
     private void writeAttributes(final InstanceDescription description)

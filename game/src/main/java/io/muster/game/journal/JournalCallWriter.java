@@ -55,7 +55,9 @@ final class JournalCallWriter
     {
         capture.beginBatch();
         final DirectBuffer parameters = stage.parameters().bytes();
+        final DirectBuffer key = stage.random().key();
         final int index = cursor.claim(capture, GameBegunEncoder.BLOCK_LENGTH +
+            GameBegunEncoder.randomKeyHeaderLength() + key.capacity() +
             GameBegunEncoder.ParameterAttributesEncoder.sbeHeaderSize() +
             cursor.parameterNames.length * GameBegunEncoder.ParameterAttributesEncoder.sbeBlockLength() +
             GameBegunEncoder.parametersHeaderLength() + parameters.capacity());
@@ -76,7 +78,7 @@ final class JournalCallWriter
                 attributes.next().name(cursor.parameterNames[i]).value(
                     cursor.parameterValues[i]).kind(cursor.parameterKinds[i]);
             }
-            begun.putParameters(parameters, 0, parameters.capacity());
+            begun.putParameters(parameters, 0, parameters.capacity()).putRandomKey(key, 0, key.capacity());
             capture.commit();
         }
     }

@@ -4,6 +4,8 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.game.GameParameters;
+import io.muster.game.GameRandom;
+import io.muster.game.Origin;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
@@ -16,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 import static io.muster.codecs.RefusalCode.GAME_NODES_FULL;
 import static io.muster.codecs.RefusalCode.GAME_TYPE_UNKNOWN;
@@ -28,6 +31,7 @@ final class InstanceStarter
     final LoadingInstances loading;
     private final InstanceRegistry instances;
     private final InstanceHost host;
+    private final RandomGenerator secrets;
     private final Consumer<Instance> onWantsStandby;
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
 
@@ -35,10 +39,12 @@ final class InstanceStarter
         final InstanceRegistry instances,
         final InstanceHost host,
         final Executor loader,
+        final RandomGenerator secrets,
         final Consumer<Instance> onWantsStandby)
     {
         this.instances = instances;
         this.host = host;
+        this.secrets = secrets;
         this.onWantsStandby = onWantsStandby;
         loading = new LoadingInstances(loader);
     }
@@ -51,6 +57,8 @@ final class InstanceStarter
             GameTypes.head(event.buffer(), gameType), GameTypes.tail(event.buffer(), gameType));
         final int seatsMax = wheel != null && event.seatsMax() == 0 ? wheel.type().seatsMax() : event.seatsMax();
 
+        final Origin origin =
+            MessageConverter.origin(event.matchId(), event.queue(), event.code(), event.isUnlisted(), event.area());
         if (instances.byId(instanceId) != null || loading.byId(instanceId) != null)
         {
             host.master().instanceNotStarted(instanceId, INSTANCE_NOT_STARTED);
@@ -58,6 +66,10 @@ final class InstanceStarter
         else if (wheel == null)
         {
             notStarted(instanceId, GAME_TYPE_UNKNOWN);
+        }
+        else if (!wheel.type().playersMayCreate() && origin.matchId() == 0 && origin.area().isEmpty())
+        {
+            notStarted(instanceId, RefusalCode.CREATE_FORBIDDEN);
         }
         else if (seatsMax < wheel.type().seatsMin() || seatsMax > wheel.type().seatsMax())
         {
@@ -74,9 +86,7 @@ final class InstanceStarter
         else
         {
             prepare(instanceId, wheel, new GameSetup(
-                wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event),
-                MessageConverter.origin(
-                    event.matchId(), event.queue(), event.code(), event.isUnlisted(), event.area())));
+                wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event), origin));
         }
     }
 
@@ -114,6 +124,10 @@ final class InstanceStarter
     private boolean start(final long instanceId, final TickWheel wheel, final PreparedGame game)
     {
         final Instance instance = new Instance(instanceId, game, host.copy(host.ports()));
+        if (host.master().knowsRandomKeys())
+        {
+            drawKey(instance.random());
+        }
         final boolean isStarted = instance.start();
         if (isStarted)
         {
@@ -131,6 +145,15 @@ final class InstanceStarter
             notStarted(instanceId, INSTANCE_NOT_STARTED);
         }
         return isStarted;
+    }
+
+    /** The first counter is secret too, because a game may take the state as the seed of another generator. */
+    private void drawKey(final GameRandom random)
+    {
+        final byte[] key = new byte[GameRandom.KEY_BYTES];
+        secrets.nextBytes(key);
+        random.useKey(new UnsafeBuffer(key));
+        random.restore(secrets.nextLong());
     }
 
     private void notStarted(final long instanceId, final RefusalCode code)

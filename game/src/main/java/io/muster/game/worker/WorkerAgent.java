@@ -17,6 +17,7 @@ import org.agrona.concurrent.NanoClock;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 /**
  * The duty cycle of a worker: it polls the master's events and the players' packets, and runs the ticks that are due.
@@ -49,6 +50,7 @@ public final class WorkerAgent implements Agent
     /**
      * @param host   the context of all its instances, connected to the same channel.
      * @param loader loads games.
+     * @param secrets draws the keys of the random numbers of instances.
      */
     public WorkerAgent(
         final int index,
@@ -57,6 +59,7 @@ public final class WorkerAgent implements Agent
         final List<GameType> types,
         final InstanceHost host,
         final Executor loader,
+        final RandomGenerator secrets,
         final Counters counters)
     {
         this.index = index;
@@ -73,7 +76,8 @@ public final class WorkerAgent implements Agent
         standbys = new Standbys(host, instances, channel.toPlayers(), loader);
         fromMaster = new MasterAdapter(
             channel.events(), instances, host,
-            new InstanceStarter(instances, host, loader, (instance) -> standbys.onStarted(instance, clock.nanoTime())),
+            new InstanceStarter(
+                instances, host, loader, secrets, (instance) -> standbys.onStarted(instance, clock.nanoTime())),
             standbys);
         fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, standbys, host.players());
         final long nowNs = clock.nanoTime();

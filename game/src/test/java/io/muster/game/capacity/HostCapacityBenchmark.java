@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -65,7 +66,7 @@ public final class HostCapacityBenchmark
                 "game.workers", String.valueOf(WORKERS), "game.instancesMax", String.valueOf(arenas + boards),
                 "game.outputsMax", "64k", "game.controlRing", "16m", "game.packetRing", "8m"))),
             List.<GameType>of(arenaType, boardType), SystemNanoClock.INSTANCE, counters,
-            new HostEnvironment(players::begin, players, Runnable::run, Journal::off,
+            new HostEnvironment(players::begin, players, Runnable::run, Journal::off, new Random(1),
                 new HostLog(System.err, Path.of(SystemUtil.tmpDirName()), "capacity",
                     new CrashQueue(System::nanoTime, null, ""))));
         final InstanceCounters counted = host.counted();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
@@ -59,7 +60,7 @@ class AeronPlayTest
         List.of(new ScriptedGame.Type()), SystemNanoClock.INSTANCE, counters,
         new HostEnvironment(master::join, PlayPort.of(new PlayPeers(settings, aeron, gameEndpoint, counters)),
             Runnable::run,
-            Journal::off, new RecordingHostListener()));
+            Journal::off, new Random(1), new RecordingHostListener()));
 
     private final TestMessages messages = new TestMessages();
     private final List<String> received = new ArrayList<>();

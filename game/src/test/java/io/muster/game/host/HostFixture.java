@@ -15,6 +15,7 @@ import io.muster.node.status.Counters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** A complete game host on one thread, with two workers, connected to a fake master and fake session nodes. */
@@ -59,7 +60,7 @@ final class HostFixture
         players.listener = new PacketSplitter(
             (nodeId, buffer, index, length) -> packets.add(nodeId + " " + MessageSummary.of(buffer, index)));
         host = new GameHost(settings, types, () -> nowNs, counters,
-            new HostEnvironment(master::join, players, loading::add, () -> journal, reports));
+            new HostEnvironment(master::join, players, loading::add, () -> journal, new Random(1), reports));
         counted = host.counted();
         agent = host.agent();
         agent.doWork();

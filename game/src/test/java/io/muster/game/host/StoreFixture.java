@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -77,7 +78,7 @@ final class StoreFixture implements MasterPort
             new SavingGame.Type("members", true, games), new ScriptedGame.Type());
         host = new GameHost(settings, types, clock, counters, new HostEnvironment(
             this::join, network, Runnable::run, Journal::off, channel, new EventSender(1, 1 << 16, () -> 0),
-            new RecordingHostListener()));
+            new Random(1), new RecordingHostListener()));
         link.onRegistered(1_000);
         if (storeId != 0)
         {

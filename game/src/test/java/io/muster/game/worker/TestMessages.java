@@ -65,6 +65,7 @@ public final class TestMessages
             .matchId(origin.matchId())
             .queue(origin.queue().isEmpty() ? 0 : Keyword.of(origin.queue()))
             .code(origin.code().isEmpty() ? 0 : Keyword.of(origin.code()))
+            .area(origin.area().isEmpty() ? 0 : Keyword.of(origin.area()))
             .isUnlisted(origin.isUnlisted() ? BooleanType.TRUE : BooleanType.FALSE);
         final StartInstanceEncoder.AttributesEncoder attributes =
             event.attributesCount(parameters.attributes().size());

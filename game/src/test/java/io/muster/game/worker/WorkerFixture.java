@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
@@ -54,7 +55,8 @@ final class WorkerFixture
         types.add(scriptedGames);
         counted = new InstanceCounters(counters);
         worker = new WorkerAgent(0, () -> nowNs, channel, types, new InstanceHost(
-            limits, channel.commands(), channel.toPlayers(), journal, counted, failures::add), loading::add, counters);
+            limits, channel.commands(), channel.toPlayers(), journal, counted, failures::add), loading::add,
+            new Random(1), counters);
     }
 
     /** Returns the first game that was created. */
@@ -66,6 +68,14 @@ final class WorkerFixture
     void start(final long instanceId, final String gameType, final int seatsMax)
     {
         event(messages.startInstance(instanceId, gameType, seatsMax));
+    }
+
+    /** Starts an instance as a master at an earlier feature level does. */
+    void startAtLevel(final int level, final long instanceId, final String gameType)
+    {
+        final int length = messages.startInstance(instanceId, gameType, 0);
+        new MessageHeaderEncoder().wrap(messages.buffer, 0).version(level);
+        event(length);
     }
 
     void stop(final long instanceId)

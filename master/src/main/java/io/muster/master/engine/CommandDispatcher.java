@@ -8,6 +8,7 @@ import io.muster.codecs.ChangeRangesDecoder;
 import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
+import io.muster.codecs.DeclareSamplesDecoder;
 import io.muster.codecs.DefineAssetDecoder;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
@@ -64,6 +65,7 @@ import io.muster.master.engine.asset.Assets;
 import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.NodeCommands;
+import io.muster.master.engine.command.Samples;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Node;
@@ -98,6 +100,7 @@ final class CommandDispatcher
     private final InstanceOverDecoder instanceOver = new InstanceOverDecoder();
     private final InstanceEndedDecoder instanceEnded = new InstanceEndedDecoder();
     private final DeclareGameTypeDecoder declareGameType = new DeclareGameTypeDecoder();
+    private final DeclareSamplesDecoder declareSamples = new DeclareSamplesDecoder();
     private final DescribeInstanceDecoder describeInstance = new DescribeInstanceDecoder();
     private final ChangeCapacityDecoder changeCapacity = new ChangeCapacityDecoder();
     private final ReportDrainDecoder reportDrain = new ReportDrainDecoder();
@@ -140,6 +143,7 @@ final class CommandDispatcher
     private final UserCommands users;
     private final RequestDispatcher requests;
     private final GameCommands games;
+    private final Samples samples;
     private final DescriptionCommands descriptions;
     private final Leaderboards leaderboards;
     private final Matchmaking matchmaking;
@@ -159,6 +163,7 @@ final class CommandDispatcher
         final UserCommands users,
         final RequestDispatcher requests,
         final GameCommands games,
+        final Samples samples,
         final DescriptionCommands descriptions,
         final Leaderboards leaderboards,
         final Mutes mutes,
@@ -181,6 +186,7 @@ final class CommandDispatcher
         this.users = users;
         this.requests = requests;
         this.games = games;
+        this.samples = samples;
         this.descriptions = descriptions;
         this.leaderboards = leaderboards;
         this.mutes = mutes;
@@ -231,6 +237,8 @@ final class CommandDispatcher
                 games.on(from, instanceOver.wrapAndApplyHeader(buffer, offset, header));
             case InstanceEndedDecoder.TEMPLATE_ID ->
                 games.on(from, instanceEnded.wrapAndApplyHeader(buffer, offset, header));
+            case DeclareSamplesDecoder.TEMPLATE_ID ->
+                samples.on(from, declareSamples.wrapAndApplyHeader(buffer, offset, header));
             case DeclareGameTypeDecoder.TEMPLATE_ID ->
                 descriptions.on(from, declareGameType.wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->

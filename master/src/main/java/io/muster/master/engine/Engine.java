@@ -21,6 +21,7 @@ import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.Kicks;
 import io.muster.master.engine.command.NodeCommands;
+import io.muster.master.engine.command.Samples;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Directories;
@@ -150,6 +151,7 @@ public final class Engine
         final RoomCodes codes = new RoomCodes(directories, clock);
         final Kicks kicks = new Kicks(directories, operations, events, clock);
         final UserCommands users = new UserCommands(directories, events, seats, kicks, features, clock);
+        final Samples samples = new Samples(directories, events.outboxes(), seats);
         final GameCommands games = new GameCommands(directories, seats);
         final NodeRoles roles = new NodeRoles(
             new SessionRole(directories.users(), users::detach),
@@ -181,7 +183,7 @@ public final class Engine
         areas = new Areas(directories, events, placement, seatRequests, seats, parties, clock);
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, parties, friends, seatRequests, guilds, areas);
-        final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
+        final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games, samples,
             new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
             new Crashes(directories, clock), friends, feed, stream, world, assets, guilds, standbys, areas);
         links = new LinkReceiver(
@@ -217,7 +219,7 @@ public final class Engine
             presenceChanges,
             feed,
             stream,
-            suspensions, standbys, areas,
+            suspensions, standbys, areas, samples,
             world.bans());
     }
 

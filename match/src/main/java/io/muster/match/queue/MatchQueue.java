@@ -85,7 +85,7 @@ public final class MatchQueue
     {
         final long[] blockedAccounts = readBlocks(offer);
         final Member known = members.get(offer.userId());
-        if (isSameTicket(known, offer))
+        if (isSameTicket(known, offer) && !host.samples.isOff(definition.game))
         {
             guests -= known.isGuest ? 1 : 0;
             renew(known, offer);
@@ -163,6 +163,11 @@ public final class MatchQueue
         member.sessionNodeId = offer.nodeId();
         member.next = null;
         renew(member, offer);
+        if (host.samples.isOff(definition.game))
+        {
+            refuse(member, RefusalCode.QUEUE_UNKNOWN, SampleGames.OFF);
+            return false;
+        }
         if (definition.requiresAccount && offer.accountId() <= 0)
         {
             refuse(member, RefusalCode.ACCOUNT_REQUIRED, Keyword.text(route.queue) + " needs an account");

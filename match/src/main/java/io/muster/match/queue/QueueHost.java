@@ -21,6 +21,7 @@ public final class QueueHost
     public final RatingBook ratings;
     public final StoreRequests store;
     public final AccountRatings accounts;
+    public final SampleGames samples = new SampleGames();
     public final AtomicCounter refused;
     /** The time of the log in this duty cycle. */
     public long nowMs;

@@ -59,6 +59,10 @@ public record QueueInspector(MatchQueue queue)
 
     private String obstacle()
     {
+        if (queue.host.samples.isOff(queue.definition.game))
+        {
+            return SampleGames.OFF;
+        }
         return queue.route.state == QueueState.PAUSED ? "the queue is paused" : queue.proposals.obstacle() ==
             RefusalCode.NONE ? "" : "the master refused the last match with " + queue.proposals.obstacle();
     }

@@ -1,5 +1,6 @@
 package io.muster.replay.instance;
 
+import io.muster.game.GameRandom;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 
@@ -92,6 +93,11 @@ final class FieldDiff
         if (a.getClass().isArray())
         {
             compareArrays(path, a, b);
+        }
+        else if (a instanceof final GameRandom random)
+        {
+            // The other fields are the secret key, and a block of numbers that a restored copy has not computed yet.
+            compare(path + ".state", random.state(), ((GameRandom)b).state());
         }
         else if (a instanceof final DirectBuffer buffer)
         {

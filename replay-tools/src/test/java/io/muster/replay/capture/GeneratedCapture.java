@@ -168,7 +168,7 @@ final class GeneratedCapture implements AutoCloseable
         final GameBegunEncoder begun = new GameBegunEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).step(1).tick(0).gameType("arena").seatsMax((short)8);
         begun.parameterAttributesCount(0);
-        begun.putParameters(buffer, 0, 0);
+        begun.putParameters(buffer, 0, 0).putRandomKey(buffer, 0, 0);
         message(CaptureWay.JOURNAL, instanceId, 0, HEADER + begun.encodedLength());
         final GameJoinedEncoder joined = new GameJoinedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).step(2).tick(0).userId(userId).name(name).putJoinData(buffer, 0, 0)

@@ -28,6 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** A worker of a game node that captures, with a clock that the test advances. */
@@ -61,7 +62,7 @@ final class CapturingGameHost implements AutoCloseable
         worker = new WorkerAgent(0, () -> nowNs, channel, List.of(type), new InstanceHost(
             LIMITS, channel.commands(), channel.toPlayers(), new Journal(capture.createRing(),
                 TimeUnit.SECONDS.toNanos(2)),
-            new InstanceCounters(counters), (thrown) -> {}), Runnable::run, counters);
+            new InstanceCounters(counters), (thrown) -> {}), Runnable::run, new Random(1), counters);
     }
 
     void start(final long instanceId)

@@ -24,6 +24,7 @@ import org.agrona.DirectBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 
 /** A game node: the real {@link GameAgent}, {@link WorkerAgent}s and spool on simulated ports and a simulated disk. */
@@ -83,7 +84,8 @@ public final class SimulatedGameNode extends SimulatedNode
         }
         host = new GameHost(settings, types, schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
-                new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new GameFailureReports()));
+                new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new Random(nodeId() + epochMs()),
+                new GameFailureReports()));
     }
 
     @Override

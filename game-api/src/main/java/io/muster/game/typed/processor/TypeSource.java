@@ -153,6 +153,7 @@ final class TypeSource
         add.accept("int ticksPerSecond", rules.ticksPerSecond());
         add.accept("boolean usesStore", rules.usesStore() + " || !collections().isEmpty()");
         add.accept("boolean requiresAccount", rules.requiresAccount());
+        add.accept("boolean playersMayCreate", rules.playersMayCreate());
         add.accept("boolean wantsStandby", rules.wantsStandby());
         for (final ExecutableElement method : ElementFilter.methodsIn(game.getEnclosedElements()))
         {

@@ -21,6 +21,7 @@ public final class Directories
     private final GameTypeDirectory gameTypes;
     private final AttributeDirectory attributes;
     private final ClusterSettings settings;
+    private final SampleDirectory samples;
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final UserDirectory users;
@@ -39,6 +40,7 @@ public final class Directories
         gameTypes = new GameTypeDirectory(tables);
         attributes = new AttributeDirectory(tables);
         settings = new ClusterSettings(tables, initial, supported);
+        samples = new SampleDirectory(tables, settings);
         nodes = new NodeDirectory(tables, initial.outboxBytesMax());
         instances = new InstanceDirectory(tables, nodes);
         users = new UserDirectory(tables, nodes);
@@ -63,6 +65,12 @@ public final class Directories
     public GameTypeDirectory gameTypes()
     {
         return gameTypes;
+    }
+
+    /** Returns the game types that are samples. */
+    public SampleDirectory samples()
+    {
+        return samples;
     }
 
     /** Returns the attributes and tags of game types. */

@@ -3,6 +3,7 @@ package io.muster.master.engine.leaderboard;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.LeaderboardRecordDecoder;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.master.engine.directory.SampleDirectory;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -53,9 +54,11 @@ final class BoardDirectory
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final Table table;
     private final UniqueIndex byName;
+    private final SampleDirectory samples;
 
-    BoardDirectory(final Tables tables)
+    BoardDirectory(final Tables tables, final SampleDirectory samples)
     {
+        this.samples = samples;
         table = tables.add(BOARDS);
         slab = table.slab();
         byName = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, NAME);
@@ -65,6 +68,12 @@ final class BoardDirectory
     int byName(final long name)
     {
         return byName.find(name);
+    }
+
+    /** True for the leaderboard of a sample that is off, unless an operator has defined it. Its scores are kept. */
+    boolean isHidden(final int board)
+    {
+        return slab.get(board, IS_DECLARED) != 0 && samples.isBoardOff(slab.get(board, NAME));
     }
 
     /** Adds a leaderboard without texts and without a season. */

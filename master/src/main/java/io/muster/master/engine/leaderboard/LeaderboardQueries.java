@@ -71,7 +71,7 @@ public final class LeaderboardQueries
     {
         final boolean isOfAll = query.board() == Keyword.NONE;
         int board = isOfAll ? boardAfter(query.afterId()) : boards.byName(query.board());
-        if (!isOfAll && board == Slab.NONE)
+        if (!isOfAll && (board == Slab.NONE || boards.isHidden(board)))
         {
             return RefusalCode.LEADERBOARD_UNKNOWN;
         }
@@ -94,7 +94,8 @@ public final class LeaderboardQueries
         for (int board = slab.next(0); board != Slab.NONE; board = slab.next(board + 1))
         {
             final long id = slab.get(board, BoardDirectory.ID);
-            next = id > afterId && (next == Slab.NONE || id < slab.get(next, BoardDirectory.ID)) ? board : next;
+            next = id > afterId && (next == Slab.NONE || id < slab.get(next, BoardDirectory.ID)) &&
+                !boards.isHidden(board) ? board : next;
         }
         recordsRead += slab.count();
         return next;
@@ -126,7 +127,7 @@ public final class LeaderboardQueries
     public RefusalCode run(final FindScoresDecoder query, final long position, final MutableDirectBuffer result)
     {
         final int board = boards.byName(query.board());
-        if (board == Slab.NONE)
+        if (board == Slab.NONE || query.season() == 0 && boards.isHidden(board))
         {
             return RefusalCode.LEADERBOARD_UNKNOWN;
         }

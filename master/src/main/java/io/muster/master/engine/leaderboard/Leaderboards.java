@@ -64,7 +64,7 @@ public final class Leaderboards implements Feature
         final LongPredicate isDeleted,
         final Bans bans)
     {
-        boards = new BoardDirectory(directories.tables());
+        boards = new BoardDirectory(directories.tables(), directories.samples());
         seasons = new SeasonDirectory(directories.tables(), boards);
         scores = new ScoreDirectory(directories.tables(), seasons);
         keys = new AppliedKeys(directories.tables());

@@ -7,6 +7,7 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.SampleDirectory;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.slab.Slab;
@@ -20,6 +21,7 @@ public final class Placement
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final GameTypeDirectory gameTypes;
+    private final SampleDirectory samples;
     private final OperationDirectory operations;
     private final SortedCursor byLoad = new SortedCursor();
     private long region;
@@ -33,6 +35,7 @@ public final class Placement
         nodes = directories.nodes();
         instances = directories.instances();
         gameTypes = directories.gameTypes();
+        samples = directories.samples();
     }
 
     /**
@@ -55,6 +58,10 @@ public final class Placement
 
     private RefusalCode findIn(final long regionHash, final long typeHead, final long typeTail, final int seatsAsked)
     {
+        if (samples.isOff(typeHead, typeTail))
+        {
+            return RefusalCode.GAME_TYPE_UNKNOWN;
+        }
         region = regionHash;
         final long rollBeganMs = operations.rollBeganMs();
         final boolean isFound =

@@ -42,6 +42,8 @@ public final class RoomCodes implements Feature
         GUESSES.number("until-ms", GuessRecordDecoder.untilMsEncodingOffset(), Long.BYTES);
 
     private final StringBuilder text = new StringBuilder(RoomLimits.CODE_LENGTH);
+    private final SipHash keyed = new SipHash();
+    private final FeatureLevel level;
     private final UserDirectory users;
     private final RoomDirectory rooms;
     private final Table guesses;
@@ -51,6 +53,7 @@ public final class RoomCodes implements Feature
     /** @param directories receives the table of guesses. */
     public RoomCodes(final Directories directories, final LogClock clock)
     {
+        level = directories.settings().level();
         users = directories.users();
         rooms = directories.rooms();
         guesses = directories.tables().add(GUESSES);
@@ -67,16 +70,21 @@ public final class RoomCodes implements Feature
     /**
      * Returns a code that is not taken. Replicas have no random numbers of their own. So the code derives from the
      * random number that a session node drew for the keys of the creator, which no other player knows.
+     * <p>
+     * The hash of the levels below 6 can be inverted. A few codes then give that number, and with it the creator's next
+     * codes, such as the code that a party gets after a kick.
      *
      * @param salt differs between the codes that one user draws at the same time.
      */
     public long draw(final int creator, final long salt, final LongPredicate isTaken)
     {
-        long random = Hash64.of(users.table().slab().get(creator, UserFields.KEY_GENERATION), clock.timestampMs());
+        final long secret = users.table().slab().get(creator, UserFields.KEY_GENERATION);
+        long random = level.hasFairPlay() ? clock.timestampMs() : Hash64.of(secret, clock.timestampMs());
         long code;
         do
         {
-            random = Hash64.of(random, salt);
+            random = level.hasFairPlay() ?
+                keyed.of(secret, users.clientId(creator), random, salt) : Hash64.of(random, salt);
             code = codeOf(random >>> 1);
         }
         while (isTaken.test(code));

@@ -189,7 +189,7 @@ public final class SeatRequests
         return instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
     }
 
-    /** Returns a pseudorandom seed that is equal on all replicas. */
+    /** Returns a pseudorandom seed that is equal on all replicas. Game nodes use it only below level 6. */
     private static long seedOf(final long instanceId, final long timestampMs)
     {
         final long mixed = (instanceId * 0x9E37_79B9_7F4A_7C15L ^ timestampMs) * 0xBF58_476D_1CE4_E5B9L;
