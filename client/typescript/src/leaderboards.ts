@@ -9,7 +9,7 @@ export interface ScoreOptions {
     /** By default TOP. */
     view?: LeaderboardView;
 
-    /** By default the season that runs. A closed one has only the view TOP. */
+    /** By default the season that runs. A closed season has all views too. */
     season?: number;
 
     /** 1 to 100; by default 20. */

@@ -231,6 +231,7 @@
             <validValue name="RECLAIM_MS" sinceVersion="5" description="master.reclaim, in milliseconds">20</validValue>
             <validValue name="STANDBYS_MAX" sinceVersion="5" description="Instances that have a standby or a move">21</validValue>
             <validValue name="STRICT" sinceVersion="6" description="master.strict: 1 for on, 0 for off">22</validValue>
+            <validValue name="FEED_MAX" sinceVersion="6" description="master.feedMax">23</validValue>
         </enum>
         <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
             <validValue name="PROMOTE" description="A named master becomes the leader">1</validValue>
@@ -796,6 +797,7 @@
             <validValue name="FRIEND_BLOCKED" description="The player has blocked this account; unblock it first">275</validValue>
             <validValue name="BLOCKS_FULL" description="The limit of blocks is reached">276</validValue>
             <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277</validValue>
+            <validValue name="BLOCKS_UNKNOWN" sinceVersion="6" description="The blocks of a player cannot be checked now; retry later">460</validValue>
             <validValue name="CHAT_NOT_MEMBER" description="The player is not in the guild, party or instance of this channel">290</validValue>
             <validValue name="CHAT_READ_ONLY" description="The player may read this channel, but not change it">291</validValue>
             <validValue name="CHAT_CHANNELS_TOO_MANY" description="The limit of joined channels is reached">292</validValue>
@@ -1685,7 +1687,7 @@
         <field name="state" id="18" type="UserState"/>
         <field name="seat" id="19" type="uint8"/>
         <field name="replyKind" id="20" type="ReplyKind"/>
-        <field name="replySeat" id="21" type="uint8" description="1 if the player has ever sent an EventAck. Versions 0 and 1: the granted seat"/>
+        <field name="replySeat" id="21" type="uint8" description="Bit 0: the player has ever sent an EventAck. Bit 1, from version 6 on: the master lacks blocks of the user. Versions 0 and 1: the granted seat"/>
         <field name="replySeatsMax" id="22" type="uint8" description="The number of seats of the instance"/>
         <field name="factReason" id="23" type="SeatReason" description="1 if the user has messages in its mailbox. Versions 0 and 1: the reason for which the seat was lost, or 0"/>
         <field name="replyRequestSeq" id="24" type="int64" sinceVersion="2" description="The request to which the stored reply belongs"/>
@@ -2439,6 +2441,7 @@
         <field name="userId" id="1" type="int64"/>
         <field name="afterId" id="2" type="int64" description="The range begins above this id"/>
         <field name="lastId" id="3" type="int64" description="The end of the range"/>
+        <field name="total" id="6" type="int32" sinceVersion="6" description="The number of all blocks of the user; -1 if the store has not sent them"/>
         <group name="blocked" id="4" dimensionType="idGroup" description="In ascending order">
             <field name="accountId" id="5" type="int64"/>
         </group>
@@ -2468,6 +2471,13 @@
             <field name="gameType" id="11" type="GameType" description="The game in which the account has a seat, or zeros"/>
             <field name="state" id="12" type="PresenceState"/>
         </group>
+    </sbe:message>
+    <sbe:message name="BlocksWanted" id="916" semanticType="master>session" sinceVersion="6" description="The table of blocks had no room for a block of a user. The session node sends the blocks again later">
+        <field name="userId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="MissingBlocksRecord" id="917" semanticType="master>master" sinceVersion="6" description="The blocks of an online account that have found no room">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="filter" id="2" type="int64" description="A Bloom filter of the blocked accounts"/>
     </sbe:message>
     <sbe:message name="BlockRecord" id="593" semanticType="master>master" sinceVersion="5" description="A block of an account that is online. The store has the original">
         <field name="recordId" id="1" type="int64"/>
@@ -2528,6 +2538,50 @@
         <field name="endsMs" id="2" type="int64"/>
         <field name="revision" id="3" type="int32" description="From SeasonUnscheduled"/>
     </sbe:message>
+    <sbe:message name="ScoreParked" id="911" semanticType="master>world" sinceVersion="6" description="An entry of the feed: a score or an entry for which the table of scores has no room">
+        <field name="owner" id="1" type="int64" description="The season in the store"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="value" id="3" type="int64"/>
+        <field name="sequence" id="4" type="int64" description="The place of the score among the changes of its season"/>
+        <field name="timeMs" id="5" type="int64"/>
+        <field name="instanceId" id="6" type="int64"/>
+        <field name="subValue" id="7" type="int32"/>
+        <field name="tick" id="8" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ParkedScoresStruck" id="912" semanticType="master>world" sinceVersion="6" description="An entry of the feed: parked scores of an account do not count">
+        <field name="owner" id="1" type="int64" description="The season in the store"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="sequence" id="3" type="int64" description="The scores up to this sequence never count. 0 if the account is banned or unbanned instead"/>
+        <field name="isBanned" id="4" type="BooleanType" description="With the sequence 0: the account has no rank if the season ends now"/>
+    </sbe:message>
+    <sbe:message name="ParkedScoresWanted" id="913" semanticType="master>world" sinceVersion="6" description="The table of scores has room for parked scores. Repeated until all are restored">
+        <field name="seasonId" id="1" type="int64"/>
+        <field name="owner" id="2" type="int64" description="The season in the store"/>
+        <field name="restored" id="3" type="int64" description="The number of the last parked score that is restored"/>
+        <field name="revision" id="4" type="int64" description="Rises with each ScoreParked and ParkedScoresStruck of the season"/>
+    </sbe:message>
+    <sbe:message name="RestoreScore" id="914" semanticType="world>master" sinceVersion="6" description="Applies the next parked score of a season. The accountId is 0 for a score that does not count">
+        <field name="seasonId" id="1" type="int64"/>
+        <field name="revision" id="2" type="int64" description="As in ParkedScoresWanted"/>
+        <field name="number" id="3" type="int64" description="Of the score in the store, from 1"/>
+        <field name="lastNumber" id="4" type="int64" description="Of the last score in the store"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="value" id="6" type="int64"/>
+        <field name="sequence" id="7" type="int64" description="The place of the score among the changes of its season"/>
+        <field name="timeMs" id="8" type="int64"/>
+        <field name="instanceId" id="9" type="int64"/>
+        <field name="subValue" id="10" type="int32"/>
+        <field name="tick" id="11" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ScoreRefusalNoted" id="915" semanticType="master>world" sinceVersion="6" description="An entry of the feed: a score of a game that can never count">
+        <field name="board" id="1" type="Keyword"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="value" id="3" type="int64"/>
+        <field name="instanceId" id="4" type="int64"/>
+        <field name="tick" id="5" type="int64"/>
+        <field name="subValue" id="6" type="int32"/>
+        <field name="code" id="7" type="RefusalCode"/>
+    </sbe:message>
     <sbe:message name="SeasonClosed" id="656" semanticType="master>world" sinceVersion="5" description="The entries of a season are final. Repeated until ReleaseSeason arrives">
         <field name="recordId" id="1" type="int64"/>
         <field name="archiveId" id="2" type="int64"/>
@@ -2536,6 +2590,8 @@
         <field name="endsMs" id="5" type="int64"/>
         <field name="season" id="6" type="int32"/>
         <field name="total" id="7" type="int32" description="The number of entries"/>
+        <field name="parked" id="9" type="int64" sinceVersion="6" description="The number of the last parked score"/>
+        <field name="restored" id="10" type="int64" sinceVersion="6" description="The parked scores up to this number are part of the entries"/>
         <data name="rewards" id="8" type="rewardsString" description="As they were when the season closed"/>
     </sbe:message>
     <sbe:message name="ReleaseSeason" id="657" semanticType="world>master" sinceVersion="5" description="The store has a closed season, and its rewards are granted. The master removes the entries">
@@ -2564,6 +2620,7 @@
             <field name="scoreOperator" id="12" type="ScoreOperator"/>
             <field name="order" id="13" type="ScoreOrder"/>
             <field name="subOrder" id="14" type="ScoreOrder"/>
+            <field name="parked" id="18" type="int64" sinceVersion="6" description="Scores of the season that wait in the store"/>
             <data name="schedule" id="15" type="scheduleString"/>
             <data name="zone" id="16" type="zoneString"/>
             <data name="rewards" id="17" type="rewardsString"/>
@@ -2624,7 +2681,7 @@
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="board" id="3" type="Keyword"/>
-        <field name="season" id="4" type="int32" description="0 for the one that runs. A closed season has only the view TOP"/>
+        <field name="season" id="4" type="int32" description="0 for the one that runs"/>
         <field name="entriesMax" id="5" type="uint8" description="1 to 100"/>
         <field name="view" id="6" type="LeaderboardView"/>
         <data name="cursor" id="7" type="cursorString" description="The next of the previous page, or empty"/>
@@ -2684,6 +2741,10 @@
         <field name="order" id="11" type="ScoreOrder"/>
         <field name="subOrder" id="12" type="ScoreOrder"/>
         <field name="rewards" id="13" type="RewardsText" offset="72" description="Set when the season closes"/>
+        <field name="parked" id="14" type="int64" sinceVersion="6" description="As in SeasonClosed"/>
+        <field name="restored" id="15" type="int64" sinceVersion="6" description="As in SeasonClosed"/>
+        <field name="parkedRevision" id="16" type="int64" sinceVersion="6" description="As in ParkedScoresWanted"/>
+        <field name="restoreMs" id="17" type="int64" sinceVersion="6" description="The earliest time of the next ParkedScoresWanted"/>
     </sbe:message>
     <sbe:message name="ScoreRecord" id="682" semanticType="master>master" sinceVersion="5" description="The entry of an account in a season">
         <field name="entryId" id="1" type="int64" description="The ranking and the account"/>
@@ -2704,10 +2765,15 @@
     <sbe:message name="FeedAppended" id="690" semanticType="master>world" sinceVersion="5" description="An entry of the feed, for its reader. A new reader gets all entries that are not acknowledged">
         <field name="number" id="1" type="int64" description="Rises with each entry, with gaps"/>
         <field name="timeMs" id="2" type="int64" description="The epoch time of the log at which the entry was appended"/>
+        <field name="recordId" id="4" type="int64" sinceVersion="6" description="For AcknowledgeFeedEntry"/>
         <data name="message" id="3" type="feedMessage"/>
     </sbe:message>
     <sbe:message name="AcknowledgeFeed" id="691" semanticType="world>master" sinceVersion="5" description="Removes the entries that have had their effect">
         <field name="number" id="1" type="int64" description="The last of these entries"/>
+    </sbe:message>
+    <sbe:message name="AcknowledgeFeedEntry" id="910" semanticType="world>master" sinceVersion="6" description="Removes one entry that has had its effect, while an earlier entry waits">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
     </sbe:message>
     <sbe:message name="FeedRecord" id="692" semanticType="master>master" sinceVersion="5" description="A part of an entry of the feed">
         <field name="recordId" id="1" type="int64"/>
@@ -2715,6 +2781,8 @@
         <field name="timeMs" id="3" type="int64"/>
         <field name="messageBytes" id="4" type="int64" description="The length of the whole message"/>
         <field name="part" id="5" type="MessagePart"/>
+        <field name="owner" id="6" type="int64" sinceVersion="6" description="The guild or the season in the store that the entry changes, or 0"/>
+        <field name="isListed" id="7" type="uint8" sinceVersion="6" description="Always 1. The group of this field has all records in their order"/>
     </sbe:message>
     <sbe:message name="FeedReaderRecord" id="693" semanticType="master>master" sinceVersion="5" description="The world node that reads the feed. There is at most one such record">
         <field name="recordId" id="1" type="int64"/>

@@ -888,7 +888,7 @@ paths:
           schema: {type: string, maxLength: 64}
         - name: around
           in: query
-          description: The id of an account, for its entry and its neighbours in the season that runs.
+          description: The id of an account, for its entry and its neighbours. A cursor continues behind them.
           schema: {type: string, pattern: "^[1-9][0-9]{0,17}$"}
       responses:
         "200": {$ref: "#/components/responses/Record"}
@@ -1410,6 +1410,20 @@ paths:
       operationId: auditLedger
       summary: Compares every balance with the ledger. It reads the whole ledger.
       x-role: operator
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store/owed:
+    get:
+      operationId: listOwedGrants
+      summary: At most 100 rewards and guild assets that their accounts cannot take yet, the oldest first.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/limit"}
+        - name: after
+          in: query
+          description: The value `next` of the previous page.
+          schema: {type: string, pattern: "^[0-9]{1,18}$"}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}

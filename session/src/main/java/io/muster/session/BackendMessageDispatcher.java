@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.BalancesReportedDecoder;
+import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.ChatAppendedDecoder;
 import io.muster.codecs.ChatLastDecoder;
 import io.muster.codecs.FriendsChangedDecoder;
@@ -91,6 +92,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final StoredTicketDecoder storedTicket = new StoredTicketDecoder();
     private final TicketChangedDecoder ticketChanged = new TicketChangedDecoder();
     private final TicketUpdateDecoder ticketUpdate = new TicketUpdateDecoder();
+    private final BlocksWantedDecoder blocksWanted = new BlocksWantedDecoder();
     private final FriendsChangedDecoder friendsChanged = new FriendsChangedDecoder();
     private final FriendsLoadedDecoder friendsLoaded = new FriendsLoadedDecoder();
     private final PresencesFoundDecoder presencesFound = new PresencesFoundDecoder();
@@ -119,6 +121,7 @@ final class BackendMessageDispatcher implements BackendListener
     public void onRules(final ClusterRules rules)
     {
         features.world.onRules(rules);
+        features.friends.onRules(rules);
     }
 
     @Override
@@ -157,6 +160,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
             case SeatsMovedDecoder.TEMPLATE_ID ->
                 features.seats.on(seatsMoved.wrapAndApplyHeader(buffer, offset, header));
+            case BlocksWantedDecoder.TEMPLATE_ID ->
+                features.friends.on(blocksWanted.wrapAndApplyHeader(buffer, offset, header));
             case FriendsChangedDecoder.TEMPLATE_ID ->
                 features.friends.on(friendsChanged.wrapAndApplyHeader(buffer, offset, header));
             case QueueChangedDecoder.TEMPLATE_ID ->

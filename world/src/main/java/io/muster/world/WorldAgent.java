@@ -104,6 +104,7 @@ public final class WorldAgent implements Agent, LinkListener
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
+        counters.debts.setRelease(isShipper ? features.debts().poll(nowNs) : 0);
         return offerStore() + features.poll(nowNs) + outbox.flush(backend) +
             outbox.queries().flush(backend, nodeId, nowNs) + backend.poll(nowNs, packets);
     }

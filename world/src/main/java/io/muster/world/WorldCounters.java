@@ -11,6 +11,7 @@ final class WorldCounters
     final AtomicCounter slots;
     final AtomicCounter slotEpoch;
     final AtomicCounter malformed;
+    final AtomicCounter debts;
 
     WorldCounters(final Counters counters)
     {
@@ -18,6 +19,7 @@ final class WorldCounters
         draining = counters.counter("draining", "1 while the node gives up its slots");
         slots = counters.counter("slots", "slots that this node serves");
         slotEpoch = counters.counter("slot_epoch", "the epoch of the slot table");
+        debts = counters.counter("grants_owed", "parked grants that their accounts cannot take yet");
         malformed = counters.counter("packets_malformed_total", "messages that were malformed or unknown");
     }
 }

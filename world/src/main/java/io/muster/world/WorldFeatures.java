@@ -32,6 +32,8 @@ import io.muster.codecs.LossNotedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MutesAppliedDecoder;
 import io.muster.codecs.NodeEndNotedDecoder;
+import io.muster.codecs.ParkedScoresStruckDecoder;
+import io.muster.codecs.ParkedScoresWantedDecoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.PostChatDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
@@ -46,6 +48,8 @@ import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportMessageDecoder;
 import io.muster.codecs.ResultNotedDecoder;
+import io.muster.codecs.ScoreParkedDecoder;
+import io.muster.codecs.ScoreRefusalNotedDecoder;
 import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonUnscheduledDecoder;
 import io.muster.codecs.StoreChatMarkDecoder;
@@ -56,17 +60,20 @@ import io.muster.codecs.WriteGuildDocumentDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.world.Owners;
 import io.muster.world.account.AccountMessages;
 import io.muster.world.asset.Assets;
 import io.muster.world.asset.LedgerReads;
 import io.muster.world.asset.ReportingStore;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatPackets;
+import io.muster.world.debt.Debts;
 import io.muster.world.document.DeclaredCollections;
 import io.muster.world.document.NodeRequests;
 import io.muster.world.document.PlayerReads;
 import io.muster.world.document.PlayerWrites;
 import io.muster.world.feed.FeedEntry;
+import io.muster.world.feed.FeedLane;
 import io.muster.world.feed.FeedReader;
 import io.muster.world.friend.FriendCalls;
 import io.muster.world.friend.FriendLists;
@@ -74,6 +81,8 @@ import io.muster.world.guild.GuildCalls;
 import io.muster.world.guild.GuildFeed;
 import io.muster.world.guild.GuildOperations;
 import io.muster.world.leaderboard.Leaderboards;
+import io.muster.world.leaderboard.ParkedScores;
+import io.muster.world.leaderboard.RefusedScores;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.moderation.MuteCommands;
@@ -109,6 +118,8 @@ public final class WorldFeatures
     private final MasterEvents masterEvents;
     private final GameEvents gameEvents;
     private final FeedReader feed;
+    private final Debts debts;
+    private final RefusedScores refusedScores;
     private final Leaderboards leaderboards;
     private final Chat chat;
     private final ChatPackets chatPackets;
@@ -150,8 +161,10 @@ public final class WorldFeatures
         this.events = events;
         masterEvents = new MasterEvents(events);
         gameEvents = new GameEvents(events, outbox);
-        feed = new FeedReader(this::onFeed, events::stored, outbox, warnings);
-        leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), warnings);
+        feed = new FeedReader(this::laneOf, this::onFeed, events::stored, outbox, warnings);
+        debts = new Debts(store, warnings);
+        refusedScores = new RefusedScores(events, warnings);
+        leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), debts);
         chat = new Chat(store, outbox);
         chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles());
         mutes = new MuteCommands(outbox, events);
@@ -163,7 +176,7 @@ public final class WorldFeatures
         assets = new Assets(outbox);
         guildCalls = new GuildCalls(store, outbox, playerReads);
         guildOperations = new GuildOperations(store, outbox);
-        guildFeed = new GuildFeed(store, outbox, warnings);
+        guildFeed = new GuildFeed(store, outbox, debts, warnings);
         playerWrites = new PlayerWrites(store, outbox, collections);
         friends = new FriendCalls(store, accounts.profiles(), outbox);
         profiles = new ProfileCalls(accounts.profiles(), outbox);
@@ -210,6 +223,28 @@ public final class WorldFeatures
         return leaderboards;
     }
 
+    public Debts debts()
+    {
+        return debts;
+    }
+
+    private FeedLane laneOf(final FeedEntry entry)
+    {
+        final DirectBuffer message = entry.message();
+        return switch (FrameSchema.templateId(message, 0))
+        {
+            case GuildChangedDecoder.TEMPLATE_ID ->
+                GuildFeed.laneOf(new GuildChangedDecoder().wrapAndApplyHeader(message, 0, header));
+            case ScoreParkedDecoder.TEMPLATE_ID ->
+                ParkedScores.laneOf(new ScoreParkedDecoder().wrapAndApplyHeader(message, 0, header));
+            case ParkedScoresStruckDecoder.TEMPLATE_ID ->
+                FeedLane.of(new ParkedScoresStruckDecoder().wrapAndApplyHeader(message, 0, header).owner());
+            case LeaderboardDeletedDecoder.TEMPLATE_ID -> FeedLane.of(
+                Owners.ofBoard(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header).archiveId(), 0));
+            default -> FeedLane.EVENTS;
+        };
+    }
+
     /** Applies an entry of the master's feed. {@link FeedReader} describes the future. */
     private CompletableFuture<?> onFeed(final FeedEntry entry)
     {
@@ -225,6 +260,12 @@ public final class WorldFeatures
             case LossNotedDecoder.TEMPLATE_ID ->
                 masterEvents.on(entry, new LossNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case GuildChangedDecoder.TEMPLATE_ID -> guildFeed.apply(entry);
+            case ScoreParkedDecoder.TEMPLATE_ID -> leaderboards.seasons().parked()
+                .on(entry, new ScoreParkedDecoder().wrapAndApplyHeader(message, 0, header));
+            case ParkedScoresStruckDecoder.TEMPLATE_ID -> leaderboards.seasons().parked()
+                .on(entry, new ParkedScoresStruckDecoder().wrapAndApplyHeader(message, 0, header));
+            case ScoreRefusalNotedDecoder.TEMPLATE_ID ->
+                refusedScores.on(entry, new ScoreRefusalNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case LeaderboardDeletedDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header));
             case AccountMuteChangedDecoder.TEMPLATE_ID ->
@@ -259,6 +300,8 @@ public final class WorldFeatures
                 leaderboards.changes().on(new LeaderboardChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeasonUnscheduledDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new SeasonUnscheduledDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ParkedScoresWantedDecoder.TEMPLATE_ID -> leaderboards.seasons().parked()
+                .on(new ParkedScoresWantedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeasonClosedDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new SeasonClosedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MutesAppliedDecoder.TEMPLATE_ID ->

@@ -31,6 +31,7 @@ import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.AssetPages;
 import io.muster.world.operator.ChatPages;
+import io.muster.world.operator.DebtPages;
 import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
@@ -126,6 +127,7 @@ public final class WorldNode implements Node
         new ChatPages(features.chat(), events).addTo(commands);
         new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
+        new DebtPages(features.debts()).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
             .metrics(stream::writeTo)

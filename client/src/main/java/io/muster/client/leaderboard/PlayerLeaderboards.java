@@ -19,7 +19,7 @@ public interface PlayerLeaderboards
     /**
      * Reads any page.
      *
-     * @param season 0 for the one that runs. A closed season has only the view TOP.
+     * @param season 0 for the one that runs.
      * @param cursor {@link LeaderboardPage#next} of the previous page, or empty.
      */
     CompletableFuture<LeaderboardPage> read(
@@ -34,7 +34,13 @@ public interface PlayerLeaderboards
     /** Returns the player's entry between its neighbours, or no entries if the player has none. */
     default CompletableFuture<LeaderboardPage> aroundMe(final String board, final int entriesMax)
     {
-        return read(board, 0, LeaderboardView.AROUND, "", entriesMax);
+        return aroundMe(board, 0, entriesMax);
+    }
+
+    /** Returns the player's entry between its neighbours in a season, which may be closed. */
+    default CompletableFuture<LeaderboardPage> aroundMe(final String board, final int season, final int entriesMax)
+    {
+        return read(board, season, LeaderboardView.AROUND, "", entriesMax);
     }
 
     /** Returns the best entries of the player and its friends. */
@@ -52,6 +58,12 @@ public interface PlayerLeaderboards
     /** Returns the player's entry, if it has one. */
     default CompletableFuture<Optional<LeaderboardEntry>> own(final String board)
     {
-        return aroundMe(board, 1).thenApply((page) -> page.entries().stream().findFirst());
+        return own(board, 0);
+    }
+
+    /** Returns the player's entry in a season, which may be closed. */
+    default CompletableFuture<Optional<LeaderboardEntry>> own(final String board, final int season)
+    {
+        return aroundMe(board, season, 1).thenApply((page) -> page.entries().stream().findFirst());
     }
 }

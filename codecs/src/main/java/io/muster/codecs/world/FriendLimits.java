@@ -9,6 +9,8 @@ public final class FriendLimits
     public static final int REQUESTS_MAX = 100;
     /** Blocked accounts. A further block is refused with BLOCKS_FULL. */
     public static final int BLOCKS_MAX = 1_000;
+    /** The number of blocks in a {@code MirrorBlocks} while the store is away. */
+    public static final int BLOCKS_NOT_LOADED = -1;
 
     private FriendLimits()
     {

@@ -77,7 +77,7 @@ public final class LeaderboardCommand implements MusterCommand
         {
             options.print(options.call(WorldCall.LEADERBOARD_LIST, Cluster.arguments()), (page, out) ->
                 WorldText.table(out, page.path("items"),
-                    "name operator order season entries=total ends=@endsMs schedule zone rewards"));
+                    "name operator order season entries=total ends=@endsMs schedule zone rewards parked"));
             return 0;
         }
     }

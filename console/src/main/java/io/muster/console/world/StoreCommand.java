@@ -15,7 +15,8 @@ import picocli.CommandLine.Spec;
             " the store has it. See docs/store-operations.md."
     },
     subcommands = {
-        StoreStatusCommand.class, ParkedCommand.class, RetryCommand.class, SkipCommand.class, AddShardCommand.class
+        StoreStatusCommand.class, ParkedCommand.class, RetryCommand.class, SkipCommand.class, AddShardCommand.class,
+        OwedCommand.class
     },
     exitCodeList = {
         "0:done",

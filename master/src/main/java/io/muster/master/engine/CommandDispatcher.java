@@ -1,6 +1,7 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.AcknowledgeFeedDecoder;
+import io.muster.codecs.AcknowledgeFeedEntryDecoder;
 import io.muster.codecs.ChangeCapacityDecoder;
 import io.muster.codecs.ChangeLeaderboardDecoder;
 import io.muster.codecs.ChangeQueueDecoder;
@@ -43,6 +44,7 @@ import io.muster.codecs.ReportScoreDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.RestateBanDecoder;
+import io.muster.codecs.RestoreScoreDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
@@ -120,6 +122,7 @@ final class CommandDispatcher
     private final ChangeLeaderboardDecoder changeLeaderboard = new ChangeLeaderboardDecoder();
     private final ScheduleSeasonDecoder scheduleSeason = new ScheduleSeasonDecoder();
     private final ReleaseSeasonDecoder releaseSeason = new ReleaseSeasonDecoder();
+    private final RestoreScoreDecoder restoreScore = new RestoreScoreDecoder();
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
     private final RestateBanDecoder restateBan = new RestateBanDecoder();
@@ -129,6 +132,7 @@ final class CommandDispatcher
     private final UnmuteAccountDecoder unmuteAccount = new UnmuteAccountDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
     private final AcknowledgeFeedDecoder acknowledgeFeed = new AcknowledgeFeedDecoder();
+    private final AcknowledgeFeedEntryDecoder acknowledgeFeedEntry = new AcknowledgeFeedEntryDecoder();
     private final ReportCrashDecoder reportCrash = new ReportCrashDecoder();
     private final ReportTraceLineDecoder reportTraceLine = new ReportTraceLineDecoder();
     private final MirrorBlocksDecoder mirrorBlocks = new MirrorBlocksDecoder();
@@ -277,6 +281,8 @@ final class CommandDispatcher
                 leaderboards.on(from, changeLeaderboard.wrapAndApplyHeader(buffer, offset, header));
             case ScheduleSeasonDecoder.TEMPLATE_ID ->
                 leaderboards.on(scheduleSeason.wrapAndApplyHeader(buffer, offset, header));
+            case RestoreScoreDecoder.TEMPLATE_ID ->
+                leaderboards.on(restoreScore.wrapAndApplyHeader(buffer, offset, header));
             case ReleaseSeasonDecoder.TEMPLATE_ID ->
                 leaderboards.on(releaseSeason.wrapAndApplyHeader(buffer, offset, header));
             case OfferStoreDecoder.TEMPLATE_ID -> on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
@@ -288,6 +294,8 @@ final class CommandDispatcher
                 assets.on(reportBalances.wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
+            case AcknowledgeFeedEntryDecoder.TEMPLATE_ID ->
+                feed.on(acknowledgeFeedEntry.wrapAndApplyHeader(buffer, offset, header));
             case AcknowledgeFeedDecoder.TEMPLATE_ID ->
                 feed.on(acknowledgeFeed.wrapAndApplyHeader(buffer, offset, header));
             case RestateBanDecoder.TEMPLATE_ID -> world.on(restateBan.wrapAndApplyHeader(buffer, offset, header));

@@ -140,9 +140,9 @@ public final class Engine
         final Presences presences = new Presences(directories, events, features);
         final PresenceChanges presenceChanges = new PresenceChanges(directories, events);
         final Friends friends = new Friends(directories, events, blocks, presences);
-        final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
         final Feed feed = new Feed(directories, store, events, clock);
+        final Placement placement = new Placement(directories, operations, feed::hasRoomForResults);
         final StreamEvents stream = new StreamEvents(directories, events.outboxes(), feed);
         final Mutes mutes = new Mutes(directories, events, feed, clock);
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);

@@ -60,6 +60,8 @@ public final class EngineSettingsParser
             "master.mutesMax", base.mutesMax(), 1, 1 << 22, "mutes of all accounts");
         values[ClusterSetting.STANDBYS_MAX.value()] = settings.count(
             "master.standbysMax", base.standbysMax(), 1, 1 << 26, "instances that have a standby or a move");
+        values[ClusterSetting.FEED_MAX.value()] = settings.count(
+            "master.feedMax", base.feedMax(), 1_024, 1 << 20, "records of 64 bytes that wait for the store");
         values[ClusterSetting.STRICT.value()] = settings.flag(
             "master.strict", base.isStrict(), "the safe rules for accounts, assets and sample games") ? 1 : 0;
         return EngineSettings.of(values)

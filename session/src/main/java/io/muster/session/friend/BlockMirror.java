@@ -2,6 +2,7 @@ package io.muster.session.friend;
 
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.MirrorBlocksEncoder;
+import io.muster.codecs.world.FriendLimits;
 import io.muster.node.link.MasterLink;
 import io.muster.session.backend.Backend;
 import io.muster.session.player.Player;
@@ -22,6 +23,14 @@ final class BlockMirror
         this.backend = backend;
     }
 
+    /** Reports that the store has not sent the blocks. Returns false if the master cannot take the command now. */
+    boolean sendNotLoaded(final Player player)
+    {
+        command.wrapAndApplyHeader(buffer, 0, header).userId(player.userId()).afterId(0).lastId(0)
+            .total(FriendLimits.BLOCKS_NOT_LOADED).blockedCount(0);
+        return player.isEntered && backend.sendCommand(buffer, 0, command.limit());
+    }
+
     /** Returns false if the master cannot take all commands now. */
     boolean send(final Player player)
     {
@@ -34,6 +43,7 @@ final class BlockMirror
                 .userId(player.userId())
                 .afterId(from == 0 ? 0 : ids[from - 1])
                 .lastId(to == ids.length ? Long.MAX_VALUE : ids[to - 1])
+                .total(ids.length)
                 .blockedCount(to - from);
             for (int i = from; i < to; i++)
             {

@@ -1,5 +1,6 @@
 package io.muster.session.friend;
 
+import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsChangedDecoder;
@@ -13,6 +14,7 @@ import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.FriendLimits;
 import io.muster.codecs.world.SlotTable;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.node.link.ClusterRules;
 import io.muster.session.backend.Backend;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -32,6 +34,8 @@ public final class FriendHandler implements Feature
 {
     /** Repairs a list whose notice was lost, because a world node and the acting player have both crashed. */
     private static final long REFRESH_NS = TimeUnit.MINUTES.toNanos(5);
+    /** The time after which blocks that have found no room in the master are sent again. */
+    private static final long MIRROR_AGAIN_NS = TimeUnit.SECONDS.toNanos(20);
     /** The pause between attempts grows by a second up to this number, so that an outage causes little traffic. */
     private static final int PAUSE_STEPS_MAX = 5;
 
@@ -50,6 +54,7 @@ public final class FriendHandler implements Feature
     private final ListState[] statesBySlot;
 
     private long lastLoadId;
+    private boolean hasFairPlay;
 
     /** @param onBlocksChanged receives a player whose blocks have changed, or are no longer awaited. */
     public FriendHandler(
@@ -71,6 +76,11 @@ public final class FriendHandler implements Feature
         statesBySlot = new ListState[players.slots()];
     }
 
+    public void onRules(final ClusterRules rules)
+    {
+        hasFairPlay = rules.hasFairPlay();
+    }
+
     @Override
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
@@ -78,7 +88,9 @@ public final class FriendHandler implements Feature
         {
             final ListState state = stateOf(player);
             state.isMirrored = event.resumed() != BooleanType.TRUE;
-            player.awaitsBlocks = state.wantedLoadId == 0 && !world.isEmpty();
+            player.awaitsBlocks = hasFairPlay ?
+                player.awaitsBlocks || state.wantedLoadId == 0 : state.wantedLoadId == 0 && !world.isEmpty();
+            state.isAssumedEmpty = state.isMirrored;
             reload(player, 0, 0);
         }
     }
@@ -113,6 +125,17 @@ public final class FriendHandler implements Feature
         }
     }
 
+    public void on(final BlocksWantedDecoder event)
+    {
+        final Player player = players.byUser(event.userId());
+        if (player != null)
+        {
+            final ListState state = stateOf(player);
+            state.isMirrored = false;
+            state.dueNs = state.isStale() ? state.dueNs : clock.nanoTime() + MIRROR_AGAIN_NS;
+        }
+    }
+
     private void reload(final Player player, final long callId, final int attempt)
     {
         stateOf(player).attempts = attempt;
@@ -138,12 +161,15 @@ public final class FriendHandler implements Feature
         if (packet.code() == RefusalCode.NONE)
         {
             apply(player, stateOf(player), packet);
+            stopAwaiting(player);
+            return;
         }
-        else if (packet.callId() != 0 && packet.callId() == stateOf(player).listCallId)
+
+        if (packet.callId() != 0 && packet.callId() == stateOf(player).listCallId)
         {
             publisher.callRefused(player, packet.code(), packet.callId());
         }
-        stopAwaiting(player);
+        onLoadFailed(player);
     }
 
     /** A list that cannot be passed on now stays stale, so a later load repeats these steps. */
@@ -156,7 +182,8 @@ public final class FriendHandler implements Feature
             state.isMirrored = false;
             onBlocksChanged.accept(player);
         }
-        state.isMirrored = state.isMirrored || packet.version() == StoreLimits.ABSENT || mirror.send(player);
+        state.isMirrored = state.isMirrored || !hasFairPlay && packet.version() == StoreLimits.ABSENT ||
+            mirror.send(player);
 
         if (state.isSubscribed && (packet.callId() != 0 || hash != state.sentHash))
         {
@@ -214,7 +241,21 @@ public final class FriendHandler implements Feature
         return isSame;
     }
 
-    /** An outage of the store must not stop matchmaking, so a player awaits only its first attempts. */
+    /** Tickets and live chat wait for the blocks. Below feature level 6 they wait only for the first attempts. */
+    private void onLoadFailed(final Player player)
+    {
+        final ListState state = stateOf(player);
+        if (!hasFairPlay)
+        {
+            stopAwaiting(player);
+        }
+        else if (player.awaitsBlocks && state.isAssumedEmpty && mirror.sendNotLoaded(player))
+        {
+            state.isAssumedEmpty = false;
+            state.isMirrored = false;
+        }
+    }
+
     private void stopAwaiting(final Player player)
     {
         if (player.awaitsBlocks)
@@ -233,7 +274,7 @@ public final class FriendHandler implements Feature
         {
             if (state.attempts > 1)
             {
-                stopAwaiting(player);
+                onLoadFailed(player);
             }
             load(player, 0);
         }

@@ -413,7 +413,8 @@ public final class TicketHandler implements Feature
                 publisher.end(ticket);
             }
         }
-        else if (!ticket.player.awaitsBlocks && (nowNs - ticket.dueNs >= 0 || ticket.proposal != null))
+        else if ((!ticket.player.awaitsBlocks || router.isTimedOut(ticket, nowMs() - ticket.createdMs)) &&
+            (nowNs - ticket.dueNs >= 0 || ticket.proposal != null))
         {
             end(ticket, router.route(ticket, Math.max(0, nowMs() - ticket.createdMs), nowNs));
         }

@@ -58,6 +58,18 @@ final class TicketRouter
         return routes.containsKey(queue);
     }
 
+    /** True if a ticket has outlasted the timeouts of all its queues. */
+    boolean isTimedOut(final OpenTicket ticket, final long ageMs)
+    {
+        boolean isTimedOut = true;
+        for (int i = 0; i < ticket.entryCount; i++)
+        {
+            final QueueRoute route = routes.get(ticket.entries[i].queue);
+            isTimedOut &= route == null || ageMs >= route.timeoutMs;
+        }
+        return isTimedOut;
+    }
+
     /**
      * Offers and withdraws a ticket as needed.
      *

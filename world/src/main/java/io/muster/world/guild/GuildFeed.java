@@ -9,7 +9,9 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.Owners;
 import io.muster.world.asset.Assets;
+import io.muster.world.debt.Debts;
 import io.muster.world.feed.FeedEntry;
+import io.muster.world.feed.FeedLane;
 import io.muster.world.guild.Transfers.Transfer;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
@@ -40,17 +42,26 @@ public final class GuildFeed
     private final Transfers transfers;
     private final Refunds refunds;
 
-    public GuildFeed(final Store store, final Outbox outbox, final Consumer<String> warnings)
+    public GuildFeed(final Store store, final Outbox outbox, final Debts debts, final Consumer<String> warnings)
     {
         this.store = store;
         this.outbox = outbox;
-        transfers = new Transfers(store, warnings);
+        transfers = new Transfers(store, debts, warnings);
         refunds = new Refunds(store, transfers, new Assets(outbox), warnings);
     }
 
     static ListKey auditOf(final long guildId)
     {
         return new ListKey(Owners.ofGuild(guildId), "audit");
+    }
+
+    /** Returns the lane of a GuildChanged. The end of a guild waits for all its transfers. */
+    public static FeedLane laneOf(final GuildChangedDecoder change)
+    {
+        final GuildAction action = change.action();
+        return new FeedLane(Owners.ofGuild(change.guildId()),
+            action == GuildAction.DEPOSIT || action == GuildAction.WITHDRAW ? change.accountId() : 0,
+            action == GuildAction.DISBAND || action == GuildAction.ERASE);
     }
 
     /** Applies a GuildChanged. The future fails if the entry must be repeated. */
@@ -129,7 +140,7 @@ public final class GuildFeed
     {
         if (code == failure)
         {
-            throw new ReadRefusal(code);
+            throw new ReadRefusal(RefusalCode.STORE_AWAY);
         }
     }
 }

@@ -4,7 +4,9 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
+import io.muster.world.debt.Debts;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
 import io.muster.world.store.RepeatedWrites;
@@ -13,6 +15,7 @@ import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -23,6 +26,7 @@ import java.util.function.Consumer;
  * <p>
  * The store does not remember a write that the database has rejected, so a repeat could still apply that write. An
  * empty write with the same number cancels the step for all repeats, and only then may a debit be refunded.
+ * Assets that are debited are never given up: the transfer is repeated until they are credited, refunded or parked.
  */
 final class Transfers
 {
@@ -31,6 +35,7 @@ final class Transfers
 
     private final Store store;
     private final RepeatedWrites writes;
+    private final Debts debts;
     private final Consumer<String> warnings;
 
     /**
@@ -48,15 +53,26 @@ final class Transfers
         /** @param sign of the amount; 0 for an empty write. */
         private Write step(final long owner, final long number, final int sign)
         {
-            return new Write(owner, Writers.ofWorld(TextHash.of("guild transfer " + id)), number, 0, 0, false,
+            return new Write(owner, writer(), number, 0, 0, false,
                 sign == 0 ? List.of() : List.of(Change.add(asset, sign * amount, reason)), sign < 0 ? guard : null);
+        }
+
+        private long writer()
+        {
+            return Writers.ofWorld(TextHash.of("guild transfer " + id));
+        }
+
+        private long accountId()
+        {
+            return Owners.isAccount(to) ? to : from;
         }
     }
 
-    Transfers(final Store store, final Consumer<String> warnings)
+    Transfers(final Store store, final Debts debts, final Consumer<String> warnings)
     {
         this.store = store;
         writes = new RepeatedWrites(store);
+        this.debts = debts;
         this.warnings = warnings;
     }
 
@@ -68,10 +84,23 @@ final class Transfers
     {
         return writes.write(transfer.step(transfer.to, 1, 0))
             .thenCompose((probe) ->
-            probe == RefusalCode.STORE_REJECTED ? done(probe) : addOrCancel(transfer, transfer.from, 1, -1))
+            probe == RefusalCode.STORE_REJECTED ? cancelDebit(transfer) :
+                addOrCancel(transfer, transfer.from, 1, -1))
             .thenCompose((debit) -> debit == RefusalCode.NONE ? credit(transfer) : done(debit))
-            .thenApply((code) -> code == RefusalCode.STORE_REJECTED ? logIfRefused(transfer, code) :
+            .thenApply((code) -> code == RefusalCode.STORE_REJECTED ? logRejected(transfer) :
             code == CANCELLED ? RefusalCode.STORE_REJECTED : code);
+    }
+
+    /** Cancels the debit for all repeats. If an earlier attempt has made the debit, this returns that outcome. */
+    private CompletableFuture<RefusalCode> cancelDebit(final Transfer transfer)
+    {
+        return store.write(transfer.step(transfer.from, 1, 0)).thenCompose((outcome) -> switch (outcome.code())
+        {
+            case STORE_AWAY, STORE_REJECTED -> repeat();
+            case WRITE_DIVERGED -> addOrCancel(transfer, transfer.from, 1, -1);
+            default -> outcome.version() == StoreLimits.VERSION_FORGOTTEN ?
+                done(RefusalCode.NONE) : done(RefusalCode.STORE_REJECTED);
+        });
     }
 
     /**
@@ -83,9 +112,21 @@ final class Transfers
         return addOrCancel(transfer, transfer.to, 2, 1).thenCompose((code) -> switch (code)
         {
             case NONE, OWNER_DELETED -> done(RefusalCode.NONE);
-            case STORE_REJECTED -> done(code);
-            default -> writes.write(transfer.step(transfer.from, 2, 1))
-                .thenApply((refund) -> logIfRefused(transfer, refund)).thenApply((ignored) -> code);
+            case STORE_REJECTED -> repeat();
+            default -> refund(transfer, code);
+        });
+    }
+
+    /** Assets that neither side can take are parked for the account, since the guild may end before it has room. */
+    private CompletableFuture<RefusalCode> refund(final Transfer transfer, final RefusalCode cause)
+    {
+        return store.write(transfer.step(transfer.from, 2, 1)).thenCompose((outcome) -> switch (outcome.code())
+        {
+            case NONE, OWNER_DELETED -> done(cause);
+            case STORE_AWAY, STORE_REJECTED -> repeat();
+            default -> debts.pay(transfer.accountId(), Writers.ofWorld(TextHash.of("guild refund " + transfer.id)),
+                Map.of(transfer.asset, transfer.amount), transfer.reason)
+                .thenApply((ignored) -> transfer.accountId() == transfer.to ? RefusalCode.NONE : cause);
         });
     }
 
@@ -114,21 +155,15 @@ final class Transfers
      */
     CompletableFuture<RefusalCode> payOut(final Transfer transfer)
     {
-        return writes.write(transfer.step(transfer.to, 1, 1))
-            .thenCompose((code) ->
-            code == RefusalCode.NONE ? writes.write(transfer.step(transfer.from, 1, -1)) : done(code))
-            .thenApply((code) -> logIfRefused(transfer, code));
+        return debts.pay(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason)
+            .thenCompose((ignored) -> writes.write(transfer.step(transfer.from, 1, -1)));
     }
 
-    private RefusalCode logIfRefused(final Transfer transfer, final RefusalCode code)
+    private RefusalCode logRejected(final Transfer transfer)
     {
-        if (code != RefusalCode.NONE && code != RefusalCode.OWNER_DELETED)
-        {
-            warnings.accept("the transfer of " + transfer.asset + "=" + transfer.amount + " of account " +
-                (Owners.isAccount(transfer.to) ? transfer.to : transfer.from) + " (" + transfer.reason +
-                ") is given up with " + code + "; check the ledger, and grant what is missing");
-        }
-        return code;
+        warnings.accept("the database rejects the transfer of " + transfer.asset + "=" + transfer.amount +
+            " of account " + transfer.accountId() + " (" + transfer.reason + ")");
+        return RefusalCode.STORE_REJECTED;
     }
 
     private static CompletableFuture<RefusalCode> done(final RefusalCode code)

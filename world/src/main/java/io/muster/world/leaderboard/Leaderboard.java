@@ -8,6 +8,7 @@ import io.muster.codecs.ScoreOrder;
  *
  * @param endsMs    0 if the season has no end.
  * @param total     the number of entries of the season.
+ * @param parked    the number of scores that wait for room in the master.
  * @param archiveId names the closed seasons in the store.
  */
 public record Leaderboard(
@@ -22,6 +23,7 @@ public record Leaderboard(
     long startsMs,
     long endsMs,
     int total,
+    long parked,
     long archiveId)
 {
 }

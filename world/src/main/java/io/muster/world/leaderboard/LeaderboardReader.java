@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ public final class LeaderboardReader
 {
     private final RankQueries ranks;
     private final SeasonArchive archive;
+    private final ClosedRanks closedRanks;
     private final FriendLists friends;
     private final Profiles profiles;
     private final boolean showsBanned;
@@ -45,6 +47,7 @@ public final class LeaderboardReader
     {
         ranks = new RankQueries(queries);
         archive = new SeasonArchive(store);
+        closedRanks = new ClosedRanks(archive);
         friends = new FriendLists(store);
         this.profiles = profiles;
         this.showsBanned = showsBanned;
@@ -74,9 +77,10 @@ public final class LeaderboardReader
     }
 
     /** Returns the entry of an account between its neighbours, or no entries if the account has none. */
-    public CompletableFuture<ScorePage> around(final String name, final long accountId, final int max)
+    public CompletableFuture<ScorePage> around(
+        final String name, final int season, final String cursor, final long accountId, final int max)
     {
-        return read(name, 0, "", LeaderboardView.AROUND, accountId, max);
+        return read(name, season, cursor, LeaderboardView.AROUND, accountId, max);
     }
 
     /** Reads a view for an account. */
@@ -105,7 +109,7 @@ public final class LeaderboardReader
             final ScoreCursor cursor = ScoreCursor.parse(season, text);
             return ranked(board, selection, cursor, max).exceptionallyCompose((error) ->
                 ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.SEASON_UNKNOWN ?
-                    stored(name, selection.view(), cursor, max) : CompletableFuture.failedFuture(error));
+                    stored(name, selection, cursor, max) : CompletableFuture.failedFuture(error));
         }).thenCompose(this::withNames);
     }
 
@@ -128,18 +132,53 @@ public final class LeaderboardReader
     }
 
     private CompletableFuture<ScorePage> stored(
-        final String name, final LeaderboardView view, final ScoreCursor cursor, final int max)
+        final String name, final ScoreSelection selection, final ScoreCursor cursor, final int max)
     {
         return board(name).thenCompose((board) -> archive.seasons(board.archiveId()).thenCompose((seasons) ->
         {
             final ClosedSeason closed = seasons.stream().filter((it) -> it.season() == cursor.season()).findFirst()
                 .orElseThrow(() -> new ReadRefusal(RefusalCode.SEASON_UNKNOWN));
-            return view != LeaderboardView.TOP ? refused(RefusalCode.SEASON_CLOSED) :
-                archive.entries(board.archiveId(), closed.season(), cursor.rank(), max).thenApply((entries) ->
-                    new ScorePage(
-                        name, closed.season(), closed.startsMs(), closed.endsMs(), closed.total(), entries, "")
-                        .with(entries, cursor.rank() + entries.size() < closed.total()));
+            return switch (selection.view())
+            {
+                case AROUND -> closedRanks.ranksOf(board.archiveId(), closed, List.of(selection.accountId()))
+                    .thenCompose((found) -> storedAfter(board, closed,
+                        found.length == 0 ? closed.total() : Math.max(0, found[0] - 1 - selection.before()), max));
+                case FRIENDS -> storedOf(board, closed, selection.accounts(), cursor.rank(), max);
+                case GUILD -> ranks.guildMembers(selection.accountId(), 0)
+                    .thenCompose((members) -> storedOf(board, closed, members, cursor.rank(), max));
+                default -> storedAfter(board, closed, cursor.rank(), max);
+            };
         }));
+    }
+
+    private CompletableFuture<ScorePage> storedAfter(
+        final Leaderboard board, final ClosedSeason closed, final int rank, final int max)
+    {
+        return archive.entries(board.archiveId(), closed.season(), rank, max)
+            .thenApply((entries) -> pageOf(board, closed, entries, rank + entries.size() < closed.total()));
+    }
+
+    private CompletableFuture<ScorePage> storedOf(
+        final Leaderboard board, final ClosedSeason closed, final List<Long> accounts, final int rank, final int max)
+    {
+        return closedRanks.ranksOf(board.archiveId(), closed, accounts).thenCompose((found) ->
+        {
+            final int[] later = IntStream.of(found).filter((it) -> it > rank).toArray();
+            final List<ScoreEntry> entries = new ArrayList<>();
+            return AsyncLoop.run(() -> entries.size() == Math.min(max, later.length) ?
+                CompletableFuture.completedFuture(false) :
+                archive.entries(board.archiveId(), closed.season(), later[entries.size()] - 1, 1)
+                    .thenApply(entries::addAll))
+                .thenApply((ignored) -> pageOf(board, closed, entries, later.length > max));
+        });
+    }
+
+    private static ScorePage pageOf(
+        final Leaderboard board, final ClosedSeason closed, final List<ScoreEntry> entries, final boolean hasMore)
+    {
+        return new ScorePage(
+            board.name(), closed.season(), closed.startsMs(), closed.endsMs(), closed.total(), entries, "")
+            .with(entries, hasMore);
     }
 
     /** The ranks of a closed season are final. So a deleted account loses its name, and a banned one leaves a gap. */

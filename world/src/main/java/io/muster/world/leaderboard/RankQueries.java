@@ -1,14 +1,18 @@
 package io.muster.world.leaderboard;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.FindGuildRosterEncoder;
 import io.muster.codecs.FindLeaderboardsEncoder;
 import io.muster.codecs.FindScoresEncoder;
+import io.muster.codecs.GuildRosterFoundDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardView;
 import io.muster.codecs.LeaderboardsFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ScoresFoundDecoder;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.ReplicaQueries;
 import org.agrona.DirectBuffer;
 
@@ -23,6 +27,9 @@ record RankQueries(ReplicaQueries queries)
 {
     /** Accounts that fit into one query. */
     private static final int ACCOUNTS_MAX = 48;
+
+    /** Members that fit into one result. */
+    private static final short MEMBERS_MAX = 50;
 
     /** The entries that a query selects. @param accounts for FRIENDS. @param before for AROUND. */
     record ScoreSelection(LeaderboardView view, long accountId, List<Long> accounts, int before)
@@ -49,10 +56,34 @@ record RankQueries(ReplicaQueries queries)
             lastId = row.recordId();
             boards.add(new Leaderboard(Keyword.text(row.board()), row.scoreOperator(), row.order(), row.subOrder(),
                 row.schedule(), row.zone(), row.rewards(), row.season(), row.startsMs(), row.endsMs(), row.total(),
-                row.archiveId()));
+                Math.max(0, row.parked()), row.archiveId()));
         }
         return found.hasMore() != BooleanType.TRUE ? CompletableFuture.completedFuture(boards) :
             boards(Keyword.NONE, lastId).thenApply((later) -> Stream.concat(boards.stream(), later.stream()).toList());
+    }
+
+    /** Returns the members of an account's guild behind a cursor, or none for an account without a guild. */
+    CompletableFuture<List<Long>> guildMembers(final long accountId, final long afterNumber)
+    {
+        return queries.send((buffer, header, head) -> new FindGuildRosterEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).queryId(head.queryId()).position(head.position()).userId(0)
+            .nodeId(head.nodeId()).guildId(0).accountId(accountId).afterNumber(afterNumber).membersMax(MEMBERS_MAX)
+            .limit())
+            .thenCompose((result) -> withLaterMembers(accountId, result))
+            .exceptionallyCompose((error) -> ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.GUILD_UNKNOWN ?
+                CompletableFuture.completedFuture(List.of()) : CompletableFuture.failedFuture(error));
+    }
+
+    private CompletableFuture<List<Long>> withLaterMembers(final long accountId, final DirectBuffer result)
+    {
+        final GuildRosterFoundDecoder page =
+            new GuildRosterFoundDecoder().wrapAndApplyHeader(result, 0, new MessageHeaderDecoder());
+        final List<Long> members = new ArrayList<>();
+        page.ranks().forEach(GuildRosterFoundDecoder.RanksDecoder::sbeSkip);
+        page.members().forEach((member) -> members.add(member.accountId()));
+        return page.afterNumber() == 0 ? CompletableFuture.completedFuture(members) :
+            guildMembers(accountId, page.afterNumber())
+                .thenApply((later) -> Stream.concat(members.stream(), later.stream()).toList());
     }
 
     /** Returns entries without names. Many accounts take several queries, whose results are merged. */

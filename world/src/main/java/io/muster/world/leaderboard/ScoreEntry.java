@@ -19,6 +19,11 @@ public record ScoreEntry(
     int tick,
     long sequence)
 {
+    ScoreEntry with(final int newRank, final long newValue, final int newSubValue)
+    {
+        return new ScoreEntry(newRank, accountId, name, newValue, newSubValue, timeMs, instanceId, tick, sequence);
+    }
+
     ScoreEntry withName(final String newName)
     {
         return new ScoreEntry(rank, accountId, newName, value, subValue, timeMs, instanceId, tick, sequence);

@@ -15,6 +15,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The closed seasons in the store. The entries of a season are a list of blocks with an owner of its own. A list of the
@@ -75,7 +79,7 @@ record SeasonArchive(Store store)
                     ScoreCursor.after(season, entries.get(entries.size() - 1)));
     }
 
-    private static List<ScoreEntry> entriesOf(final List<ListEntry> blocks)
+    static List<ScoreEntry> entriesOf(final List<ListEntry> blocks)
     {
         final List<ScoreEntry> entries = new ArrayList<>();
         for (final ListEntry block : blocks)
@@ -92,11 +96,16 @@ record SeasonArchive(Store store)
     /** Appends the next block, unless the store has it. */
     CompletableFuture<Void> addBlock(final long archiveId, final int season, final List<ScoreEntry> entries)
     {
+        return append(blocksOf(archiveId, season), BLOCKS, new NewEntry(entries.get(0).rank(), bytesOf(entries)));
+    }
+
+    static byte[] bytesOf(final List<ScoreEntry> entries)
+    {
         final ByteBuffer bytes = ByteBuffer.allocate(entries.size() * ENTRY_BYTES);
         entries.forEach((it) -> bytes.putInt(it.rank()).putLong(it.accountId()).putLong(it.value())
             .putInt(it.subValue()).putLong(it.timeMs()).putLong(it.instanceId()).putInt(it.tick())
             .putLong(it.sequence()));
-        return append(blocksOf(archiveId, season), BLOCKS, new NewEntry(entries.get(0).rank(), bytes.array()));
+        return bytes.array();
     }
 
     /** Makes a season readable after its last block, and erases the season that is no longer kept. */
@@ -109,15 +118,41 @@ record SeasonArchive(Store store)
             dropped < 1 ? CompletableFuture.completedFuture(null) : store.erase(Owners.ofBoard(archiveId, dropped)));
     }
 
-    /** Erases all seasons of a deleted leaderboard. Their list goes last, so that a repeat finds those that remain. */
+    /**
+     * Erases all seasons of a deleted leaderboard, and the parked scores of the season that ran. The list of the
+     * seasons goes last, so that a repeat finds those that remain.
+     */
     CompletableFuture<Void> erase(final long archiveId)
     {
         return seasons(archiveId)
-            .thenCompose((seasons) -> CompletableFuture.allOf(seasons.stream()
-            .map((it) -> store.erase(Owners.ofBoard(archiveId, it.season()))).toArray(CompletableFuture<?>[]::new)))
+            .thenCompose((seasons) -> CompletableFuture.allOf(Stream.concat(
+                seasons.stream().map(ClosedSeason::season),
+                Stream.of(seasons.isEmpty() ? 1 : seasons.get(0).season() + 1))
+                .map((season) -> store.erase(Owners.ofBoard(archiveId, season))).toArray(CompletableFuture<?>[]::new)))
             .thenCompose((ignored) -> store.erase(seasonsOf(archiveId).owner()))
             .exceptionallyCompose((error) -> ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.OWNER_DELETED ?
             CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(error));
+    }
+
+    /** Returns the accounts of a complete season in the order of their ranks. This reads the whole season. */
+    CompletableFuture<long[]> accounts(final long archiveId, final ClosedSeason closed)
+    {
+        final LongStream.Builder accounts = LongStream.builder();
+        return scan(blocksOf(archiveId, closed.season()), 0,
+            (blocks) -> entriesOf(blocks).forEach((entry) -> accounts.add(entry.accountId())))
+            .thenApply((ignored) -> accounts.build().toArray());
+    }
+
+    /** Passes all entries of a list above a number to a consumer, page by page. */
+    CompletableFuture<Void> scan(final ListKey list, final long after, final Consumer<List<ListEntry>> pages)
+    {
+        final AtomicLong last = new AtomicLong(after);
+        return AsyncLoop.run(() -> read(list, ListRange.after(last.get(), ListRange.ENTRIES_MAX)).thenApply((page) ->
+        {
+            pages.accept(page);
+            last.addAndGet(page.size());
+            return page.size() == ListRange.ENTRIES_MAX;
+        }));
     }
 
     private CompletableFuture<List<ListEntry>> read(final ListKey list, final ListRange range)

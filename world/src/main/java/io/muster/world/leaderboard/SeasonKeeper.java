@@ -2,7 +2,6 @@ package io.muster.world.leaderboard;
 
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardDeletedDecoder;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReleaseSeasonEncoder;
 import io.muster.codecs.ScheduleSeasonEncoder;
 import io.muster.codecs.SeasonClosedDecoder;
@@ -11,17 +10,16 @@ import io.muster.codecs.leaderboard.SeasonRewards;
 import io.muster.codecs.leaderboard.SeasonSchedule;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.Writers;
+import io.muster.world.debt.Debts;
 import io.muster.world.link.Outbox;
-import io.muster.world.store.Change;
-import io.muster.world.store.RepeatedWrites;
 import io.muster.world.store.Store;
-import io.muster.world.store.Write;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Does the steps of a season that the master asks for. The master repeats a request until the step is done, so a failed
@@ -32,12 +30,20 @@ public final class SeasonKeeper
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
     private final RankQueries ranks;
     private final SeasonArchive archive;
-    private final RepeatedWrites writes;
+    private final ParkedScores parked;
+    private final Debts debts;
     private final Outbox outbox;
-    private final Consumer<String> warnings;
 
-    private record ClosingSeason(long seasonId, long archiveId, long board, ClosedSeason closed, SeasonRewards rewards)
+    /** @param merged null if the master has all scores. */
+    private record ClosingSeason(
+        long seasonId, long archiveId, long board, ClosedSeason closed, SeasonRewards rewards, MergedSeason merged)
     {
+        ClosingSeason with(final MergedSeason all)
+        {
+            return new ClosingSeason(seasonId, archiveId, board,
+                new ClosedSeason(closed.season(), closed.startsMs(), closed.endsMs(), all.total()), rewards, all);
+        }
+
         /** Returns a place behind which nothing is left to store. */
         CompletableFuture<ScoreCursor> end()
         {
@@ -45,13 +51,18 @@ public final class SeasonKeeper
         }
     }
 
-    public SeasonKeeper(final Store store, final Outbox outbox, final Consumer<String> warnings)
+    public SeasonKeeper(final Store store, final Outbox outbox, final Debts debts)
     {
         ranks = new RankQueries(outbox.queries());
         archive = new SeasonArchive(store);
-        writes = new RepeatedWrites(store);
+        parked = new ParkedScores(store, outbox);
         this.outbox = outbox;
-        this.warnings = warnings;
+        this.debts = debts;
+    }
+
+    public ParkedScores parked()
+    {
+        return parked;
     }
 
     /** Applies an entry of the feed. The future fails if the entry must be repeated. */
@@ -80,11 +91,32 @@ public final class SeasonKeeper
     {
         final ClosingSeason season = new ClosingSeason(event.recordId(), event.archiveId(), event.board(),
             new ClosedSeason(event.season(), event.startsMs(), event.endsMs(), event.total()),
-            SeasonRewards.of(event.rewards()));
+            SeasonRewards.of(event.rewards()), null);
         if (running.add(season.seasonId))
         {
-            continueWith(season, storedPartOf(season));
+            (event.parked() > event.restored() ?
+                withParked(season, event.restored()) : CompletableFuture.completedFuture(season))
+                .thenCompose(this::store).thenRun(() -> release(season.seasonId))
+                .whenComplete((ignored, failure) -> running.remove(season.seasonId));
         }
+    }
+
+    private CompletableFuture<ClosingSeason> withParked(final ClosingSeason season, final long restored)
+    {
+        return ranks.boards(season.board, 0)
+            .thenCompose((boards) -> new MergedSeason(ranks, boards.get(0), season.closed).load(parked, restored))
+            .thenApply(season::with);
+    }
+
+    private CompletableFuture<Void> store(final ClosingSeason season)
+    {
+        final AtomicReference<ScoreCursor> stored = new AtomicReference<>();
+        return AsyncLoop.run(() -> (stored.get() == null ? storedPartOf(season) : storeBlock(season, stored.get()))
+            .thenApply((cursor) ->
+            {
+                stored.set(cursor);
+                return cursor.rank() < season.closed.total();
+            })).thenCompose((ignored) -> archive.complete(season.archiveId, season.closed));
     }
 
     /** Masters that were restored may close a season again, with other entries. A stored season stays as it is. */
@@ -96,56 +128,31 @@ public final class SeasonKeeper
                 season.end() : archive.end(season.archiveId, number));
     }
 
-    /** Each block starts the next one, since a chain of futures over all blocks would overflow the stack. */
-    private void continueWith(final ClosingSeason season, final CompletableFuture<ScoreCursor> stored)
-    {
-        stored.whenComplete((cursor, error) ->
-        {
-            if (error != null)
-            {
-                running.remove(season.seasonId);
-            }
-            else if (cursor.rank() < season.closed.total())
-            {
-                continueWith(season, storeBlock(season, cursor));
-            }
-            else
-            {
-                archive.complete(season.archiveId, season.closed).thenRun(() -> release(season.seasonId))
-                    .whenComplete((ignored, failure) -> running.remove(season.seasonId));
-            }
-        });
-    }
-
     /**
      * The rewards come first, because a later attempt continues behind the last stored block. Masters that were
      * restored may have no entry behind that block.
      */
     private CompletableFuture<ScoreCursor> storeBlock(final ClosingSeason season, final ScoreCursor cursor)
     {
-        return ranks.scores(season.board, RankQueries.ScoreSelection.TOP, cursor, SeasonArchive.BLOCK_ENTRIES)
-            .thenApply(ScorePage::entries).thenCompose((entries) -> entries.isEmpty() ? season.end() : CompletableFuture
+        final CompletableFuture<List<ScoreEntry>> block = season.merged != null ?
+            season.merged.blockAfter(cursor.rank()) :
+            ranks.scores(season.board, RankQueries.ScoreSelection.TOP, cursor, SeasonArchive.BLOCK_ENTRIES)
+                .thenApply(ScorePage::entries);
+        return block
+            .thenCompose((entries) -> entries.isEmpty() ? season.end() : CompletableFuture
                 .allOf(entries.stream().map((entry) -> reward(season, entry)).toArray(CompletableFuture<?>[]::new))
                 .thenCompose((ignored) -> archive.addBlock(season.archiveId, cursor.season(), entries))
                 .thenApply((ignored) -> ScoreCursor.after(cursor.season(), entries.get(entries.size() - 1))));
     }
 
-    /** A season is a writer with one write for each account. A refusal, as for a deleted account, is final. */
+    /** A season is a writer with one write for each account. */
     private CompletableFuture<Void> reward(final ClosingSeason season, final ScoreEntry entry)
     {
         final String reason = Keyword.text(season.board) + " season " + season.closed.season() + " #" + entry.rank();
-        final List<Change> grants = season.rewards.ofRank(entry.rank()).entrySet().stream()
-            .map((it) -> Change.add(it.getKey(), it.getValue(), reason)).toList();
+        final Map<String, Long> grants = season.rewards.ofRank(entry.rank());
         final long writer = Writers.ofOperator(Owners.ofBoard(season.archiveId, season.closed.season()));
         return grants.isEmpty() ? CompletableFuture.completedFuture(null) :
-            writes.write(new Write(entry.accountId(), writer, 1, 0, 0, false, grants)).thenAccept((code) ->
-            {
-                if (code != RefusalCode.NONE)
-                {
-                    warnings.accept("the ledger of account " + entry.accountId() + " refuses the reward " +
-                        season.rewards.ofRank(entry.rank()) + " for " + reason + " with " + code);
-                }
-            });
+            debts.pay(entry.accountId(), writer, grants, reason);
     }
 
     private void release(final long seasonId)

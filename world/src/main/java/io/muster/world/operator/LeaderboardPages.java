@@ -76,9 +76,11 @@ public record LeaderboardPages(
     private ObjectNode entries(final JsonNode arguments)
     {
         final int limit = (int)Math.min(arguments.path("limit").asLong(Long.MAX_VALUE), PAGE_ENTRIES_MAX);
+        final int season = arguments.path("season").asInt();
+        final String cursor = arguments.path("cursor").asText();
         final ScorePage page = await(arguments.has("around") ?
-            reader.around(nameOf(arguments), arguments.path("around").asLong(), limit) :
-            reader.top(nameOf(arguments), arguments.path("season").asInt(), arguments.path("cursor").asText(), limit));
+            reader.around(nameOf(arguments), season, cursor, arguments.path("around").asLong(), limit) :
+            reader.top(nameOf(arguments), season, cursor, limit));
         final ObjectNode json = itemsOf(page.entries()).put("season", page.season()).put("startsMs", page.startsMs())
             .put("endsMs", page.endsMs()).put("total", page.total());
         return page.next().isEmpty() ? json : json.put("next", page.next());

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The writes of a caller that repeats its work after a failure, while work for other owners waits. An outage is awaited
- * without a limit, but an owner whose writes the database keeps rejecting is given up. Any thread may write.
+ * without a limit, but an owner whose writes the database keeps rejecting gets that refusal. Any thread may write.
  */
 public final class RepeatedWrites
 {

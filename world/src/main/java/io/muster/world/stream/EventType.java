@@ -14,6 +14,7 @@ public enum EventType
     NODE_DOWN("muster.node.down.v1", "nodeId", "kind"),
     PLAYER_LOGGED_IN("muster.player.logged-in.v1", "userId", "accountId", "sessionNodeId"),
     MATCH_ENDED("muster.match.ended.v1", "instanceId", "game", "matchId", "queue", "playersTotal", "players"),
+    SCORE_REFUSED("muster.score.refused.v1", "board", "accountId", "value", "subValue", "instanceId", "tick", "code"),
     GAME_RECORDED("muster.game.recorded.v1", "name", "game", "instanceId", "tick", "userId", "accountId", "fields"),
     LEDGER_POSTED("muster.ledger.posted.v1",
         "accountId", "guildId", "entry", "asset", "delta", "balance", "counterAccount", "reason", "instanceId"),

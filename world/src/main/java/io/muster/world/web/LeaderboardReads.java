@@ -32,11 +32,11 @@ record LeaderboardReads(LeaderboardReader boards)
         {
             return boards.top(call.text("board"), (int)call.number("season"), call.text("cursor"), call.limit());
         }
-        if (call.number("season") != 0 || !call.text("cursor").isEmpty())
+        if (!call.text("cursor").isEmpty())
         {
-            throw ErrorCode.READ_INVALID.exception("the parameter around excludes season and cursor");
+            throw ErrorCode.READ_INVALID.exception("the parameter around excludes cursor");
         }
-        return boards.around(call.text("board"), call.number("around"), call.limit());
+        return boards.around(call.text("board"), (int)call.number("season"), "", call.number("around"), call.limit());
     }
 
     private static ObjectNode jsonOf(final Leaderboard board)

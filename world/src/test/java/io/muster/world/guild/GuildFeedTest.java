@@ -8,6 +8,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.world.debt.Debts;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
@@ -39,7 +40,8 @@ class GuildFeedTest
     private final MemoryStore store = new MemoryStore(() -> 1, this::execute, 1);
     private final Outbox outbox = new Outbox(() -> {});
     private final List<String> warnings = new ArrayList<>();
-    private final GuildFeed feed = new GuildFeed(store, outbox, warnings::add);
+    private final Debts debts = new Debts(store, warnings::add);
+    private final GuildFeed feed = new GuildFeed(store, outbox, debts, warnings::add);
 
     /** Selects the operations of the store, counted from 1, during which the writes of the guild are rejected. */
     private IntPredicate isRejected = (operation) -> false;
@@ -79,7 +81,7 @@ class GuildFeedTest
     }
 
     @Test
-    void shouldGiveUpTheTransfersOfAnOwnerThatStaysRejectedAndWaitOnlyForTheFirst()
+    void shouldRefuseTheTransfersOfAnOwnerThatStaysRejectedAndWaitOnlyForTheFirst()
     {
         give(ADA, 100);
         isRejected = (operation) -> true;
@@ -106,29 +108,52 @@ class GuildFeedTest
     }
 
     @Test
-    void shouldLogAndNotRefundACreditThatCannotBeCancelled()
+    void shouldRepeatADebitedTransferUntilItsCreditIsStored()
     {
         give(ADA, 100);
         isRejected = (operation) -> operation >= CREDIT;
-        finish(entry(1, GuildAction.DEPOSIT, 10));
-        assertEquals(List.of("the transfer of coins=10 of account 7 (deposit, guild 9) is given up with " +
-            "STORE_REJECTED; check the ledger, and grant what is missing"), warnings);
+        for (int i = 0; i < 2 * RepeatedWrites.REJECTIONS_MAX; i++)
+        {
+            assertTrue(feed.apply(entry(1, GuildAction.DEPOSIT, 10)).isCompletedExceptionally());
+        }
 
         isRejected = (operation) -> false;
         finish(entry(1, GuildAction.DEPOSIT, 10));
 
         assertEquals(List.of(90L, 10L), coins());
+        assertEquals(List.of(RefusalCode.NONE), replies());
     }
 
     @Test
-    void shouldLogAssetsThatTheLastLeaderCannotTake()
+    void shouldParkADepositThatNeitherSideCanTake()
+    {
+        give(ADA, 10);
+        isRejected = (operation) -> operation >= CREDIT;
+        feed.apply(entry(1, GuildAction.DEPOSIT, 10));
+        isRejected = (operation) -> false;
+        give(ADA, StoreLimits.BALANCE_MAX);
+        give(Owners.ofGuild(GUILD), StoreLimits.BALANCE_MAX);
+
+        finish(entry(1, GuildAction.DEPOSIT, 10));
+        give(ADA, -StoreLimits.BALANCE_MAX);
+        debts.retryAll().join();
+        finish(entry(1, GuildAction.DEPOSIT, 10));
+
+        assertEquals(List.of(10L, StoreLimits.BALANCE_MAX), coins());
+    }
+
+    @Test
+    void shouldPayTheLastLeaderWhenItHasRoomThoughTheGuildIsErased()
     {
         give(ADA, StoreLimits.BALANCE_MAX);
         give(Owners.ofGuild(GUILD), 5);
-
         finish(entry(1, GuildAction.DISBAND, 0));
+        finish(entry(2, GuildAction.ERASE, 0));
 
-        assertTrue(warnings.toString().matches(".*coins=5 of account 7 .*BALANCE_TOO_HIGH.*"), warnings::toString);
+        give(ADA, -StoreLimits.BALANCE_MAX);
+        debts.retryAll().join();
+
+        assertEquals(List.of(5L, 0L), coins());
     }
 
     private void execute(final Runnable operation)
@@ -139,7 +164,7 @@ class GuildFeedTest
 
     private void give(final long owner, final long coins)
     {
-        store.write(new Write(owner, 1, 1, 0, 0, false, List.of(Change.add("coins", coins, "gift"))));
+        store.write(new Write(owner, 1, operations + 1, 0, 0, false, List.of(Change.add("coins", coins, "gift"))));
     }
 
     /** Repeats an entry as the reader of the feed does. @return the attempts that have failed. */

@@ -15,6 +15,7 @@ import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonClosedEncoder;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.world.debt.Debts;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
 import io.muster.world.store.Change;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +45,8 @@ class SeasonKeeperTest implements WorldBackend
     private final SeasonArchive archive = new SeasonArchive(store);
     private final Outbox outbox = new Outbox(() -> {});
     private final List<String> warnings = new ArrayList<>();
-    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, warnings::add);
+    private final Debts debts = new Debts(store, warnings::add);
+    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, debts);
     private final List<Long> released = new ArrayList<>();
     private int total;
 
@@ -94,7 +97,7 @@ class SeasonKeeperTest implements WorldBackend
     }
 
     @Test
-    void shouldLogRefusedRewardsAndStillCloseTheSeason()
+    void shouldParkRefusedRewardsAndStillCloseTheSeason()
     {
         store.write(new Write(1, 1, 1, 0, 0, false, List.of(Change.add("coins", StoreLimits.BALANCE_MAX, "gift"))));
         store.setRejected(2, true);
@@ -103,10 +106,27 @@ class SeasonKeeperTest implements WorldBackend
 
         assertEquals(List.of(SEASON_ID), released);
         assertEquals(10, coinsOf(3));
-        assertEquals(List.of(
-            "the ledger of account 1 refuses the reward {coins=110} for laps season 1 #1 with BALANCE_TOO_HIGH",
-            "the ledger of account 2 refuses the reward {coins=10} for laps season 1 #2 with STORE_REJECTED"),
-            warnings.stream().distinct().toList());
+        assertEquals(2, debts.retryAll().join());
+
+        store.write(new Write(1, 1, 2, 0, 0, false, List.of(Change.add("coins", -StoreLimits.BALANCE_MAX, "shop"))));
+        store.setRejected(2, false);
+
+        assertEquals(0, debts.retryAll().join());
+        assertEquals(List.of(110L, 10L), List.of(coinsOf(1), coinsOf(2)));
+    }
+
+    @Test
+    void shouldFindRanksInAStoredSeasonOfSeveralPagesAfterAnOutage()
+    {
+        close(10_000);
+        final ClosedSeason closed = archive.seasons(ARCHIVE_ID).join().get(0);
+        final ClosedRanks ranks = new ClosedRanks(archive);
+
+        untilOutage = 2;
+
+        assertTrue(ranks.ranksOf(ARCHIVE_ID, closed, List.of(1L)).isCompletedExceptionally());
+        assertArrayEquals(new int[]{ 1, 9_217, 10_000 },
+            ranks.ranksOf(ARCHIVE_ID, closed, List.of(10_000L, 10_001L, 1L, 9_217L)).join());
     }
 
     @Test

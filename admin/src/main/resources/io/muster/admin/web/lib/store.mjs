@@ -14,7 +14,8 @@ const part = (heading, columns, rows) => html`<h3 class="table-title">${heading}
 
 export const storePanel = () => panel('Store', loaded(read('/v1/store'), status => !status.worldNodes.length ?
     emptyState('No world node is known', 'Accounts and the store need one, and admin.hostsFile must list it.') :
-    [problems(status), shards(status), spools(status), parked(status), statistics(status), slow(status)]));
+    [problems(status), shards(status), spools(status), parked(status), owed(status),
+        statistics(status), slow(status)]));
 
 const problems = ({ worldNodes }) => worldNodes.filter(node => !node.isReplying || node.areAccountsAway).map(node =>
     html`<p>${state(node.node + (node.isReplying ? ' cannot reach the accounts' : ' does not reply'), 'bad')}</p>`);
@@ -45,6 +46,18 @@ const parked = status => hasRole('operator') && status.spools.some(spool => spoo
         ['Refused write', owner => owner.changes.join(', '), 'text'],
         ['Actions', ({ owner }) => html`<span class="row-actions">${button('Retry…', 'retry', owner)}
             ${button('Skip…', 'skipWrite', owner, 'small danger', 'admin')}</span>`, 'num']
+    ], items));
+
+const isServing = ({ worldNodes, shards }) =>
+    worldNodes.some(node => node.isReplying) && shards.every(shard => !shard.awayOn.length);
+
+const owed = status => hasRole('operator') && isServing(status) &&
+    loaded(read('/v1/store/owed'), ({ items }) => items.length > 0 && part('Owed grants', [
+        ['Account', grant => ownerOf({ owner: grant.accountId })],
+        ['Assets', grant => plain(grant.amounts), 'text'],
+        ['For', grant => grant.reason, 'text p2'],
+        ['Since', grant => when(grant.sinceMs), 'p2'],
+        ['Cause', grant => grant.cause]
     ], items));
 
 const statistics = status => part('Operations since the start of each node', [

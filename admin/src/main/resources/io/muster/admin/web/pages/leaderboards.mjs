@@ -28,7 +28,7 @@ const boards = ({ items }) => !items.length ?
         ['Schedule', board => board.schedule ? `${board.schedule}, ${board.zone}` : '–', 'p2'],
         ['Season', board => board.season, 'num'],
         ['Ends', board => timeOf(board.endsMs), 'num p2'],
-        ['Entries', board => number(board.total), 'num']
+        ['Entries', board => number(board.total) + (board.parked ? `, ${number(board.parked)} parked` : ''), 'num']
     ], items);
 
 /** Only the running season can be changed, and its address has no season. */

@@ -49,6 +49,7 @@ public enum WorldCall
     STATUS("getStore", "GET /v1/store"),
     EVENTS("getEventStream", "GET /v1/event-stream"),
     AUDIT("auditLedger", "GET /v1/store/audit"),
+    OWED("listOwedGrants", "GET /v1/store/owed"),
     PARKED("listParkedOwners", "GET /v1/store/parked"),
     RETRY("retryParkedOwner", "POST /v1/store/parked/{id}/retry"),
     SKIP("skipParkedWrite", "POST /v1/store/parked/{id}/skip");

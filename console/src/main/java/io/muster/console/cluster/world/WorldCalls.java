@@ -82,6 +82,7 @@ public final class WorldCalls
             case ASSET_PUT -> changes.run(call, arguments, requester, () -> worldNodes.ask("/assets/put", arguments));
             case EVENTS -> eventStream();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);
+            case OWED -> worldNodes.ask("/store/owed", arguments);
             case PARKED -> spools.parked();
             case RETRY, SKIP -> changes.run(call, arguments, requester, () -> spools.change(call, id));
         };

@@ -17,6 +17,8 @@ import java.util.List;
  */
 public final class ReplyFields
 {
+    private static final int SENDS_ACKS = 1;
+    private static final int LACKS_BLOCKS = 2;
     private static final List<Field> KEPT = List.of(
         UserFields.REPLY_KIND,
         UserFields.REPLY_SEQ,
@@ -64,13 +66,26 @@ public final class ReplyFields
     /** Notes that the player has sent EventAck, and thus will acknowledge all messages. */
     public void setSendsAcks(final int user)
     {
-        slab.put(user, UserFields.REPLY_SEAT, 1);
+        slab.put(user, UserFields.REPLY_SEAT, slab.get(user, UserFields.REPLY_SEAT) | SENDS_ACKS);
     }
 
     /** True if the player has ever sent EventAck. */
     public boolean sendsAcks(final int user)
     {
-        return slab.get(user, UserFields.REPLY_SEAT) != 0;
+        return (slab.get(user, UserFields.REPLY_SEAT) & SENDS_ACKS) != 0;
+    }
+
+    /** Notes if the master lacks blocks of the user. The bit shares a byte, because the record has no free byte. */
+    public void setLacksBlocks(final int user, final boolean lacksBlocks)
+    {
+        slab.put(user, UserFields.REPLY_SEAT,
+            slab.get(user, UserFields.REPLY_SEAT) & ~LACKS_BLOCKS | (lacksBlocks ? LACKS_BLOCKS : 0));
+    }
+
+    /** True if the master lacks blocks of the user. */
+    public boolean lacksBlocks(final int user)
+    {
+        return (slab.get(user, UserFields.REPLY_SEAT) & LACKS_BLOCKS) != 0;
     }
 
     /** Sets the event number of Resync after messages were dropped, or 0 once the user has received it. */

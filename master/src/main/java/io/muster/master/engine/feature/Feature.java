@@ -69,6 +69,11 @@ public interface Feature
     {
     }
 
+    /** A ban has begun or ended. Unlike {@link #onBanChanged}, this does not follow each login. */
+    default void onBanSet(final long accountId, final boolean isBanned)
+    {
+    }
+
     /** True if this feature has records of an account that a ban affects. The call changes nothing. */
     default boolean needsBanOf(final long accountId)
     {

@@ -119,6 +119,15 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public void onBanSet(final long accountId, final boolean isBanned)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onBanSet(accountId, isBanned);
+        }
+    }
+
+    @Override
     public void onBanChanged(final long accountId, final boolean isBanned)
     {
         for (final Feature feature : features)

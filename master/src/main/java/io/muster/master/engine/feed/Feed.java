@@ -1,6 +1,7 @@
 package io.muster.master.engine.feed;
 
 import io.muster.codecs.AcknowledgeFeedDecoder;
+import io.muster.codecs.AcknowledgeFeedEntryDecoder;
 import io.muster.codecs.FeedReaderRecordDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -25,6 +26,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * crashes. One world node, the reader, receives the entries in their order. An entry stays until it is acknowledged,
  * and a new reader starts with the oldest entry. Allocates nothing.
  * <p>
+ * From feature level 6 on the reader gets all entries and acknowledges them in any order, so an owner whose shard is
+ * away holds up no other owner.
+ * <p>
  * A cluster that has never had a store has nobody to read the feed. There the feed always has room, and keeps nothing.
  */
 public final class Feed implements Feature
@@ -32,13 +36,13 @@ public final class Feed implements Feature
     /** Length of a message, header included. */
     public static final int MESSAGE_BYTES_MAX = 960;
 
-    /** Records of 64 bytes. An entry takes as many as its message needs. */
-    public static final int RECORDS_MAX = 16_384;
+    /** Records of one owner from which its requests are refused, once an eighth of the feed is in use. */
+    private static final int OWNER_RECORDS_MAX = 8;
 
-    /** Records that {@link #hasRoom} offers. The others are a reserve for what nobody can refuse, such as a result. */
-    private static final int OFFERED_MAX = RECORDS_MAX / 2;
+    /** The share of the feed from which each running instance needs room for a result. */
+    private static final int BACKLOG_PERCENT = 60;
 
-    /** Records that the reader has got and not acknowledged. Further entries wait. */
+    /** Records that the reader has got and not acknowledged, at feature level 5. Further entries wait. */
     private static final int WINDOW_MAX = 1_024;
 
     private static final long READER_ID = 1;
@@ -66,7 +70,7 @@ public final class Feed implements Feature
     /** @param directories receives the tables of the feed. */
     public Feed(final Directories directories, final StoreDirectory store, final Events events, final LogClock clock)
     {
-        entries = new FeedEntries(directories.tables());
+        entries = new FeedEntries(directories.tables(), directories.settings().level());
         readers = directories.tables().add(READER);
         nodes = directories.nodes();
         outboxes = events.outboxes();
@@ -76,16 +80,38 @@ public final class Feed implements Feature
         this.clock = clock;
     }
 
-    /** True if the feed takes some messages of up to a length. If not, refuse with FEED_FULL, or wait for a tick. */
+    /**
+     * True if the feed takes some messages of up to a length. If not, refuse with FEED_FULL, or wait for a tick. Half
+     * of the feed is a reserve for what nobody can refuse, such as a result.
+     */
     public boolean hasRoom(final int messages, final int length)
     {
-        return entries.records() + (long)messages * FeedEntries.recordsOf(length) <= OFFERED_MAX;
+        return entries.records() + (long)messages * FeedEntries.recordsOf(length) <= entries.recordsMax() / 2;
     }
 
-    /** Returns the number of records in use. */
-    public int records()
+    /** True if an owner has used its share of the feed, so that further entries would take the room of other owners. */
+    public boolean isBehind(final long owner)
     {
-        return entries.records();
+        return entries.records() >= entries.recordsMax() / 8 && entries.records(owner) >= OWNER_RECORDS_MAX;
+    }
+
+    /** True if an entry of an owner has not had its effect yet. */
+    public boolean hasEntriesOf(final long owner)
+    {
+        return entries.records(owner) > 0;
+    }
+
+    /** True if the feed takes a message that may be left out, such as a login. These get a quarter of the feed. */
+    public boolean hasSpareRoom()
+    {
+        return entries.records() < entries.recordsMax() / 4;
+    }
+
+    /** False if the feed is backed up, and might not hold the results of so many instances. */
+    public boolean hasRoomForResults(final int instances)
+    {
+        return !level.hasFairPlay() || entries.records() <= entries.recordsMax() * BACKLOG_PERCENT / 100 ||
+            entries.records() + (long)instances * FeedEntries.recordsOf(MESSAGE_BYTES_MAX) <= entries.recordsMax();
     }
 
     /** Returns the buffer for the next message. */
@@ -109,8 +135,14 @@ public final class Feed implements Feature
      */
     public boolean append(final int length)
     {
+        return append(0, length);
+    }
+
+    /** Appends a message that changes an owner of the store, as {@link #append(int)} does. */
+    public boolean append(final long owner, final int length)
+    {
         final int stored = level.isOlder() ? level.convert(scratch, length, scratch) : length;
-        if (entries.records() + FeedEntries.recordsOf(stored) > RECORDS_MAX)
+        if (entries.records() + FeedEntries.recordsOf(stored) > entries.recordsMax())
         {
             refusals.count(RefusalCode.FEED_FULL);
             return false;
@@ -118,7 +150,7 @@ public final class Feed implements Feature
 
         if (store.storeId() != 0)
         {
-            entries.add(store.nextFence(), clock.timestampMs(), scratch, stored);
+            entries.add(owner, store.nextFence(), clock.timestampMs(), scratch, stored);
             deliver();
         }
 
@@ -130,6 +162,25 @@ public final class Feed implements Feature
     {
         entries.removeUpTo(command.number());
         deliver();
+    }
+
+    /** An entry that the present reader has yet to get stays, so that the reader's next entry always exists. */
+    public void on(final AcknowledgeFeedEntryDecoder command)
+    {
+        final int reader = readers.find(READER_ID);
+        if (reader != Slab.NONE && command.recordId() < readers.slab().get(reader, NEXT_ID))
+        {
+            entries.remove(command.recordId(), command.number());
+        }
+    }
+
+    @Override
+    public void onLevelRaised(final int levelBefore)
+    {
+        if (levelBefore < FeatureLevel.FAIR_PLAY && level.hasFairPlay())
+        {
+            entries.listAll();
+        }
     }
 
     @Override
@@ -158,8 +209,8 @@ public final class Feed implements Feature
 
         final int reader = readers.find(READER_ID);
         long id = Math.max(readers.slab().get(reader, NEXT_ID), entries.firstId());
-        for (; id < Math.min(entries.endId(), entries.firstId() + WINDOW_MAX) && node.isResponsive();
-            id = entries.idAfter(id))
+        final long windowEnd = level.hasFairPlay() ? Long.MAX_VALUE : entries.firstId() + WINDOW_MAX;
+        for (; id < Math.min(entries.endId(), windowEnd) && node.isResponsive(); id = entries.idAfter(id))
         {
             outboxes.send(node, entries.encode(id, outboxes));
         }

@@ -1,8 +1,11 @@
 package io.muster.master.engine.feed;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.FeedAppendedEncoder;
 import io.muster.codecs.FeedRecordDecoder;
 import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.index.GroupIndex;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -12,14 +15,18 @@ import io.muster.master.engine.table.Tables;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The entries of the feed, oldest first. An entry is one or more records with consecutive ids. */
+/**
+ * The entries of the feed, oldest first. An entry is one or more records with consecutive ids. From feature level 6 on
+ * any entry can be removed, so a group keeps the order of the records.
+ */
 final class FeedEntries
 {
     private static final TableDefinition FEED =
         new TableDefinition("feed", FeedRecordDecoder.TEMPLATE_ID, FeedRecordDecoder.BLOCK_LENGTH)
-            .limit(Feed.RECORDS_MAX)
+            .limit(ClusterSetting.FEED_MAX)
             .refusesAtPercent(50)
             .recordBytes(128)
+            .recordBytes(160, FeatureLevel.FAIR_PLAY)
             .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = FEED.id("id", FeedRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NUMBER = FEED.number("number", FeedRecordDecoder.numberEncodingOffset(), Long.BYTES);
@@ -28,16 +35,35 @@ final class FeedEntries
         FEED.number("length", FeedRecordDecoder.messageBytesEncodingOffset(), Long.BYTES);
     private static final Field PART =
         FEED.internal("part", FeedRecordDecoder.partEncodingOffset(), FeedRecordDecoder.partLength());
+    private static final Field OWNER = FEED.number("owner", FeedRecordDecoder.ownerEncodingOffset(), Long.BYTES);
+    private static final Field LISTED = FEED.internal("listed", FeedRecordDecoder.isListedEncodingOffset(), Byte.BYTES);
+    private static final IndexDefinition BY_OWNER = FEED.group(OWNER, FeatureLevel.FAIR_PLAY);
+    private static final IndexDefinition IN_ORDER = FEED.group(LISTED, FeatureLevel.FAIR_PLAY);
 
     private final FeedAppendedEncoder appended = new FeedAppendedEncoder();
     private final UnsafeBuffer joined = new UnsafeBuffer(new byte[Feed.MESSAGE_BYTES_MAX]);
     private final Table table;
     private final Slab slab;
+    private final GroupIndex byOwner;
+    private final GroupIndex inOrder;
+    private final FeatureLevel level;
 
-    FeedEntries(final Tables tables)
+    FeedEntries(final Tables tables, final FeatureLevel level)
     {
         table = tables.add(FEED);
         slab = table.slab();
+        byOwner = (GroupIndex)table.index(BY_OWNER.kind(), OWNER);
+        inOrder = (GroupIndex)table.index(IN_ORDER.kind(), LISTED);
+        this.level = level;
+    }
+
+    /** Lists the records of feature level 5, whose ids have no gaps. */
+    void listAll()
+    {
+        for (long id = endId() - slab.count(); id < endId(); id++)
+        {
+            table.put(table.find(id), LISTED, 1);
+        }
     }
 
     static int recordsOf(final int length)
@@ -50,10 +76,21 @@ final class FeedEntries
         return slab.count();
     }
 
+    int records(final long owner)
+    {
+        return byOwner.count(owner);
+    }
+
+    int recordsMax()
+    {
+        return slab.recordsMax();
+    }
+
     /** Returns the id of the oldest entry, or {@link #endId} if there is none. */
     long firstId()
     {
-        return endId() - slab.count();
+        final int first = inOrder.first(1);
+        return first == Slab.NONE ? endId() - slab.count() : slab.get(first, ID);
     }
 
     /** Returns the id that the next entry gets. */
@@ -64,10 +101,17 @@ final class FeedEntries
 
     long idAfter(final long id)
     {
-        return id + recordsOf((int)slab.get(table.find(id), LENGTH));
+        final long after = id + recordsOf((int)slab.get(table.find(id), LENGTH));
+        if (!level.hasFairPlay())
+        {
+            return after;
+        }
+
+        final int next = inOrder.next(table.find(after - 1));
+        return next == Slab.NONE ? endId() : slab.get(next, ID);
     }
 
-    void add(final long number, final long timeMs, final DirectBuffer message, final int length)
+    void add(final long owner, final long number, final long timeMs, final DirectBuffer message, final int length)
     {
         for (int at = 0; at < length; at += PART.bytes())
         {
@@ -77,6 +121,11 @@ final class FeedEntries
             slab.put(slot, TIME_MS, timeMs);
             slab.put(slot, LENGTH, length);
             slab.putText(slot, PART, message, at, Math.min(PART.bytes(), length - at));
+            if (level.hasFairPlay())
+            {
+                slab.put(slot, OWNER, owner);
+                slab.put(slot, LISTED, 1);
+            }
             table.link(slot);
         }
     }
@@ -87,6 +136,24 @@ final class FeedEntries
         {
             table.remove(table.find(firstId()));
         }
+    }
+
+    /** Removes an entry, if the id is that of its first record. */
+    void remove(final long id, final long number)
+    {
+        if (!hasNumber(id - 1, number))
+        {
+            for (long part = id; hasNumber(part, number); part++)
+            {
+                table.remove(table.find(part));
+            }
+        }
+    }
+
+    private boolean hasNumber(final long id, final long number)
+    {
+        final int slot = id > 0 ? table.find(id) : Slab.NONE;
+        return slot != Slab.NONE && slab.get(slot, NUMBER) == number;
     }
 
     /** Encodes an entry as the next event. @return the length of the event. */
@@ -100,7 +167,7 @@ final class FeedEntries
             joined.putBytes(part * PART.bytes(), slab.buffer(slot), slab.offset(slot) + PART.offset(), PART.bytes());
         }
 
-        return appended.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
+        return appended.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).recordId(id)
             .number(slab.get(first, NUMBER)).timeMs(slab.get(first, TIME_MS)).putMessage(joined, 0, length).limit();
     }
 }

@@ -1,14 +1,17 @@
 package io.muster.master.engine.friend;
 
 import io.muster.codecs.BlockRecordDecoder;
+import io.muster.codecs.BlocksWantedEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.FriendLimits;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.index.GroupIndex;
@@ -42,6 +45,9 @@ public final class Blocks implements Feature
 
     private final long[] listed = new long[MirrorBlocksDecoder.BlockedDecoder.countMaxValue()];
     private final boolean[] isPresent = new boolean[listed.length];
+    private final BlocksWantedEncoder wanted = new BlocksWantedEncoder();
+    private final MissingBlocks missing;
+    private final OutboxWriter outboxes;
     private final Table table;
     private final Slab slab;
     private final GroupIndex byAccount;
@@ -58,6 +64,8 @@ public final class Blocks implements Feature
         slab = table.slab();
         byAccount = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, ACCOUNT);
         users = directories.users();
+        missing = new MissingBlocks(directories);
+        outboxes = events.outboxes();
         refusals = events.refusals();
         this.features = features;
         guildMembers = directories.guildMembers();
@@ -70,10 +78,16 @@ public final class Blocks implements Feature
         return has(accountId, otherId) || has(otherId, accountId);
     }
 
-    /** True if an account is online and has blocked another. */
+    /** True if a block between two accounts may be missing. Refuse a request with BLOCKS_UNKNOWN then. */
+    public boolean isUnknown(final long accountId, final long otherId)
+    {
+        return missing.mayHave(accountId, otherId) || missing.mayHave(otherId, accountId);
+    }
+
+    /** True if an account is online and has blocked another, or if the master cannot rule that out. */
     public boolean has(final long accountId, final long blockedId)
     {
-        return isListed(accountId, blockedId);
+        return isListed(accountId, blockedId) || missing.mayHave(accountId, blockedId);
     }
 
     /** True if the table has the block of one account against another. */
@@ -96,14 +110,36 @@ public final class Blocks implements Feature
             return;
         }
 
+        if (command.total() == FriendLimits.BLOCKS_NOT_LOADED)
+        {
+            missing.addAll(user);
+            return;
+        }
+
+        final boolean isLast = command.lastId() == Long.MAX_VALUE;
+        if (isLast && command.afterId() == 0)
+        {
+            missing.clear(user);
+        }
+
         final int count = read(command.blocked());
         removeUnlisted(users.accountId(user), command.afterId(), command.lastId(), count);
         for (int i = 0; i < count; i++)
         {
             if (!isPresent[i])
             {
-                add(users.accountId(user), listed[i]);
+                add(user, listed[i]);
             }
+        }
+
+        if (isLast && byAccount.count(users.accountId(user)) == command.total())
+        {
+            missing.clear(user);
+        }
+        else if (isLast && users.replies().lacksBlocks(user))
+        {
+            outboxes.send(from,
+                wanted.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).userId(users.id(user)).limit());
         }
     }
 
@@ -144,11 +180,16 @@ public final class Blocks implements Feature
     }
 
     /** A block that does not fit still ends the invitations that are open. */
-    private void add(final long accountId, final long blockedId)
+    private void add(final int user, final long blockedId)
     {
+        final long accountId = users.accountId(user);
         if (slab.isFull())
         {
             refusals.count(RefusalCode.BLOCKS_FULL);
+            if (settings.level().hasFairPlay())
+            {
+                missing.add(user, blockedId);
+            }
         }
         else
         {
@@ -164,6 +205,7 @@ public final class Blocks implements Feature
     @Override
     public void onUserRemoved(final int user)
     {
+        missing.clear(user);
         if (slab.count() > 0 && !isKept(users.accountId(user)))
         {
             removeUnlisted(users.accountId(user), 0, Long.MAX_VALUE, 0);

@@ -48,6 +48,7 @@ public final class Presences implements Feature
     private final UserDirectory users;
     private final PlayerMessages players;
     private final Features features;
+    private final FeatureLevel level;
 
     /** @param directories receives the table of statuses. */
     public Presences(final Directories directories, final Events events, final Features features)
@@ -57,6 +58,7 @@ public final class Presences implements Feature
         byStatus = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, STATUS);
         users = directories.users();
         players = events.players();
+        level = directories.settings().level();
         this.features = features;
     }
 
@@ -122,10 +124,11 @@ public final class Presences implements Feature
             return RefusalCode.ACCOUNT_REQUIRED;
         }
         final boolean needsRecord = status != PresenceState.ONLINE && table.find(accountId) == Slab.NONE;
-        return needsRecord && slab.isFull() && !evict() ? RefusalCode.STATUSES_FULL : RefusalCode.NONE;
+        return needsRecord && slab.isFull() && (level.hasFairPlay() || !evict()) ?
+            RefusalCode.STATUSES_FULL : RefusalCode.NONE;
     }
 
-    /** Forgets the invisible account that has been offline longest. @return true if the table has room now. */
+    /** At feature level 5, forgets the invisible account that has been offline longest. @return true for room. */
     private boolean evict()
     {
         for (int tried = 0; tried < EVICTIONS_TRIED_MAX && byStatus.count(PresenceState.INVISIBLE.value()) > 0; tried++)

@@ -47,6 +47,10 @@ final class Admissions
         {
             code = accountId > 0 ? refusalOfOffer(guild, GuildAction.INVITE, accountId) : RefusalCode.ACCOUNT_UNKNOWN;
         }
+        if (code == RefusalCode.NONE && blocks.isUnknown(actorId, accountId))
+        {
+            return RefusalCode.BLOCKS_UNKNOWN;
+        }
         if (code == RefusalCode.NONE && !blocks.isBetween(actorId, accountId))
         {
             open(guild, GuildAction.INVITE, actorId, accountId, reason);

@@ -12,6 +12,7 @@ import io.muster.codecs.GuildTransferEndedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserGuildChangedEncoder;
+import io.muster.codecs.world.Owners;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.Node;
@@ -55,6 +56,8 @@ final class GuildEvents
     private final PlayerMessages players;
     private final Feed feed;
     private final LogClock clock;
+    /** The guild of the change in the store. */
+    private long owner;
 
     GuildEvents(
         final GuildDirectory guilds,
@@ -85,9 +88,16 @@ final class GuildEvents
         return feed.hasRoom(CHANGES_MAX + GuildDirectory.RANKS_MAX, CHANGE_BYTES_MAX);
     }
 
+    /** True if the feed takes the audit entries of a request about a guild. */
+    boolean hasRoom(final int guild)
+    {
+        return hasRoom() && !feed.isBehind(Owners.ofGuild(guilds.id(guild)));
+    }
+
     /** Begins a change with the next revision. Set its other fields, then call {@link #publish} or {@link #store}. */
     GuildChangedEncoder begin(final int guild, final GuildAction action, final long actorId, final long accountId)
     {
+        owner = Owners.ofGuild(guilds.id(guild));
         return changed.wrapAndApplyHeader(change, 0, header)
             .guildId(guilds.id(guild))
             .revision(guilds.nextRevision(guild))
@@ -117,7 +127,7 @@ final class GuildEvents
     {
         changed.putText(text, 0, text.capacity());
         feed.scratch().putBytes(0, change, 0, changed.limit());
-        feed.append(changed.limit());
+        feed.append(owner, changed.limit());
     }
 
     /** Selects the session nodes with connected members of a guild for {@link #sendToReceivers}. */

@@ -153,7 +153,7 @@ public final class Guilds implements SeatFeature
         {
             return RefusalCode.GUILD_UNKNOWN;
         }
-        return guildEvents.hasRoom() ? RefusalCode.NONE : RefusalCode.FEED_FULL;
+        return guildEvents.hasRoom(guild) ? RefusalCode.NONE : RefusalCode.FEED_FULL;
     }
 
     private RefusalCode change(

@@ -112,6 +112,7 @@ public final class LeaderboardQueries
             .endsMs(seasons.slab.get(season, SeasonDirectory.ENDS_MS))
             .season((int)seasons.slab.get(season, SeasonDirectory.NUMBER))
             .total(scores.ranks(season).count())
+            .parked(seasons.parkedOf(season))
             .scoreOperator(ScoreOperator.get((short)slab.get(board, BoardDirectory.OPERATOR)))
             .order(ScoreOrder.get((short)slab.get(board, BoardDirectory.ORDER)))
             .subOrder(ScoreOrder.get((short)slab.get(board, BoardDirectory.SUB_ORDER)));

@@ -11,9 +11,11 @@ import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReleaseSeasonDecoder;
 import io.muster.codecs.ReportScoreDecoder;
+import io.muster.codecs.RestoreScoreDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.ScoreOperator;
 import io.muster.codecs.ScoreOrder;
+import io.muster.codecs.ScoreRefusalNotedEncoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.Events;
@@ -23,6 +25,7 @@ import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.moderation.Bans;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -36,11 +39,14 @@ public final class Leaderboards implements Feature
 {
     private final LeaderboardChangedEncoder reply = new LeaderboardChangedEncoder();
     private final LeaderboardDeletedEncoder deleted = new LeaderboardDeletedEncoder();
+    private final ScoreRefusalNotedEncoder refusal = new ScoreRefusalNotedEncoder();
     private final BoardDirectory boards;
     private final SeasonDirectory seasons;
     private final ScoreDirectory scores;
     private final AppliedKeys keys;
     private final SeasonCycle cycle;
+    private final ParkedScores parked;
+    private final FeatureLevel level;
     private final LeaderboardQueries queries;
     private final OutboxWriter outboxes;
     private final RefusalCounts refusals;
@@ -70,7 +76,9 @@ public final class Leaderboards implements Feature
         keys = new AppliedKeys(directories.tables());
         outboxes = events.outboxes();
         refusals = events.refusals();
-        cycle = new SeasonCycle(boards, seasons, scores, directories.nodes(), outboxes, clock);
+        cycle = new SeasonCycle(boards, seasons, scores, directories.nodes(), outboxes, feed, clock);
+        parked = new ParkedScores(seasons, scores, cycle, feed, outboxes, clock);
+        level = directories.settings().level();
         queries = new LeaderboardQueries(boards, seasons, scores, directories.guildMembers());
         this.feed = feed;
         this.clock = clock;
@@ -87,6 +95,7 @@ public final class Leaderboards implements Feature
     public void tick()
     {
         cycle.tick();
+        parked.tick();
     }
 
     /** A closed season keeps the entry, because a repeated attempt to store the season must find the same ranks. */
@@ -95,7 +104,9 @@ public final class Leaderboards implements Feature
     {
         for (int board = boards.slab.next(0); board != Slab.NONE; board = boards.slab.next(board + 1))
         {
-            final int entry = scores.find(cycle.advance(board), accountId);
+            final int season = cycle.advance(board);
+            final int entry = scores.find(season, accountId);
+            parked.strike(season, accountId);
             if (entry != Slab.NONE)
             {
                 scores.remove(entry);
@@ -114,10 +125,20 @@ public final class Leaderboards implements Feature
     }
 
     @Override
+    public void onBanSet(final long accountId, final boolean isBanned)
+    {
+        for (int board = boards.slab.next(0); board != Slab.NONE; board = boards.slab.next(board + 1))
+        {
+            parked.setWithheld(cycle.advance(board), accountId, isBanned);
+        }
+    }
+
+    @Override
     public boolean needsBanOf(final long accountId)
     {
         int board = boards.slab.next(0);
-        while (board != Slab.NONE && scores.find(seasons.runningOf(board), accountId) == Slab.NONE)
+        while (board != Slab.NONE && scores.find(seasons.runningOf(board), accountId) == Slab.NONE &&
+            seasons.parkedOf(seasons.runningOf(board)) == 0)
         {
             board = boards.slab.next(board + 1);
         }
@@ -178,8 +199,22 @@ public final class Leaderboards implements Feature
     {
         if (begin(from, command.key()))
         {
-            end(from, command.key(), score(command));
+            final RefusalCode code = score(command);
+            if (command.key() == 0 && isAnnounced(code))
+            {
+                feed.append(refusal.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).board(command.board())
+                    .accountId(command.accountId()).value(command.value()).subValue(command.subValue())
+                    .instanceId(command.instanceId()).tick(command.tick()).code(code).limit());
+            }
+            end(from, command.key(), code);
         }
+    }
+
+    /** A game gets no reply, so a world node tells the studio. Nothing is owed to a deleted account. */
+    private boolean isAnnounced(final RefusalCode code)
+    {
+        return code != RefusalCode.NONE && code != RefusalCode.ACCOUNT_UNKNOWN &&
+            level.hasFairPlay() && feed.hasSpareRoom();
     }
 
     private RefusalCode score(final ReportScoreDecoder command)
@@ -194,17 +229,41 @@ public final class Leaderboards implements Feature
             return RefusalCode.ACCOUNT_UNKNOWN;
         }
         final int season = cycle.advance(board);
-        final RefusalCode code =
+        RefusalCode code =
             scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
+        if (code == RefusalCode.SCORES_FULL && command.key() == 0 && level.hasFairPlay())
+        {
+            code = parked.park(season, command);
+        }
         if (bans.has(command.accountId()))
         {
             scores.setWithheld(season, command.accountId(), true);
+            parked.setWithheld(season, command.accountId(), true);
         }
         if (code == RefusalCode.NONE && command.key() != 0)
         {
             describe(season, scores.find(season, command.accountId()));
         }
         return code;
+    }
+
+    public void on(final RestoreScoreDecoder command)
+    {
+        final int season = parked.accept(command);
+        if (season == Slab.NONE)
+        {
+            return;
+        }
+
+        final RefusalCode code = scores.restore(season, command);
+        if (bans.has(command.accountId()))
+        {
+            scores.setWithheld(season, command.accountId(), true);
+        }
+        if (code != RefusalCode.NONE)
+        {
+            refusals.count(code);
+        }
     }
 
     public void on(final Node from, final ChangeLeaderboardDecoder command)
@@ -221,21 +280,30 @@ public final class Leaderboards implements Feature
         final int season = cycle.advance(board);
         return switch (command.change())
         {
-            case STRIKE -> strike(season, scores.find(season, command.accountId()));
+            case STRIKE -> strike(season, command.accountId());
             case CLOSE -> close(board, season);
             case DELETE -> delete(board, season);
             default -> RefusalCode.FRAME_MALFORMED;
         };
     }
 
-    private RefusalCode strike(final int season, final int entry)
+    /** The master does not know whose scores are parked, so any account can be struck while there are some. */
+    private RefusalCode strike(final int season, final long accountId)
     {
-        if (entry == Slab.NONE)
+        final int entry = scores.find(season, accountId);
+        if (entry == Slab.NONE && seasons.parkedOf(season) == 0)
         {
             return RefusalCode.SCORE_UNKNOWN;
         }
+        if (!parked.strike(season, accountId))
+        {
+            return RefusalCode.FEED_FULL;
+        }
         describe(season, entry);
-        scores.remove(entry);
+        if (entry != Slab.NONE)
+        {
+            scores.remove(entry);
+        }
         return RefusalCode.NONE;
     }
 

@@ -5,6 +5,7 @@ import io.muster.codecs.Cells;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportScoreDecoder;
+import io.muster.codecs.RestoreScoreDecoder;
 import io.muster.codecs.ScoreOperator;
 import io.muster.codecs.ScoreRecordDecoder;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
@@ -142,7 +143,8 @@ final class ScoreDirectory
         }
         else if (operator == ScoreOperator.BEST.value() ?
             RankKey.isBefore(high, low, slab.get(entry, KEY_HIGH), slab.get(entry, KEY_LOW)) :
-            value != value(entry) || subValue != subValue(entry))
+            value != value(entry) || subValue != subValue(entry) ||
+            operator == ScoreOperator.LAST.value() && seasons.parkedOf(season) > 0)
         {
             table.put(entry, KEY_HIGH, high, KEY_LOW, low);
             setOrigin(entry, score, timestampMs);
@@ -151,9 +153,92 @@ final class ScoreDirectory
         return RefusalCode.NONE;
     }
 
+    /**
+     * Combines a parked score with the entry of its account, which must exist or have room. The sequences decide, so
+     * the result does not depend on the order of the calls.
+     */
+    RefusalCode restore(final int season, final RestoreScoreDecoder score)
+    {
+        int entry = find(season, score.accountId());
+        final long operator = seasons.operatorOf(season);
+        final boolean isSum = entry != Slab.NONE && operator == ScoreOperator.SUM.value();
+        final long value = score.value() + (isSum ? value(entry) : 0);
+        final long subValue = (long)score.subValue() + (isSum ? subValue(entry) : 0);
+        if (!LeaderboardLimits.isValue(score.value()) || !LeaderboardLimits.isValue(value) || subValue != (int)subValue)
+        {
+            return RefusalCode.SCORE_OUT_OF_RANGE;
+        }
+
+        final boolean isLater = entry == Slab.NONE || score.sequence() > sequence(entry);
+        final RankKey key = seasons.keyOf(season);
+        final long high = key.high(value, (int)subValue);
+        final long low = key.low((int)subValue, isSum && !isLater ? sequence(entry) : score.sequence());
+        final boolean isOrigin = entry != Slab.NONE && operator == ScoreOperator.BEST.value() ?
+            RankKey.isBefore(high, low, slab.get(entry, KEY_HIGH), slab.get(entry, KEY_LOW)) : isLater;
+        if (entry == Slab.NONE)
+        {
+            entry = add(season, score.accountId(), high, unusedLow(season, high, low));
+        }
+        else if (isSum || isOrigin)
+        {
+            table.put(entry, KEY_HIGH, high, KEY_LOW, unusedLow(season, high, low));
+        }
+        if (isOrigin)
+        {
+            slab.put(entry, TIME_MS, score.timeMs());
+            slab.put(entry, INSTANCE, score.instanceId());
+            slab.put(entry, TICK, score.tick());
+        }
+        return RefusalCode.NONE;
+    }
+
+    /** Keys must be unique. After the masters were restored from a backup, a parked sequence may be in use again. */
+    private long unusedLow(final int season, final long high, final long low)
+    {
+        final long last = seasons.slab.get(season, SeasonDirectory.SEQUENCE);
+        if (RankKey.sequence(low) <= last && !hasKey(ranks(season), high, low) && !hasKey(withheld(season), high, low))
+        {
+            return low;
+        }
+        seasons.slab.put(season, SeasonDirectory.SEQUENCE, last + 1);
+        return low - RankKey.sequence(low) + last + 1;
+    }
+
+    private static boolean hasKey(final SortedTree tree, final long high, final long low)
+    {
+        return tree.rank(high, low + 1) != tree.rank(high, low);
+    }
+
+    /** Gives the slot of an entry to a new entry. This works also in a table that is beyond a lowered limit. */
+    void replace(final int entry, final int season, final ReportScoreDecoder score, final long timestampMs)
+    {
+        final RankKey key = seasons.keyOf(season);
+        table.remove(entry);
+        slab.allocateAt(entry);
+        fill(entry, season, score.accountId(), key.high(score.value(), score.subValue()),
+            key.low(score.subValue(), seasons.slab.get(season, SeasonDirectory.SEQUENCE)));
+        setOrigin(entry, score, timestampMs);
+    }
+
+    /** Returns the last entry of a season that has entries. */
+    int last(final int season)
+    {
+        cursor.seekRank(ranks(season), ranks(season).count() - 1);
+        return cursor.slot();
+    }
+
+    long sequence(final int entry)
+    {
+        return RankKey.sequence(slab.get(entry, KEY_LOW));
+    }
+
     private int add(final int season, final long accountId, final long high, final long low)
     {
-        final int entry = table.allocate();
+        return fill(table.allocate(), season, accountId, high, low);
+    }
+
+    private int fill(final int entry, final int season, final long accountId, final long high, final long low)
+    {
         slab.put(entry, ID, idOf(season, accountId));
         slab.put(entry, ACCOUNT, accountId);
         slab.put(entry, RANKING, season + 1);

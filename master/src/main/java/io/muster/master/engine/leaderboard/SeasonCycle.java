@@ -7,6 +7,7 @@ import io.muster.codecs.SeasonUnscheduledEncoder;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.DirectBuffer;
@@ -50,6 +51,7 @@ final class SeasonCycle
     private final Slab slab;
     private final NodeDirectory nodes;
     private final OutboxWriter outboxes;
+    private final Feed feed;
     private final LogClock clock;
 
     SeasonCycle(
@@ -58,6 +60,7 @@ final class SeasonCycle
         final ScoreDirectory scores,
         final NodeDirectory nodes,
         final OutboxWriter outboxes,
+        final Feed feed,
         final LogClock clock)
     {
         this.boards = boards;
@@ -66,6 +69,7 @@ final class SeasonCycle
         slab = seasons.slab;
         this.nodes = nodes;
         this.outboxes = outboxes;
+        this.feed = feed;
         this.clock = clock;
     }
 
@@ -155,17 +159,27 @@ final class SeasonCycle
         }
     }
 
+    /** The ranks of a closed season are final only when the store has all its parked scores. */
     private void askWorld(final int season)
     {
+        final boolean isClosed = slab.get(season, STATE) == CLOSED;
         slab.put(season, REMIND_MS, clock.nowMs() + REMIND_AFTER_MS);
+        if (!isClosed || !feed.hasEntriesOf(seasons.ownerOf(season)))
+        {
+            final int board = seasons.boardOf(season);
+            outboxes.send(worldNode(), isClosed ? encodeClosed(board, season) : encodeUnscheduled(board, season));
+        }
+    }
+
+    /** Returns the world node that does the steps of seasons, or null. */
+    Node worldNode()
+    {
         Node world = nodes.first();
         while (world != null && !(world.isUp() && world.hasSlots()))
         {
             world = nodes.next(world);
         }
-        final int board = seasons.boardOf(season);
-        outboxes.send(
-            world, slab.get(season, STATE) == CLOSED ? encodeClosed(board, season) : encodeUnscheduled(board, season));
+        return world;
     }
 
     private int encodeUnscheduled(final int board, final int season)
@@ -191,6 +205,8 @@ final class SeasonCycle
             .endsMs(slab.get(season, ENDS_MS))
             .season((int)slab.get(season, NUMBER))
             .total(scores.ranks(season).count())
+            .parked(slab.get(season, SeasonDirectory.PARKED))
+            .restored(slab.get(season, SeasonDirectory.RESTORED))
             .putRewards(rewards, 0, rewards.capacity())
             .limit();
     }

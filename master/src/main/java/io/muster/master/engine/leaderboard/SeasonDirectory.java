@@ -2,6 +2,7 @@ package io.muster.master.engine.leaderboard;
 
 import io.muster.codecs.SeasonRecordDecoder;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.codecs.world.Owners;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -44,6 +45,13 @@ final class SeasonDirectory
     static final Field REWARDS =
         SEASONS.internal("rewards", SeasonRecordDecoder.rewardsEncodingOffset(), SeasonRecordDecoder.rewardsLength());
 
+    static final Field PARKED = SEASONS.internal("last-parked", SeasonRecordDecoder.parkedEncodingOffset(), Long.BYTES);
+    static final Field RESTORED =
+        SEASONS.internal("restored", SeasonRecordDecoder.restoredEncodingOffset(), Long.BYTES);
+    static final Field PARKED_REVISION =
+        SEASONS.internal("parkings", SeasonRecordDecoder.parkedRevisionEncodingOffset(), Long.BYTES);
+    static final Field RESTORE_MS =
+        SEASONS.internal("restore-ms", SeasonRecordDecoder.restoreMsEncodingOffset(), Long.BYTES);
     /** Copies of the leaderboard's fields, because the entries outlive a deleted leaderboard for a while. */
     private static final Field ORDER = SEASONS.internal("order", SeasonRecordDecoder.orderEncodingOffset(), Byte.BYTES);
     private static final Field SUB_ORDER =
@@ -97,6 +105,24 @@ final class SeasonDirectory
             season = slab.next(season + 1);
         }
         return season;
+    }
+
+    /** Returns the owner in the store of a season that is not released. */
+    long ownerOf(final int season)
+    {
+        return Owners.ofBoard(boards.slab.get(boardOf(season), BoardDirectory.ARCHIVE_ID), slab.get(season, NUMBER));
+    }
+
+    /** Returns the operator of a season that is not released. */
+    long operatorOf(final int season)
+    {
+        return boards.slab.get(boardOf(season), BoardDirectory.OPERATOR);
+    }
+
+    /** Returns the number of scores that wait for room in the table of scores. */
+    long parkedOf(final int season)
+    {
+        return slab.get(season, PARKED) - slab.get(season, RESTORED);
     }
 
     RankKey keyOf(final int season)

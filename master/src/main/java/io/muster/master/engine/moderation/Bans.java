@@ -92,6 +92,7 @@ public final class Bans implements Feature
             add(accountId, untilMs);
         }
         features.onBanChanged(accountId, has(accountId));
+        features.onBanSet(accountId, has(accountId));
     }
 
     /** Adds a ban that is not recent, if a feature needs it. */
@@ -120,7 +121,14 @@ public final class Bans implements Feature
     @Override
     public void onAccountLoggedIn(final int user)
     {
-        set(users.accountId(user), 0);
+        if (table.find(users.accountId(user)) != Slab.NONE)
+        {
+            set(users.accountId(user), 0);
+        }
+        else if (table.isInLevel())
+        {
+            features.onBanChanged(users.accountId(user), false);
+        }
     }
 
     @Override

@@ -82,6 +82,11 @@ final class Invitations
             return RefusalCode.PARTY_INVITATIONS_FULL;
         }
 
+        if (areBlocksUnknown(user, party))
+        {
+            return RefusalCode.BLOCKS_UNKNOWN;
+        }
+
         final boolean isShown = !isBlocked(user, party);
         invitations.add(parties.id(party), users.id(user), isShown, clock.nowMs() + PartyLimits.INVITATION_MS);
         if (isShown)
@@ -121,6 +126,17 @@ final class Invitations
         return false;
     }
 
+    /** True if the master cannot tell whether there is a block between a user and a member of a party. */
+    boolean areBlocksUnknown(final int user, final int party)
+    {
+        int it = parties.firstMember(party);
+        while (it != Slab.NONE && !blocks.isUnknown(users.accountId(user), users.accountId(parties.members.user(it))))
+        {
+            it = parties.members.next(it);
+        }
+        return it != Slab.NONE;
+    }
+
     /** An invitation stays open if the user cannot join yet. */
     RefusalCode answer(final int user, final AnswerPartyInvitationDecoder request)
     {
@@ -133,6 +149,10 @@ final class Invitations
         }
         if (request.isAcceptedRaw() == BooleanType.TRUE.value())
         {
+            if (areBlocksUnknown(user, party))
+            {
+                return RefusalCode.BLOCKS_UNKNOWN;
+            }
             return isBlocked(user, party) ? RefusalCode.PARTY_INVITATION_UNKNOWN : membership.join(user, party);
         }
 

@@ -95,6 +95,10 @@ final class PartyRequests
         }
 
         final int party = parties.byCode(code);
+        if (party != PartyDirectory.NONE && invitations.areBlocksUnknown(user, party))
+        {
+            return RefusalCode.BLOCKS_UNKNOWN;
+        }
         if (party == PartyDirectory.NONE || invitations.isBlocked(user, party))
         {
             codes.countWrongGuess(user);

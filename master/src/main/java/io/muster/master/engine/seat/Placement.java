@@ -12,6 +12,8 @@ import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.slab.Slab;
 
+import java.util.function.IntPredicate;
+
 /**
  * Selects the game node for a new instance: among those that run the game and have capacity, the least loaded one.
  * During a roll those that have restarted come first, because the others would soon end the instance.
@@ -23,14 +25,18 @@ public final class Placement
     private final GameTypeDirectory gameTypes;
     private final SampleDirectory samples;
     private final OperationDirectory operations;
+    private final IntPredicate hasRoomForResults;
     private final SortedCursor byLoad = new SortedCursor();
     private long region;
     private Node node;
     private int type;
     private int seats;
 
-    public Placement(final Directories directories, final OperationDirectory operations)
+    /** @param hasRoomForResults false for a number of instances whose results the feed might lose. */
+    public Placement(
+        final Directories directories, final OperationDirectory operations, final IntPredicate hasRoomForResults)
     {
+        this.hasRoomForResults = hasRoomForResults;
         this.operations = operations;
         nodes = directories.nodes();
         instances = directories.instances();
@@ -86,6 +92,10 @@ public final class Placement
             byLoad.advance();
         }
         type = gameTypes.numberOf(typeHead, typeTail);
+        if (refusal == RefusalCode.NONE && !hasRoomForResults.test(instances.table().slab().count() + 1))
+        {
+            return RefusalCode.FEED_FULL;
+        }
         return refusal == RefusalCode.NONE && instances.isFull() ? RefusalCode.INSTANCES_FULL : refusal;
     }
 

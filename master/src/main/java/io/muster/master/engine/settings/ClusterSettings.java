@@ -155,7 +155,7 @@ public final class ClusterSettings
     {
         if (featureLevel >= FeatureLevel.FAIR_PLAY)
         {
-            return ClusterSetting.STRICT.value() + 1;
+            return ClusterSetting.FEED_MAX.value() + 1;
         }
         return (featureLevel < 5 ? ClusterSetting.FEATURE_LEVEL : ClusterSetting.STANDBYS_MAX).value() + 1;
     }

@@ -29,6 +29,7 @@ import io.muster.codecs.ClusterSetting;
  * @param reclaimMs      time after its lease for which a silent game node keeps its instances.
  * @param standbysMax    instances that have a standby or a move. Further instances run alone.
  * @param isStrict       true for the safe rules that would stop a released program; from feature level 6 on.
+ * @param feedMax        records of the feed.
  */
 public record EngineSettings(
     int nodesMax,
@@ -50,7 +51,8 @@ public record EngineSettings(
     int mutesMax,
     long reclaimMs,
     int standbysMax,
-    boolean isStrict)
+    boolean isStrict,
+    int feedMax)
 {
     /** Highest valid nodesMax. */
     public static final int NODES_MAX = 4_096;
@@ -70,7 +72,7 @@ public record EngineSettings(
     /** The default values. */
     public static final EngineSettings DEFAULT = new EngineSettings(
         256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
-        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000, 60_000, 5_000, false);
+        2_000, 16, 1_000, 10_000, 500, 20_000, 4_000, 1_000, 60_000, 5_000, false, 16_384);
 
     /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
@@ -95,6 +97,7 @@ public record EngineSettings(
         check(mutesMax >= 1 && mutesMax <= 1 << 22, "mutesMax is from 1 to 2^22");
         check(reclaimMs >= 0 && reclaimMs <= RECLAIM_MS_MAX, "reclaimMs is 0 to an hour");
         check(standbysMax >= 1 && standbysMax <= 1 << 26, "standbysMax is from 1 to 2^26");
+        check(feedMax >= 1_024 && feedMax <= 1 << 20, "feedMax is from 1024 to 2^20");
     }
 
     /**
@@ -126,7 +129,8 @@ public record EngineSettings(
             Math.toIntExact(values[ClusterSetting.MUTES_MAX.value()]),
             values[ClusterSetting.RECLAIM_MS.value()],
             Math.toIntExact(values[ClusterSetting.STANDBYS_MAX.value()]),
-            values[ClusterSetting.STRICT.value()] == 1);
+            values[ClusterSetting.STRICT.value()] == 1,
+            Math.toIntExact(values[ClusterSetting.FEED_MAX.value()]));
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. The cluster id and the feature level are 0. */
@@ -155,7 +159,8 @@ public record EngineSettings(
             mutesMax,
             reclaimMs,
             standbysMax,
-            isStrict ? 1 : 0 };
+            isStrict ? 1 : 0,
+            feedMax };
     }
 
     /**

@@ -23,9 +23,6 @@ import io.muster.master.engine.table.TableDefinition;
 /** Appends the events of the master to the feed, and counts and announces those that find no room. */
 public final class StreamEvents implements Feature
 {
-    /** Records of the feed from which logins are dropped, so that a storm of logins leaves room for all else. */
-    static final int LOGIN_RECORDS_MAX = Feed.RECORDS_MAX / 4;
-
     private static final long RECORD_ID = 1;
     private static final TableDefinition STREAM =
         new TableDefinition("event-stream", StreamRecordDecoder.TEMPLATE_ID, StreamRecordDecoder.BLOCK_LENGTH)
@@ -113,7 +110,7 @@ public final class StreamEvents implements Feature
 
     private void onLogin(final int user)
     {
-        if (isOn() && feed.records() >= LOGIN_RECORDS_MAX)
+        if (isOn() && !feed.hasSpareRoom())
         {
             countLost();
         }
@@ -154,7 +151,7 @@ public final class StreamEvents implements Feature
     public void tick()
     {
         final long lost = isOn() ? table.slab().get(table.find(RECORD_ID), LOST) : 0;
-        if (lost != 0 && feed.records() < LOGIN_RECORDS_MAX)
+        if (lost != 0 && feed.hasSpareRoom())
         {
             table.slab().put(table.find(RECORD_ID), LOST, 0);
             append(loss.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).events(lost).limit());

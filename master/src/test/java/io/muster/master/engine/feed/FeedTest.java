@@ -11,6 +11,7 @@ import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ResultNotedDecoder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
+import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -88,7 +89,7 @@ class FeedTest
     void shouldAnnounceOnceTheLoginsThatFoundNoRoom()
     {
         offerStore(BooleanType.TRUE);
-        for (int i = 1; i <= Feed.RECORDS_MAX / 4 + 3; i++)
+        for (int i = 1; i <= EngineSettings.DEFAULT.feedMax() / 4 + 3; i++)
         {
             final long id = i;
             session.exchange((it) -> it.enter(id, 900 + id, "ann").leave(id, id));

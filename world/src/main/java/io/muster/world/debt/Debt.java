@@ -1,0 +1,72 @@
+package io.muster.world.debt;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.store.Change;
+import io.muster.world.store.ListEntry;
+import io.muster.world.store.OwnerState;
+import io.muster.world.store.Write;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * A grant that the store has refused, as an entry of a list.
+ *
+ * @param attempt the number of the write. It rises only after the store has refused the previous number for good.
+ * @param cause   the name of the refusal.
+ */
+record Debt(long accountId, long writer, long attempt, SortedMap<String, Long> amounts, String reason, String cause)
+{
+    private static final ObjectMapper JSON =
+        new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    static Debt of(final ListEntry entry)
+    {
+        try
+        {
+            return JSON.readValue(entry.contents(), Debt.class);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    byte[] toBytes()
+    {
+        return JSON.valueToTree(this).toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the fields that operators see. */
+    ObjectNode toJson()
+    {
+        return JSON.<ObjectNode>valueToTree(this).without(List.of("writer", "attempt"));
+    }
+
+    Write toWrite()
+    {
+        return new Write(accountId, writer, attempt, 0, 0, false,
+            amounts.entrySet().stream().map((it) -> Change.add(it.getKey(), it.getValue(), reason)).toList());
+    }
+
+    Debt with(final long newAttempt, final String newCause)
+    {
+        return new Debt(accountId, writer, newAttempt, amounts, reason, newCause);
+    }
+
+    /** True if the first asset is within the limits of an account. */
+    boolean fits(final OwnerState account)
+    {
+        final long balance = account.balances().getOrDefault(amounts.firstKey(), 0L);
+        return account.code() == RefusalCode.NONE &&
+            amounts.get(amounts.firstKey()) <= StoreLimits.BALANCE_MAX - balance &&
+            (balance > 0 || account.balances().size() < StoreLimits.OWNER_BALANCES_MAX);
+    }
+}
