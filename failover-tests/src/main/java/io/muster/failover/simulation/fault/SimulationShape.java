@@ -6,6 +6,8 @@ import io.muster.failover.simulation.runtime.NetworkConditions;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.master.engine.settings.EngineSettings;
 
+import java.util.function.UnaryOperator;
+
 /**
  * The parameters of a simulated system, drawn from its seed.
  *
@@ -78,10 +80,17 @@ public record SimulationShape(
         // Drawn last, so that older seeds, which have failed once, still draw the same parameters.
         final boolean isOlderBuild = random.below(OLDER_BUILD_ONE_IN) == OLDER_BUILD_ONE_IN - 1;
         final LogSettings log =
-            new LogSettings(engine, isTermBlind, datagramBytes, witnessMax, cycleNs, isOlderBuild);
+            new LogSettings(isTight && !isOlderBuild ? withSmallTables(engine) : engine,
+                isTermBlind, datagramBytes, witnessMax, cycleNs, isOlderBuild);
         return new SimulationShape(
             log, conditions, players, sessionNodes, gameNodes, isTight ? 4 : CAPACITY, actNs, faultNs,
             FEATURE_PERCENT);
+    }
+
+    /** Returns limits at which a few accounts fill the tables of scores, blocks and statuses. */
+    public static EngineSettings withSmallTables(final EngineSettings engine)
+    {
+        return engine.with(ClusterSetting.SCORES_MAX, 6).with(ClusterSetting.BLOCKS_MAX, 2);
     }
 
     /** Draws a shape in which a few patient players mostly use features, and the limits leave room for that. */
@@ -91,14 +100,21 @@ public record SimulationShape(
         final LogSettings log = drawn.log;
 
         return new SimulationShape(
-            new LogSettings(ROOMY, log.isTermBlind(), log.datagramBytes(), log.witnessMax(), log.cycleNs(), false),
+            new LogSettings(drawn.isTight() ? withSmallTables(ROOMY) : ROOMY,
+                log.isTermBlind(), log.datagramBytes(), log.witnessMax(), log.cycleNs(), false),
             drawn.conditions, 40, drawn.sessionNodes, drawn.gameNodes, CAPACITY, 20 * MS, 1_000 * MS, 90);
     }
 
     /** Returns the shape for scripts, which add their own players. */
     public static SimulationShape forScripts()
     {
-        final LogSettings log = new LogSettings(ROOMY, true, DATAGRAM_BYTES[0], 4_096, 3 * MS, false);
+        return forScripts(UnaryOperator.identity());
+    }
+
+    /** Returns the shape for scripts with other limits. */
+    public static SimulationShape forScripts(final UnaryOperator<EngineSettings> limits)
+    {
+        final LogSettings log = new LogSettings(limits.apply(ROOMY), true, DATAGRAM_BYTES[0], 4_096, 3 * MS, false);
         return new SimulationShape(log, NetworkConditions.RELIABLE, 0, 2, 2, CAPACITY, 0, 0, 0);
     }
 

@@ -40,6 +40,8 @@ final class GuildFacet implements PlayerFacet
     /** The announced states of the members. */
     final Map<Long, GuildMemberState> states = new TreeMap<>();
     long guildId;
+    /** The notices of offers that the player has received. */
+    int offerNotices;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GuildFeature feature;
 
@@ -110,7 +112,10 @@ final class GuildFacet implements PlayerFacet
                 player.onEvent(reply.eventSeq(), reply.requestSeq());
             }
             case GuildOfferChangedDecoder.TEMPLATE_ID ->
+            {
+                offerNotices++;
                 player.onEvent(new GuildOfferChangedDecoder().wrapAndApplyHeader(frame, 0, header).eventSeq(), 0);
+            }
             case GuildTransferEndedDecoder.TEMPLATE_ID ->
                 player.onEvent(new GuildTransferEndedDecoder().wrapAndApplyHeader(frame, 0, header).eventSeq(), 0);
             case GuildMembershipDecoder.TEMPLATE_ID ->

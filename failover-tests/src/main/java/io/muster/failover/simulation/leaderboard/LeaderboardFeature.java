@@ -4,19 +4,27 @@ import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChange;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.codecs.world.Writers;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.game.Change;
 import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.LeaderboardReader;
 import io.muster.world.leaderboard.ScorePage;
+import io.muster.world.store.Write;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -34,6 +42,8 @@ public final class LeaderboardFeature implements SimulatedFeature
     int lostScores;
 
     private final ScoreOnce scoreOnce = new ScoreOnce();
+    /** The accounts that have the highest balance of trophies until the last fault, so their rewards are parked. */
+    private final Set<Long> fullAccounts = new TreeSet<>();
     private final StoreFeature store;
 
     private SimulatedWorld world;
@@ -69,8 +79,18 @@ public final class LeaderboardFeature implements SimulatedFeature
             if (player != null && player.hasAccount() && random.perMille(SCORE_PER_MILLE))
             {
                 stage.score(player, BOARD, scoreOnce.next(stage, player.accountId()));
+                if (player.accountId() % 3 == 0 && addTrophies(player.accountId(), 1, StoreLimits.BALANCE_MAX))
+                {
+                    fullAccounts.add(player.accountId());
+                }
             }
         }
+    }
+
+    private boolean addTrophies(final long accountId, final long number, final long amount)
+    {
+        return store.rows().write(new Write(accountId, Writers.ofOperator(TextHash.of(BOARD)), number, 0, 0, false,
+            List.of(Change.add(SeasonClosedOnce.TROPHY, amount, "full")))).join().isApplied();
     }
 
     @Override
@@ -88,12 +108,17 @@ public final class LeaderboardFeature implements SimulatedFeature
             final long key = ++closings;
             if (isScoring && key <= CLOSINGS_MAX)
             {
-                store.latestWorld().leaderboards().changes().send(key, (buffer, header) ->
-                    new ChangeLeaderboardEncoder().wrapAndApplyHeader(buffer, 0, header).key(key)
-                        .board(Keyword.of(BOARD)).accountId(0).change(LeaderboardChange.CLOSE).limit());
+                close(key);
                 closeLater();
             }
         });
+    }
+
+    private void close(final long key)
+    {
+        store.latestWorld().leaderboards().changes().send(key, (buffer, header) ->
+            new ChangeLeaderboardEncoder().wrapAndApplyHeader(buffer, 0, header).key(key)
+                .board(Keyword.of(BOARD)).accountId(0).change(LeaderboardChange.CLOSE).limit());
     }
 
     @Override
@@ -106,10 +131,15 @@ public final class LeaderboardFeature implements SimulatedFeature
     @Override
     public void settle()
     {
+        fullAccounts.forEach((accountId) -> addTrophies(accountId, 2, -StoreLimits.BALANCE_MAX));
+        world.await(ScoreOnce.NAME, SETTLE_MAX_MS, this::closeIfParked, "a season with parked scores stays open");
         final int running = read((reader) -> reader.board(BOARD)).season();
         final List<Integer> closed = IntStream.range(1, running).boxed().toList();
         world.await(SeasonClosedOnce.NAME, SETTLE_MAX_MS, () -> read((reader) -> reader.seasons(BOARD)).stream()
             .map(ClosedSeason::season).toList().containsAll(closed), "a closed season is not in the store");
+        final Debts debts = new Debts(store.rows(), (warning) -> {});
+        world.await(SeasonClosedOnce.NAME, SETTLE_MAX_MS, () -> debts.list(0, 0, 1).join().path("items").isEmpty(),
+            "a parked reward is not paid");
         final List<ScorePage> seasons = IntStream.rangeClosed(1, running).mapToObj((season) ->
             read((reader) -> reader.top(BOARD, season, "", LeaderboardLimits.PAGE_ENTRIES_MAX))).toList();
         if (read((reader) -> reader.board(BOARD)).season() != running)
@@ -119,6 +149,17 @@ public final class LeaderboardFeature implements SimulatedFeature
         }
         lostScores = scoreOnce.check(seasons);
         SeasonClosedOnce.check(seasons, store.rows());
+    }
+
+    /** The ranks have all parked scores only after the end of their season. @return true if no score is parked. */
+    private boolean closeIfParked()
+    {
+        final boolean isParked = read((reader) -> reader.board(BOARD)).parked() > 0;
+        if (isParked)
+        {
+            close(Long.MAX_VALUE);
+        }
+        return !isParked;
     }
 
     /** Reads through a world node, and retries until there is a result. */

@@ -21,10 +21,12 @@ import io.muster.failover.simulation.runtime.SimulatedProcess;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
 import io.muster.game.GameType;
+import io.muster.master.engine.settings.EngineSettings;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A whole deployment with its players, in virtual time. The model and all invariants are checked after every step,
@@ -82,8 +84,15 @@ public final class SimulatedWorld
     /** Returns a running world for a script: without players, load and faults, and with all nodes registered. */
     public static SimulatedWorld scripted(final long seed, final SimulatedFeature... features)
     {
+        return scripted(seed, UnaryOperator.identity(), features);
+    }
+
+    /** Returns a world for a script, with other limits. */
+    public static SimulatedWorld scripted(
+        final long seed, final UnaryOperator<EngineSettings> limits, final SimulatedFeature... features)
+    {
         final SimulatedWorld world =
-            new SimulatedWorld(SimulationShape.forScripts(), new SeededRandom(seed), List.of(features));
+            new SimulatedWorld(SimulationShape.forScripts(limits), new SeededRandom(seed), List.of(features));
         world.start();
         world.calm();
         world.awaitConvergence();

@@ -1,6 +1,7 @@
 package io.muster.master.engine.feed;
 
 import io.muster.codecs.AcknowledgeFeedEncoder;
+import io.muster.codecs.AcknowledgeFeedEntryEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.LossNotedDecoder;
@@ -105,6 +106,49 @@ class FeedTest
 
         assertEquals(List.of(3L), messagesOf(first).stream().map((it) ->
             new LossNotedDecoder().wrapAndApplyHeader(it, 0, new MessageHeaderDecoder()).events()).toList());
+    }
+
+    @Test
+    void shouldRemoveSingleEntriesAlsoOfTheEarlierLevel()
+    {
+        offerStore(BooleanType.TRUE);
+        session.send((it) -> it.enterAccount(11, 77, 0, "ann").enterAccount(12, 78, 0, "bob"));
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        session.send((it) -> it.enterAccount(13, 79, 0, "cid"));
+        final List<Long> numbers = entriesOf(first);
+
+        acknowledge(2, numbers.get(1));
+        acknowledge(3, numbers.get(1));
+        log.addRestoredReplica();
+        first.send((it) -> it.deregister());
+
+        assertEquals(List.of(numbers.get(0), numbers.get(2), numbers.get(2) + 1), entriesOf(second));
+    }
+
+    @Test
+    void shouldPassMoreEntriesThanAWindowWhileTheOldestWaits()
+    {
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        offerStore(BooleanType.TRUE);
+        for (int i = 1; i <= 1_100; i++)
+        {
+            final long id = i;
+            session.exchange((it) -> it.enter(id, 900 + id, "ann").leave(id, id));
+            final List<Long> numbers = entriesOf(first);
+
+            assertEquals(1, numbers.size());
+            acknowledge(id == 1 ? 0 : id, numbers.get(0));
+        }
+        first.send((it) -> it.deregister());
+
+        assertEquals(2, entriesOf(second).size(), "the oldest login, and the node's end");
+    }
+
+    private void acknowledge(final long recordId, final long number)
+    {
+        first.send((it) -> it.add((buffer, at) -> new AcknowledgeFeedEntryEncoder()
+            .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).recordId(recordId).number(number)
+            .encodedLength()));
     }
 
     private static List<DirectBuffer> messagesOf(final TestNode world)

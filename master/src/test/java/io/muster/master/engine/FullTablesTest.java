@@ -1,0 +1,178 @@
+package io.muster.master.engine;
+
+import io.muster.codecs.BlocksWantedDecoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.DescribeGuildEncoder;
+import io.muster.codecs.FeedAppendedDecoder;
+import io.muster.codecs.GuildAdmission;
+import io.muster.codecs.GuildChangedDecoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MirrorBlocksEncoder;
+import io.muster.codecs.NameGuildEncoder;
+import io.muster.codecs.OfferStoreEncoder;
+import io.muster.codecs.PresenceState;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportResultEncoder;
+import io.muster.codecs.ReportScoreEncoder;
+import io.muster.codecs.ResultNotedDecoder;
+import io.muster.codecs.ScoreRefusalNotedDecoder;
+import io.muster.codecs.SetStatusEncoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The refusals that keep full tables from losing anything. The world node acknowledges no entry of the feed. */
+class FullTablesTest
+{
+    private static final int FEED_MAX = 1_024;
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final UnsafeBuffer request = new UnsafeBuffer(new byte[256]);
+    private final Map<Long, Long> requestSeqs = new HashMap<>();
+    private final TestLog log =
+        new TestLog(TestLog.SETTINGS.with(ClusterSetting.FEED_MAX, FEED_MAX).with(ClusterSetting.BLOCKS_MAX, 1));
+    private TestNode session;
+    private TestNode game;
+    private TestNode world;
+
+    @BeforeEach
+    void logIn()
+    {
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        session = TestNode.session(log, 1).up();
+        game = TestNode.game(log, 2, 3, "arena").up();
+        world = TestNode.world(log, 3).up();
+        world.send((it) -> it.add((buffer, at) -> new OfferStoreEncoder().wrapAndApplyHeader(buffer, at, header)
+            .storeId(10).accountsId(20).locationId(0).replacedStoreId(0).hasSinks(BooleanType.TRUE).encodedLength()));
+        session.exchange((it) -> it.enterAccount(1, 1, 0, "ann").enterAccount(2, 2, 0, "bob"));
+    }
+
+    @Test
+    void shouldRefuseANewGameBeforeAResultIsLost()
+    {
+        long results = 0;
+        long games = 0;
+        for (; games < FEED_MAX && create(); games++)
+        {
+            final long id = games + 1;
+            game.exchange((it) -> it.started(id).accepted(id, 1).add((buffer, at) ->
+            {
+                final ReportResultEncoder result =
+                    new ReportResultEncoder().wrapAndApplyHeader(buffer, at, header).instanceId(id);
+                result.seatsCount(1).next().rank((short)1);
+                result.playersCount(0);
+                return result.encodedLength();
+            }).ended(id));
+            results += entriesOf(ResultNotedDecoder.TEMPLATE_ID);
+        }
+
+        assertEquals(games, results);
+        assertTrue(games > FEED_MAX / 4 && games < FEED_MAX / 2, games + " games");
+    }
+
+    @Test
+    void shouldRefuseOnlyTheGuildWhoseEntriesPileUp()
+    {
+        final long guildId = log.timestampMs();
+        found(1, "owls");
+        for (int i = 0; i < FEED_MAX / 2; i++)
+        {
+            send(1, new DescribeGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(guildId)
+                .admission(GuildAdmission.OPEN).description("").limit());
+        }
+        assertTrue(log.engine().refusals(RefusalCode.FEED_FULL) > 0);
+        world.receive();
+
+        found(2, "larks");
+
+        assertEquals(1, entriesOf(GuildChangedDecoder.TEMPLATE_ID));
+    }
+
+    @Test
+    void shouldKeepAnOfflineAccountInvisibleAndRefuseTheNextStatus()
+    {
+        final int length =
+            new SetStatusEncoder().wrapAndApplyHeader(request, 0, header).status(PresenceState.INVISIBLE).limit();
+        send(1, length);
+        session.exchange((it) -> it.leave(1, 1));
+
+        send(2, length);
+
+        assertEquals(1, log.engine().refusals(RefusalCode.STATUSES_FULL));
+    }
+
+    @Test
+    void shouldAskForBlocksAgainUntilTheyHaveRoom()
+    {
+        assertEquals(List.of(0, 1), List.of(block(1), block(2)));
+        log.addRestoredReplica();
+
+        session.exchange((it) -> it.leave(1, 1));
+
+        assertEquals(0, block(2));
+    }
+
+    @Test
+    void shouldAnnounceAScoreForAnUnknownLeaderboard()
+    {
+        game.send((it) -> it.add((buffer, at) -> new ReportScoreEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(0).board(Keyword.of("typo")).accountId(1).value(5).encodedLength()));
+
+        assertEquals(1, entriesOf(ScoreRefusalNotedDecoder.TEMPLATE_ID));
+    }
+
+    /** @return the requests to send the blocks again. */
+    private int block(final long userId)
+    {
+        session.send((it) -> it.add((buffer, at) ->
+        {
+            final MirrorBlocksEncoder blocks = new MirrorBlocksEncoder().wrapAndApplyHeader(buffer, at, header)
+                .userId(userId).afterId(0).lastId(Long.MAX_VALUE).total(1);
+            blocks.blockedCount(1).next().accountId(9);
+            return blocks.encodedLength();
+        }));
+        return session.receive(BlocksWantedDecoder.TEMPLATE_ID, (buffer, at) -> at).size();
+    }
+
+    private boolean create()
+    {
+        session.exchange((it) -> it.create(1, requestSeqs.merge(1L, 1L, Long::sum), "arena", 0));
+        return log.engine().refusals(RefusalCode.FEED_FULL) == 0;
+    }
+
+    private void found(final long userId, final String name)
+    {
+        send(userId, new NameGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(0).nameKeyHigh(userId)
+            .nameKeyLow(userId).admission(GuildAdmission.OPEN).name(name).folded(name).limit());
+    }
+
+    private void send(final long userId, final int length)
+    {
+        session.exchange((it) -> it.request(userId, requestSeqs.merge(userId, 1L, Long::sum), request, length));
+    }
+
+    private int entriesOf(final int templateId)
+    {
+        final List<Integer> received = world.receive(FeedAppendedDecoder.TEMPLATE_ID, (buffer, at) ->
+        {
+            final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+            new FeedAppendedDecoder().wrapAndApplyHeader(buffer, at, new MessageHeaderDecoder()).wrapMessage(message);
+            return FrameSchema.templateId(message, 0);
+        });
+        world.heartbeat();
+        return Collections.frequency(received, templateId);
+    }
+}
