@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,7 +58,7 @@ class FullTablesTest
         world = TestNode.world(log, 3).up();
         world.send((it) -> it.add((buffer, at) -> new OfferStoreEncoder().wrapAndApplyHeader(buffer, at, header)
             .storeId(10).accountsId(20).locationId(0).replacedStoreId(0).hasSinks(BooleanType.TRUE).encodedLength()));
-        session.exchange((it) -> it.enterAccount(1, 1, 0, "ann").enterAccount(2, 2, 0, "bob"));
+        exchange(session, (it) -> it.enterAccount(1, 1, 0, "ann").enterAccount(2, 2, 0, "bob"));
     }
 
     @Test
@@ -68,7 +69,7 @@ class FullTablesTest
         for (; games < FEED_MAX && create(); games++)
         {
             final long id = games + 1;
-            game.exchange((it) -> it.started(id).accepted(id, 1).add((buffer, at) ->
+            exchange(game, (it) -> it.started(id).accepted(id, 1).add((buffer, at) ->
             {
                 final ReportResultEncoder result =
                     new ReportResultEncoder().wrapAndApplyHeader(buffer, at, header).instanceId(id);
@@ -94,7 +95,7 @@ class FullTablesTest
                 .admission(GuildAdmission.OPEN).description("").limit());
         }
         assertTrue(log.engine().refusals(RefusalCode.FEED_FULL) > 0);
-        world.receive();
+        entriesOf(GuildChangedDecoder.TEMPLATE_ID);
 
         found(2, "larks");
 
@@ -107,7 +108,7 @@ class FullTablesTest
         final int length =
             new SetStatusEncoder().wrapAndApplyHeader(request, 0, header).status(PresenceState.INVISIBLE).limit();
         send(1, length);
-        session.exchange((it) -> it.leave(1, 1));
+        exchange(session, (it) -> it.leave(1, 1));
 
         send(2, length);
 
@@ -120,7 +121,7 @@ class FullTablesTest
         assertEquals(List.of(0, 1), List.of(block(1), block(2)));
         log.addRestoredReplica();
 
-        session.exchange((it) -> it.leave(1, 1));
+        exchange(session, (it) -> it.leave(1, 1));
 
         assertEquals(0, block(2));
     }
@@ -149,7 +150,7 @@ class FullTablesTest
 
     private boolean create()
     {
-        session.exchange((it) -> it.create(1, requestSeqs.merge(1L, 1L, Long::sum), "arena", 0));
+        exchange(session, (it) -> it.create(1, requestSeqs.merge(1L, 1L, Long::sum), "arena", 0));
         return log.engine().refusals(RefusalCode.FEED_FULL) == 0;
     }
 
@@ -161,7 +162,14 @@ class FullTablesTest
 
     private void send(final long userId, final int length)
     {
-        session.exchange((it) -> it.request(userId, requestSeqs.merge(userId, 1L, Long::sum), request, length));
+        exchange(session, (it) -> it.request(userId, requestSeqs.merge(userId, 1L, Long::sum), request, length));
+    }
+
+    /** Sends commands, and drops the events. */
+    private static void exchange(final TestNode node, final Consumer<BatchBuilder> commands)
+    {
+        node.send(commands);
+        node.receive(0, (buffer, at) -> at);
     }
 
     private int entriesOf(final int templateId)

@@ -12,7 +12,6 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
-import io.muster.game.Change;
 import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Stage;
@@ -20,6 +19,7 @@ import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.LeaderboardReader;
 import io.muster.world.leaderboard.ScorePage;
+import io.muster.world.store.Change;
 import io.muster.world.store.Write;
 
 import java.util.List;

@@ -26,7 +26,7 @@ final class FeedEntries
             .limit(ClusterSetting.FEED_MAX)
             .refusesAtPercent(50)
             .recordBytes(128)
-            .recordBytes(160, FeatureLevel.FAIR_PLAY)
+            .recordBytes(168, FeatureLevel.FAIR_PLAY)
             .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = FEED.id("id", FeedRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NUMBER = FEED.number("number", FeedRecordDecoder.numberEncodingOffset(), Long.BYTES);

@@ -90,7 +90,7 @@ public final class Blocks implements Feature
         return isListed(accountId, blockedId) || missing.mayHave(accountId, blockedId);
     }
 
-    /** True if the table has the block of one account against another. */
+    /** True if the table or the filter of missing blocks has the block of one account against another. */
     public boolean isListed(final long accountId, final long blockedId)
     {
         int block = byAccount.first(accountId);
@@ -98,7 +98,7 @@ public final class Blocks implements Feature
         {
             block = byAccount.next(block);
         }
-        return block != Slab.NONE;
+        return block != Slab.NONE || missing.isInFilter(accountId, blockedId);
     }
 
     /** A block that stays is never removed in between, so a list of several commands leaves no moment without it. */

@@ -44,13 +44,15 @@ final class MissingBlocks
     {
         final boolean isPair = accountId != 0 && blockedId != 0 && accountId != blockedId;
         final int user = isPair && table.isInLevel() ? users.byAccount(accountId) : UserDirectory.NONE;
-        if (user == UserDirectory.NONE || !users.replies().lacksBlocks(user))
-        {
-            return false;
-        }
+        return user != UserDirectory.NONE && users.replies().lacksBlocks(user) &&
+            (table.find(accountId) == Slab.NONE || isInFilter(accountId, blockedId));
+    }
 
-        final int slot = table.find(accountId);
-        return slot == Slab.NONE || (~table.slab().get(slot, FILTER) & bitsOf(blockedId)) == 0;
+    /** True if an account has a filter, and the filter matches another account. */
+    boolean isInFilter(final long accountId, final long blockedId)
+    {
+        final int slot = blockedId == 0 || blockedId == accountId ? Slab.NONE : table.find(accountId);
+        return slot != Slab.NONE && (~table.slab().get(slot, FILTER) & bitsOf(blockedId)) == 0;
     }
 
     private static long bitsOf(final long blockedId)

@@ -130,6 +130,7 @@ class FeedTest
     {
         log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
         offerStore(BooleanType.TRUE);
+        entriesOf(session);
         for (int i = 1; i <= 1_100; i++)
         {
             final long id = i;
