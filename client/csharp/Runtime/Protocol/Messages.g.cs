@@ -377,6 +377,7 @@ namespace Muster.Protocol
         FriendBlocked = 275,
         BlocksFull = 276,
         StatusesFull = 277,
+        BlocksUnknown = 460,
         ChatNotMember = 290,
         ChatReadOnly = 291,
         ChatChannelsTooMany = 292,

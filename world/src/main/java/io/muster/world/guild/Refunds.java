@@ -117,7 +117,7 @@ record Refunds(Store store, Transfers transfers, Assets assets, Consumer<String>
             {
                 left -= amount;
                 final long id = TextHash.of("refund " + guildId + " " + deposit.getKey() + " " + asset);
-                done = done.thenCompose((ignored) -> transfers.move(new Transfer(
+                done = done.thenCompose((ignored) -> transfers.giveBack(new Transfer(
                     id, Owners.ofGuild(guildId), deposit.getKey(), asset, amount, "end of guild " + guildId)));
             }
         }

@@ -159,6 +159,15 @@ final class Transfers
             .thenCompose((ignored) -> writes.write(transfer.step(transfer.from, 1, -1)));
     }
 
+    /** Returns a deposit from a guild that has ended. The debit comes first, since the guild may have less. */
+    CompletableFuture<Void> giveBack(final Transfer transfer)
+    {
+        return writes.write(transfer.step(transfer.from, 1, -1))
+            .thenCompose((code) -> code == RefusalCode.STORE_REJECTED ? repeat() : done(code))
+            .thenCompose((code) -> code != RefusalCode.NONE ? CompletableFuture.completedFuture(null) :
+                debts.pay(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason));
+    }
+
     private RefusalCode logRejected(final Transfer transfer)
     {
         warnings.accept("the database rejects the transfer of " + transfer.asset + "=" + transfer.amount +
