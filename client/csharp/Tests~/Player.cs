@@ -3,6 +3,7 @@ using System.Collections.Generic;
 using System.Globalization;
 using System.IO;
 using System.Linq;
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Threading.Tasks;
@@ -34,6 +35,8 @@ namespace Muster.Driver
         private SeatReason? _closed;
         private Enum? _ticket;
         private bool _wasDisconnected;
+        private bool _isAsleep;
+        private RefusalCode? _ended;
 
         internal Player(string url, string? certificate) => (_url, _certificate) = (url, certificate);
 
@@ -43,13 +46,19 @@ namespace Muster.Driver
 
         public void Dispose() => _client.Dispose();
 
-        internal void Poll() => _client?.Poll();
+        internal void Poll() => (_isAsleep ? null : _client)?.Poll();
 
         internal async Task<object?> RunAsync(string verb, string a, string b) => verb switch
         {
             "guest" => await LogInAsync(Auth.Guest(a)),
             "visitor" => await LogInAsync(Auth.Visitor(a)),
             "email" => await LogInAsync(Auth.With(Credential.Email(a, b))),
+            "password" => await LogInAsync(Auth.With(Credential.Name(a, b))),
+            "device" => await LogInAsync(Auth.With(Credential.Device(RandomNumberGenerator.GetBytes(32)), a)),
+            "stored" => await LogInAsync(Auth.Stored()),
+            "sleep" => Done(_client.Interrupt) ?? (_isAsleep = true),
+            "wake" => _isAsleep = false,
+            "ended" => _ended,
             "restart" => await RestartAsync(),
             "logout" => await DoneAsync(_client?.LogOutAsync() ?? Task.CompletedTask),
             "interrupt" => Done(_client.Interrupt),
@@ -101,6 +110,17 @@ namespace Muster.Driver
             "delete" => await DoneAsync(_client.Store.DeleteAsync(Notes, a)),
             "link" => (await _client.Account.LinkAsync(Credential.Email(a, b))).Credentials.Count,
             "deleteAccount" => await DoneAsync(_client.Account.DeleteAsync()),
+            "linkName" => (await _client.Account.LinkAsync(Credential.Name(a, b))).Name,
+            "confirm" => await DoneAsync(_client.Account.ConfirmAsync(Credential.Email(a, b))),
+            "rename" => await DoneAsync(_client.Account.RenameAsync(a)) ?? _client.Name,
+            "credentials" => (await _client.Account.DescribeAsync()).Credentials.Select(it => it.Kind),
+            "unlinkFirst" => (await _client.Account.UnlinkAsync(
+                (await _client.Account.DescribeAsync()).Credentials[0].CredentialId)).Credentials.Count,
+            "changePassword" => await DoneAsync(_client.Account.ChangePasswordAsync(a, b)),
+            "logOutEverywhere" => await DoneAsync(_client.Account.LogOutEverywhereAsync()),
+            "profileName" => (await _client.Profiles.ReadAsync(Number(a))).Select(it => it.Name),
+            "inviter" => _client.Party.Invitations.Select(it => it.LeaderName),
+            "partyNames" => _client.Party.Current?.Members.Select(it => _client.Party.Member(it.UserId)?.Name),
             "profile" => (await _client.Profiles.FindAsync(a))?.AccountId,
 
             "partyCreate" => await DoneAsync(_client.Party.CreateAsync()),
@@ -195,6 +215,7 @@ namespace Muster.Driver
 
         private Task<object?> LogInAsync(Auth auth)
         {
+            _client?.Dispose();
             _options = new ClientOptions(auth, _url) { Storage = this };
             if (_certificate != null)
             {
@@ -208,6 +229,7 @@ namespace Muster.Driver
         private async Task<object?> ConnectAsync()
         {
             _client = new MusterClient(_options);
+            _client.StateChanged += (state, cause) => _ended = state == ConnectionState.Closed ? cause?.Code : null;
             _client.StateChanged += (state, _) => _wasDisconnected |= state == ConnectionState.Reconnecting;
             _client.Tickets.StatusChanged += status => _ticket = status.State;
             _client.Tickets.Ended += refusal => _ticket = refusal.Code;

@@ -1,16 +1,16 @@
 // Generated from client/typescript by: npm run bundle
-var be={1:"KEYWORD",2:"INTEGER"},Ge={1:"TEXT",2:"REMOVED",3:"REMOVAL"},G={1:"NAMED",2:"GUILD",3:"PAR\
+var Se={1:"KEYWORD",2:"INTEGER"},Ge={1:"TEXT",2:"REMOVED",3:"REMOVAL"},G={1:"NAMED",2:"GUILD",3:"PAR\
 TY",4:"INSTANCE",5:"INBOX",6:"SENT",7:"NOTIFICATIONS",8:"ANNOUNCEMENTS"},F={1:"EQUAL",2:"RANGE",3:"T\
-AGGED",4:"TEXT"},Ee={1:"DEVICE",2:"EMAIL",3:"NAME",4:"JWT",5:"STEAM",6:"TOKEN"},rt={1:"REQUEST",2:"A\
-CCEPT",3:"DECLINE",4:"REMOVE",5:"BLOCK",6:"UNBLOCK"},ot={0:"NONE",1:"FRIEND",2:"INCOMING",3:"OUTGOIN\
-G",4:"BLOCKED"},D={1:"CREATE",2:"RENAME",3:"DESCRIBE",4:"DEFINE_RANK",5:"REMOVE_RANK",6:"INVITE",7:"\
-WITHDRAW_INVITATION",8:"ACCEPT_INVITATION",9:"DECLINE_INVITATION",10:"APPLY",11:"WITHDRAW_APPLICATIO\
-N",12:"ACCEPT_APPLICATION",13:"REJECT_APPLICATION",14:"JOIN",15:"LEAVE",16:"KICK",17:"SET_RANK",18:"\
-PASS_LEAD",19:"DISBAND",20:"DEPOSIT",21:"WITHDRAW",22:"WRITE_DOCUMENT",23:"DELETE_DOCUMENT",24:"ERAS\
-E"},K={0:"BY_APPLICATION",1:"OPEN",2:"BY_INVITATION"},Fe={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",
-4:"DISCONNECTED"},at={0:"INVITE",1:"ACCEPT",2:"KICK",3:"SET_RANK",4:"DESCRIBE",5:"CHAT",6:"DEPOSIT",
-7:"WITHDRAW",8:"WRITE_DOCUMENTS",9:"READ_AUDIT"},dt={1:"TOP",2:"AROUND",3:"FRIENDS",4:"GUILD"},ut={1:"\
-LEAVE",2:"READY",3:"NOT_READY",4:"CANCEL_TICKET",5:"KICK",6:"PROMOTE",7:"WITHDRAW",8:"OPEN",9:"CLOSE"},
+AGGED",4:"TEXT"},K={1:"DEVICE",2:"EMAIL",3:"NAME",4:"JWT",5:"STEAM",6:"TOKEN"},rt={1:"REQUEST",2:"AC\
+CEPT",3:"DECLINE",4:"REMOVE",5:"BLOCK",6:"UNBLOCK"},ot={0:"NONE",1:"FRIEND",2:"INCOMING",3:"OUTGOING",
+4:"BLOCKED"},D={1:"CREATE",2:"RENAME",3:"DESCRIBE",4:"DEFINE_RANK",5:"REMOVE_RANK",6:"INVITE",7:"WIT\
+HDRAW_INVITATION",8:"ACCEPT_INVITATION",9:"DECLINE_INVITATION",10:"APPLY",11:"WITHDRAW_APPLICATION",
+12:"ACCEPT_APPLICATION",13:"REJECT_APPLICATION",14:"JOIN",15:"LEAVE",16:"KICK",17:"SET_RANK",18:"PAS\
+S_LEAD",19:"DISBAND",20:"DEPOSIT",21:"WITHDRAW",22:"WRITE_DOCUMENT",23:"DELETE_DOCUMENT",24:"ERASE"},
+W={0:"BY_APPLICATION",1:"OPEN",2:"BY_INVITATION"},Fe={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",4:"\
+DISCONNECTED"},at={0:"INVITE",1:"ACCEPT",2:"KICK",3:"SET_RANK",4:"DESCRIBE",5:"CHAT",6:"DEPOSIT",7:"\
+WITHDRAW",8:"WRITE_DOCUMENTS",9:"READ_AUDIT"},dt={1:"TOP",2:"AROUND",3:"FRIENDS",4:"GUILD"},ut={1:"L\
+EAVE",2:"READY",3:"NOT_READY",4:"CANCEL_TICKET",5:"KICK",6:"PROMOTE",7:"WITHDRAW",8:"OPEN",9:"CLOSE"},
 ct={0:"NONE",1:"CREATED",2:"JOINED",3:"LEFT",4:"KICKED",5:"GONE",6:"PROMOTED",7:"READY",8:"AWAY",9:"\
 BACK",10:"SHARED",11:"CODE",12:"INVITED",13:"DECLINED",14:"WITHDRAWN",15:"QUEUED",16:"TICKET_ENDED",
 17:"SEATED",18:"SEATS_REFUSED"},Ke={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",4:"INVISIBLE"},N={0:"\
@@ -43,44 +43,45 @@ _PLAY",432:"ASSETS_FULL",160:"ACCOUNT_REQUIRED",161:"ACCOUNTS_AWAY",162:"ACCOUNT
 NT_BANNED",164:"CREDENTIAL_WRONG",165:"CREDENTIAL_MALFORMED",166:"CREDENTIAL_TAKEN",167:"CREDENTIAL_\
 LAST",168:"PASSWORD_WEAK",169:"TOKEN_EXPIRED",170:"TOKEN_FOREIGN",171:"ISSUER_AWAY",172:"AUTH_BUSY",
 173:"GUESSES_TOO_MANY",174:"ACCOUNT_LOGGED_OUT",175:"CREDENTIAL_PRESENT",176:"CREDENTIALS_TOO_MANY",
-177:"ACCOUNTS_TOO_MANY",178:"PASSWORD_NONE",185:"CALLS_TOO_MANY",186:"CALL_TIMED_OUT",200:"GAME_FAIL\
-ED",201:"INSTANCE_CLOSED",202:"KICKED",203:"INSTANCE_LOCKED",204:"CODE_UNKNOWN",205:"CODES_TOO_MANY",
-420:"CREATE_FORBIDDEN",206:"SPECTATORS_FULL",207:"SPECTATING",208:"WATCHES_TOO_MANY",209:"TLS_MISMAT\
-CH",210:"CERTIFICATE_UNTRUSTED",220:"NOT_IN_PARTY",221:"ALREADY_IN_PARTY",222:"NOT_PARTY_LEADER",223:"\
-PARTY_FULL",224:"PARTIES_FULL",225:"PARTY_MEMBER_UNKNOWN",226:"PARTY_INVITATION_UNKNOWN",227:"PARTY_\
-INVITATIONS_FULL",228:"PARTY_MEMBER_BUSY",229:"PARTY_NOT_READY",230:"PARTY_TOO_LARGE",231:"PARTY_CHA\
-NGED",232:"NO_ROOM_FOUND",240:"GUILD_UNKNOWN",241:"GUILD_NAME_TAKEN",242:"GUILDS_FULL",243:"GUILD_FU\
-LL",244:"GUILD_REQUIRED",245:"GUILD_JOINED_ALREADY",246:"GUILD_MEMBER_UNKNOWN",247:"GUILD_PERMISSION\
-_MISSING",248:"GUILD_RANK_TOO_LOW",249:"GUILD_RANK_UNKNOWN",250:"GUILD_RANK_IN_USE",251:"GUILD_OFFER\
-_UNKNOWN",252:"GUILD_OFFER_PENDING",253:"GUILD_OFFERS_FULL",254:"GUILD_CLOSED",255:"GUILD_TEXT_MALFO\
-RMED",270:"FRIENDS_FULL",271:"FRIEND_REQUESTS_FULL",272:"OTHER_FRIENDS_FULL",273:"FRIEND_REQUEST_UNK\
-NOWN",274:"FRIEND_IS_SELF",275:"FRIEND_BLOCKED",276:"BLOCKS_FULL",277:"STATUSES_FULL",460:"BLOCKS_UN\
-KNOWN",290:"CHAT_NOT_MEMBER",291:"CHAT_READ_ONLY",292:"CHAT_CHANNELS_TOO_MANY",293:"CHAT_TEXT_TOO_LO\
-NG",294:"CHAT_TEXT_MALFORMED",295:"CHAT_TOO_FAST",296:"CHAT_REPEATED",297:"CHAT_STRANGERS_TOO_MANY",
-298:"CHAT_MESSAGE_UNKNOWN",310:"LEADERBOARD_UNKNOWN",311:"LEADERBOARDS_FULL",312:"LEADERBOARD_CONFLI\
-CT",313:"LEADERBOARD_BUSY",314:"SCORES_FULL",315:"SCORE_OUT_OF_RANGE",316:"SCORE_UNKNOWN",317:"SEASO\
-N_UNKNOWN",318:"SEASON_CLOSED",319:"SCORE_CURSOR_INVALID",330:"FEED_FULL",350:"MUTED",440:"GUILD_MEM\
-BER_BANNED",351:"MUTES_FULL",352:"MUTES_TOO_MANY",353:"MUTE_ENDED",354:"REPORTS_FULL",355:"REPORTS_T\
-OO_MANY",356:"REPORT_UNKNOWN",370:"INSTANCE_UNAVAILABLE",371:"NO_OTHER_NODE",372:"STANDBY_SILENT",373:"\
-STANDBY_DIVERGED",374:"SNAPSHOT_MISSING",375:"SNAPSHOT_TOO_LARGE",376:"GAME_VERSION_MISSING",377:"AL\
-READY_THERE",378:"OUTCOME_LOST",380:"AREA_UNKNOWN",381:"AREA_FULL",382:"AREAS_FULL",383:"TRANSFER_DE\
-CLINED",384:"TRANSFERS_FULL"},mt={1:"LEFT",2:"INSTANCE_ENDED",3:"GAME_NODE_LOST",4:"REMOVED_BY_GAME",
-5:"USER_GONE",6:"GAME_FAILED",7:"CLOSED_BY_OPERATOR",8:"NODE_DRAINED",9:"OUTPUTS_OVERRUN",10:"ABANDO\
-NED",11:"TRANSFERRED"},lt={1:"SENT",2:"WAITING_FOR_PARTY",3:"WAITING",4:"PROPOSED",5:"PLACING",6:"RE\
-FUSED"},ht={1:"NUMBER",2:"STRING",3:"STRING_LIST",4:"STRING_NUMBER_MAP",5:"LATENCIES",6:"BLOCKED_PLA\
-YERS",7:"PACKED_STRING_LIST"},W={CheckIn:[1,[4,[["sdkVersion",0,4,"int"]],[],[]]],SessionNodes:[2,[0,
-[],[["nodes",65534,[12,[["nodeId",0,4,"int"],["tcpPort",4,4,"int"],["webSocketPort",8,4,"int"]],[],[
-["host",65534,1]]]],["webSocketUrls",65534,[4,[["nodeId",0,4,"int"]],[],[["url",65534,1]]]]],[]]],Login:[
-3,[8,[["clientId",0,8,"id"]],[],[["name",256,1]]]],Resume:[4,[8,[["eventSeq",0,8,"int"]],[],[["key",
-65534,0]]]],Welcome:[5,[63,[["userId",0,8,"id"],["keyExpiresMs",8,8,"int"],["requestSeq",16,8,"int"],
-["eventSeq",24,8,"int"],["instanceId",32,8,"id"],["heartbeatMs",40,4,"int"],["gameType",44,16,"chars"],
-["seat",60,1,"uint"],["seatsMax",61,1,"uint"],["resumed",62,1,"bool"]],[],[["key",65534,0]]]],Refused:[
+405:"CREDENTIAL_REQUIRED",406:"CREDENTIAL_UNKNOWN",407:"RENAME_UNAVAILABLE",177:"ACCOUNTS_TOO_MANY",
+178:"PASSWORD_NONE",185:"CALLS_TOO_MANY",186:"CALL_TIMED_OUT",200:"GAME_FAILED",201:"INSTANCE_CLOSED",
+202:"KICKED",203:"INSTANCE_LOCKED",204:"CODE_UNKNOWN",205:"CODES_TOO_MANY",420:"CREATE_FORBIDDEN",206:"\
+SPECTATORS_FULL",207:"SPECTATING",208:"WATCHES_TOO_MANY",209:"TLS_MISMATCH",210:"CERTIFICATE_UNTRUST\
+ED",220:"NOT_IN_PARTY",221:"ALREADY_IN_PARTY",222:"NOT_PARTY_LEADER",223:"PARTY_FULL",224:"PARTIES_F\
+ULL",225:"PARTY_MEMBER_UNKNOWN",226:"PARTY_INVITATION_UNKNOWN",227:"PARTY_INVITATIONS_FULL",228:"PAR\
+TY_MEMBER_BUSY",229:"PARTY_NOT_READY",230:"PARTY_TOO_LARGE",231:"PARTY_CHANGED",232:"NO_ROOM_FOUND",
+240:"GUILD_UNKNOWN",241:"GUILD_NAME_TAKEN",242:"GUILDS_FULL",243:"GUILD_FULL",244:"GUILD_REQUIRED",245:"\
+GUILD_JOINED_ALREADY",246:"GUILD_MEMBER_UNKNOWN",247:"GUILD_PERMISSION_MISSING",248:"GUILD_RANK_TOO_\
+LOW",249:"GUILD_RANK_UNKNOWN",250:"GUILD_RANK_IN_USE",251:"GUILD_OFFER_UNKNOWN",252:"GUILD_OFFER_PEN\
+DING",253:"GUILD_OFFERS_FULL",254:"GUILD_CLOSED",255:"GUILD_TEXT_MALFORMED",270:"FRIENDS_FULL",271:"\
+FRIEND_REQUESTS_FULL",272:"OTHER_FRIENDS_FULL",273:"FRIEND_REQUEST_UNKNOWN",274:"FRIEND_IS_SELF",275:"\
+FRIEND_BLOCKED",276:"BLOCKS_FULL",277:"STATUSES_FULL",460:"BLOCKS_UNKNOWN",290:"CHAT_NOT_MEMBER",291:"\
+CHAT_READ_ONLY",292:"CHAT_CHANNELS_TOO_MANY",293:"CHAT_TEXT_TOO_LONG",294:"CHAT_TEXT_MALFORMED",295:"\
+CHAT_TOO_FAST",296:"CHAT_REPEATED",297:"CHAT_STRANGERS_TOO_MANY",298:"CHAT_MESSAGE_UNKNOWN",310:"LEA\
+DERBOARD_UNKNOWN",311:"LEADERBOARDS_FULL",312:"LEADERBOARD_CONFLICT",313:"LEADERBOARD_BUSY",314:"SCO\
+RES_FULL",315:"SCORE_OUT_OF_RANGE",316:"SCORE_UNKNOWN",317:"SEASON_UNKNOWN",318:"SEASON_CLOSED",319:"\
+SCORE_CURSOR_INVALID",330:"FEED_FULL",350:"MUTED",440:"GUILD_MEMBER_BANNED",351:"MUTES_FULL",352:"MU\
+TES_TOO_MANY",353:"MUTE_ENDED",354:"REPORTS_FULL",355:"REPORTS_TOO_MANY",356:"REPORT_UNKNOWN",370:"I\
+NSTANCE_UNAVAILABLE",371:"NO_OTHER_NODE",372:"STANDBY_SILENT",373:"STANDBY_DIVERGED",374:"SNAPSHOT_M\
+ISSING",375:"SNAPSHOT_TOO_LARGE",376:"GAME_VERSION_MISSING",377:"ALREADY_THERE",378:"OUTCOME_LOST",380:"\
+AREA_UNKNOWN",381:"AREA_FULL",382:"AREAS_FULL",383:"TRANSFER_DECLINED",384:"TRANSFERS_FULL"},mt={1:"\
+LEFT",2:"INSTANCE_ENDED",3:"GAME_NODE_LOST",4:"REMOVED_BY_GAME",5:"USER_GONE",6:"GAME_FAILED",7:"CLO\
+SED_BY_OPERATOR",8:"NODE_DRAINED",9:"OUTPUTS_OVERRUN",10:"ABANDONED",11:"TRANSFERRED"},lt={1:"SENT",
+2:"WAITING_FOR_PARTY",3:"WAITING",4:"PROPOSED",5:"PLACING",6:"REFUSED"},ht={1:"NUMBER",2:"STRING",3:"\
+STRING_LIST",4:"STRING_NUMBER_MAP",5:"LATENCIES",6:"BLOCKED_PLAYERS",7:"PACKED_STRING_LIST"},j={CheckIn:[
+1,[4,[["sdkVersion",0,4,"int"]],[],[]]],SessionNodes:[2,[0,[],[["nodes",65534,[12,[["nodeId",0,4,"in\
+t"],["tcpPort",4,4,"int"],["webSocketPort",8,4,"int"]],[],[["host",65534,1]]]],["webSocketUrls",65534,
+[4,[["nodeId",0,4,"int"]],[],[["url",65534,1]]]]],[]]],Login:[3,[8,[["clientId",0,8,"id"]],[],[["nam\
+e",256,1]]]],Resume:[4,[9,[["eventSeq",0,8,"int"],["isReturn",8,1,"bool"]],[],[["key",65534,0]]]],Welcome:[
+5,[71,[["userId",0,8,"id"],["keyExpiresMs",8,8,"int"],["requestSeq",16,8,"int"],["eventSeq",24,8,"in\
+t"],["instanceId",32,8,"id"],["heartbeatMs",40,4,"int"],["gameType",44,16,"chars"],["seat",60,1,"uin\
+t"],["seatsMax",61,1,"uint"],["resumed",62,1,"bool"],["loginId",63,8,"id"]],[],[["key",65534,0]]]],Refused:[
 6,[26,[["requestSeq",0,8,"int"],["queryId",8,8,"int"],["eventSeq",16,8,"int"],["code",24,2,N]],[],[[
 "sentence",65534,1]]]],Closing:[7,[2,[["code",0,2,N]],[],[["sentence",65534,1]]]],Logout:[8,[16,[["c\
 lientNs",0,8,"int"],["inputSeq",8,8,"int"]],[],[]]],PlayerHeartbeat:[9,[8,[["clientNs",0,8,"int"]],[],
 []]],SessionHeartbeat:[10,[16,[["clientNs",0,8,"int"],["serverMs",8,8,"int"]],[],[]]],Create:[11,[25,
 [["requestSeq",0,8,"int"],["gameType",8,16,"chars"],["seatsMax",24,1,"uint"]],[["attributes",8,[17,[
-["name",0,8,"word"],["value",8,8,"id"],["kind",16,1,be]],[],[]]]],[["parameters",512,0],["joinData",
+["name",0,8,"word"],["value",8,8,"id"],["kind",16,1,Se]],[],[]]]],[["parameters",512,0],["joinData",
 256,0]]]],Join:[12,[16,[["requestSeq",0,8,"int"],["instanceId",8,8,"id"]],[],[["joinData",256,0]]]],
 Leave:[13,[24,[["requestSeq",0,8,"int"],["instanceId",8,8,"id"],["inputSeq",16,8,"int"]],[],[]]],Find:[
 14,[25,[["queryId",0,8,"int"],["gameType",8,16,"chars"],["instancesMax",24,1,"uint"]],[["conditions",
@@ -113,20 +114,20 @@ expectedWaitMs",36,4,"int"],["answerWithinMs",40,4,"int"],["code",44,2,N],["stat
 Epoch",47,8,"int"]],[],[["detail",160,1]]]],MatchFound:[215,[33,[["eventSeq",0,8,"int"],["matchId",8,
 8,"id"],["instanceId",16,8,"id"],["queue",24,8,"word"],["team",32,1,"uint"]],[],[["region",32,1]]]],
 TicketEnded:[216,[18,[["eventSeq",0,8,"int"],["ticketId",8,8,"id"],["code",16,2,N]],[],[["text",160,
-1]]]],LoginAccount:[330,[11,[["callId",0,8,"int"],["attempt",8,1,"uint"],["kind",9,1,Ee],["mayCreate",
-10,1,"bool"]],[],[["name",256,1],["subject",254,1],["secret",8192,0]]]],AccountAccepted:[331,[25,[["\
-callId",0,8,"int"],["accountId",8,8,"id"],["tokenExpiresMs",16,8,"int"],["isCreated",24,1,"bool"]],[],
-[["name",32,1],["token",8192,0]]]],CallRefused:[342,[18,[["callId",0,8,"int"],["untilMs",8,8,"int"],
-["code",16,2,N]],[],[["detail",160,1]]]],DescribeAccount:[350,[9,[["callId",0,8,"int"],["attempt",8,
-1,"uint"]],[],[]]],LinkCredential:[351,[10,[["callId",0,8,"int"],["attempt",8,1,"uint"],["kind",9,1,
-Ee]],[],[["subject",254,1],["secret",8192,0]]]],UnlinkCredential:[352,[17,[["callId",0,8,"int"],["at\
-tempt",8,1,"uint"],["credentialId",9,8,"id"]],[],[]]],ChangePassword:[353,[9,[["callId",0,8,"int"],[
-"attempt",8,1,"uint"]],[],[["oldPassword",8192,0],["newPassword",8192,0]]]],LogOutEverywhere:[354,[9,
-[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[]]],DeleteAccount:[355,[9,[["callId",0,8,"int"],["\
-attempt",8,1,"uint"]],[],[]]],AccountDescribed:[356,[24,[["callId",0,8,"int"],["accountId",8,8,"id"],
-["createdMs",16,8,"int"]],[["credentials",32,[9,[["credentialId",0,8,"id"],["kind",8,1,Ee]],[],[["la\
-bel",254,1]]]]],[["name",32,1]]]],ReadDocument:[370,[29,[["callId",0,8,"int"],["attempt",8,1,"uint"],
-["owner",9,8,"id"],["collection",17,8,"word"],["start",25,4,"int"]],[],[["name",48,1]]]],DocumentRead:[
+1]]]],LoginAccount:[330,[19,[["callId",0,8,"int"],["attempt",8,1,"uint"],["kind",9,1,K],["mayCreate",
+10,1,"bool"],["loginId",11,8,"id"]],[],[["name",256,1],["subject",254,1],["secret",8192,0]]]],AccountAccepted:[
+331,[25,[["callId",0,8,"int"],["accountId",8,8,"id"],["tokenExpiresMs",16,8,"int"],["isCreated",24,1,
+"bool"]],[],[["name",32,1],["token",8192,0]]]],CallRefused:[342,[18,[["callId",0,8,"int"],["untilMs",
+8,8,"int"],["code",16,2,N]],[],[["detail",160,1]]]],DescribeAccount:[350,[9,[["callId",0,8,"int"],["\
+attempt",8,1,"uint"]],[],[]]],LinkCredential:[351,[10,[["callId",0,8,"int"],["attempt",8,1,"uint"],[
+"kind",9,1,K]],[],[["subject",254,1],["secret",8192,0]]]],UnlinkCredential:[352,[17,[["callId",0,8,"\
+int"],["attempt",8,1,"uint"],["credentialId",9,8,"id"]],[],[]]],ChangePassword:[353,[9,[["callId",0,
+8,"int"],["attempt",8,1,"uint"]],[],[["oldPassword",8192,0],["newPassword",8192,0]]]],LogOutEverywhere:[
+354,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[]]],DeleteAccount:[355,[9,[["callId",0,8,"i\
+nt"],["attempt",8,1,"uint"]],[],[]]],AccountDescribed:[356,[24,[["callId",0,8,"int"],["accountId",8,
+8,"id"],["createdMs",16,8,"int"]],[["credentials",32,[9,[["credentialId",0,8,"id"],["kind",8,1,K]],[],
+[["label",254,1]]]]],[["name",32,1]]]],ReadDocument:[370,[29,[["callId",0,8,"int"],["attempt",8,1,"u\
+int"],["owner",9,8,"id"],["collection",17,8,"word"],["start",25,4,"int"]],[],[["name",48,1]]]],DocumentRead:[
 371,[20,[["callId",0,8,"int"],["version",8,8,"int"],["totalBytes",16,4,"int"]],[],[["part",16384,0]]]],
 ListDocuments:[372,[17,[["callId",0,8,"int"],["attempt",8,1,"uint"],["collection",9,8,"word"]],[],[[
 "afterName",48,1]]]],DocumentsListed:[373,[9,[["callId",0,8,"int"],["hasMore",8,1,"bool"]],[["docume\
@@ -140,7 +141,7 @@ me",48,1],["part",16384,0]]]],DeleteDocument:[377,[41,[["callId",0,8,"int"],["at
 [],[["name",48,1]]]],DocumentWritten:[378,[16,[["callId",0,8,"int"],["version",8,8,"int"]],[],[]]],CreateRoom:[
 430,[29,[["requestSeq",0,8,"int"],["gameType",8,16,"chars"],["seatsMax",24,1,"uint"],["joinsExisting",
 25,1,"bool"],["isUnlisted",26,1,"bool"],["hasCode",27,1,"bool"],["isForParty",28,1,"bool"]],[["attri\
-butes",8,[17,[["name",0,8,"word"],["value",8,8,"id"],["kind",16,1,be]],[],[]]]],[["parameters",512,0],
+butes",8,[17,[["name",0,8,"word"],["value",8,8,"id"],["kind",16,1,Se]],[],[]]]],[["parameters",512,0],
 ["joinData",256,0]]]],JoinRoom:[431,[26,[["requestSeq",0,8,"int"],["instanceId",8,8,"id"],["code",16,
 8,"word"],["isSpectator",24,1,"bool"],["isForParty",25,1,"bool"]],[],[["joinData",256,0]]]],FindRooms:[
 440,[54,[["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["a\
@@ -150,7 +151,7 @@ F]],[],[]]]],[]]],RoomsFound:[441,[17,[["queryId",0,8,"int"],["position",8,8,"in
 "bool"]],[["rooms",65534,[0,[],[],[["room",65534,0]]]]],[]]],ListedRoom:[442,[16,[["instanceId",0,8,
 "id"],["spectators",8,2,"uint"],["spectatorsMax",10,2,"uint"],["seatsTaken",12,1,"uint"],["seatsMax",
 13,1,"uint"],["isLocked",14,1,"bool"],["isMatched",15,1,"bool"]],[["attributes",8,[17,[["name",0,8,"\
-word"],["value",8,8,"id"],["kind",16,1,be]],[],[]]],["tags",65534,[8,[["name",0,8,"word"]],[],[]]]],
+word"],["value",8,8,"id"],["kind",16,1,Se]],[],[]]],["tags",65534,[8,[["name",0,8,"word"]],[],[]]]],
 [["label",256,0]]]],WatchRooms:[443,[26,[["queryId",0,8,"int"],["gameType",8,16,"chars"],["roomsMax",
 24,1,"uint"],["includesFull",25,1,"bool"]],[["conditions",6,[25,[["field",0,8,"word"],["low",8,8,"id"],
 ["high",16,8,"id"],["test",24,1,F]],[],[]]]],[]]],UnwatchRooms:[444,[8,[["queryId",0,8,"int"]],[],[]]],
@@ -177,9 +178,9 @@ erId",0,8,"id"],["isReady",8,1,"bool"],["isAway",9,1,"bool"]],[],[]]],["invited"
 ["name",32,1]]]]],[]]],PartyInvitationsChanged:[513,[8,[["eventSeq",0,8,"int"]],[["invitations",16,[
 28,[["partyId",0,8,"id"],["leaderId",8,8,"id"],["leaderAccountId",16,8,"id"],["expiresInMs",24,4,"in\
 t"]],[],[["leaderName",32,1]]]]],[]]],NameGuild:[530,[33,[["requestSeq",0,8,"int"],["guildId",8,8,"i\
-d"],["nameKeyHigh",16,8,"id"],["nameKeyLow",24,8,"id"],["admission",32,1,K]],[],[["name",256,1],["fo\
+d"],["nameKeyHigh",16,8,"id"],["nameKeyLow",24,8,"id"],["admission",32,1,W]],[],[["name",256,1],["fo\
 lded",32,1]]]],DescribeGuild:[531,[17,[["requestSeq",0,8,"int"],["guildId",8,8,"id"],["admission",16,
-1,K]],[],[["description",128,1]]]],DefineGuildRank:[532,[17,[["requestSeq",0,8,"int"],["guildId",8,8,
+1,W]],[],[["description",128,1]]]],DefineGuildRank:[532,[17,[["requestSeq",0,8,"int"],["guildId",8,8,
 "id"],["rank",16,1,"uint"]],[["permissions",32,[1,[["permission",0,1,at]],[],[]]]],[["name",128,1]]]],
 ChangeGuild:[533,[26,[["requestSeq",0,8,"int"],["guildId",8,8,"id"],["accountId",16,8,"id"],["action",
 24,1,D],["rank",25,1,"uint"]],[],[["reason",128,1]]]],TransferGuildAsset:[534,[25,[["requestSeq",0,8,
@@ -197,12 +198,12 @@ uildId",8,8,"id"],["revision",16,8,"int"],["code",24,2,N]],[],[]]],GuildChanged:
 eId",24,4,"int"],["afterKey",28,8,"id"],["afterGuildId",36,8,"id"],["guildsMax",44,1,"uint"]],[],[["\
 prefix",32,1]]]],GuildsFound:[544,[32,[["queryId",0,8,"int"],["position",8,8,"int"],["afterKey",16,8,
 "id"],["afterGuildId",24,8,"id"]],[["guilds",65534,[27,[["guildId",0,8,"id"],["leaderId",8,8,"id"],[
-"createdMs",16,8,"int"],["memberCount",24,2,"uint"],["admission",26,1,K]],[],[["name",32,1],["descri\
+"createdMs",16,8,"int"],["memberCount",24,2,"uint"],["admission",26,1,W]],[],[["name",32,1],["descri\
 ption",128,1]]]]],[]]],FindGuildRoster:[545,[53,[["queryId",0,8,"int"],["position",8,8,"int"],["user\
 Id",16,8,"id"],["nodeId",24,4,"int"],["guildId",28,8,"id"],["accountId",36,8,"id"],["afterNumber",44,
 8,"int"],["membersMax",52,1,"uint"]],[],[]]],GuildRosterFound:[546,[59,[["queryId",0,8,"int"],["posi\
 tion",8,8,"int"],["guildId",16,8,"id"],["leaderId",24,8,"id"],["createdMs",32,8,"int"],["revision",40,
-8,"int"],["afterNumber",48,8,"int"],["memberCount",56,2,"uint"],["admission",58,1,K]],[["ranks",65534,
+8,"int"],["afterNumber",48,8,"int"],["memberCount",56,2,"uint"],["admission",58,1,W]],[["ranks",65534,
 [2,[["permissions",0,2,"uint"]],[],[["name",32,1]]]],["members",65534,[26,[["accountId",0,8,"id"],["\
 joinedMs",8,8,"int"],["seenMs",16,8,"int"],["rank",24,1,"uint"],["state",25,1,Fe]],[],[]]]],[["name",
 32,1],["description",128,1]]]],FindGuildOffers:[547,[37,[["queryId",0,8,"int"],["position",8,8,"int"],
@@ -254,60 +255,76 @@ untId",0,8,"id"]],[],[]]]],[]]],FindProfile:[711,[9,[["callId",0,8,"int"],["atte
 727,[16,[["callId",0,8,"int"],["reportId",8,8,"id"]],[],[]]],Outages:[752,[4,[["isGameNodeSilent",0,
 1,"bool"],["isGamePaused",1,1,"bool"],["isStoreAway",2,1,"bool"],["isWorldAway",3,1,"bool"]],[],[]]],
 Travel:[782,[24,[["requestSeq",0,8,"int"],["area",8,8,"word"],["instanceId",16,8,"id"]],[],[["joinDa\
-ta",256,0]]]],BalancesChanged:[865,[8,[["accountId",0,8,"id"]],[],[]]]};var ye="\0-.0123456789_abcdefghijklmnopqrstuvwxyz",Se=BigInt(ye.length);function T(i){if(!/^[a-z0-9._-]{0,12}$/.
+ta",256,0]]]],ConfirmCredential:[820,[10,[["callId",0,8,"int"],["attempt",8,1,"uint"],["kind",9,1,K]],
+[],[["subject",254,1],["secret",8192,0]]]],CredentialConfirmed:[821,[8,[["callId",0,8,"int"]],[],[]]],
+RenameAccount:[822,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[["name",256,1]]]],NameChanged:[
+825,[8,[["eventSeq",0,8,"int"]],[],[["name",32,1]]]],BalancesChanged:[865,[8,[["accountId",0,8,"id"]],
+[],[]]]};var Ae="\0-.0123456789_abcdefghijklmnopqrstuvwxyz",ye=BigInt(Ae.length);function T(i){if(!/^[a-z0-9._-]{0,12}$/.
 test(i))throw new RangeError(`a name is 1 to 12 of a-z 0-9 - _ . and not '${i}'`);return[...i].reduce(
-(e,t)=>e*Se+BigInt(ye.indexOf(t)),0n)}function j(i){let e="";for(let t=BigInt.asUintN(64,i);t>0n;t/=
-Se)e=ye[Number(t%Se)]+e;return e}var ft=8,It=new Map(Object.entries(W).map(([i,[e]])=>[e,i])),bt=new TextEncoder,Et=new TextDecoder("\
-utf-8",{ignoreBOM:!0});function E(i){return typeof i=="string"?bt.encode(i):i}function f(i){return Et.
-decode(i)}function Te(i){let e=new Uint8Array(i.reduce((t,n)=>t+n.length,0));return i.reduce((t,n)=>(e.
-set(n,t),t+n.length),0),e}function I(i,e){let[t,n]=W[i],s=[Ae(n[0],t,901,6)];return We(n,e,s),Te(s)}
-function Ae(...i){return Uint8Array.from(i.flatMap(e=>[e&255,e>>8]))}function We([i,e,t,n],s,r){let o=new Uint8Array(
+(e,t)=>e*ye+BigInt(Ae.indexOf(t)),0n)}function B(i){let e="";for(let t=BigInt.asUintN(64,i);t>0n;t/=
+ye)e=Ae[Number(t%ye)]+e;return e}var ft=8,It=new Map(Object.entries(j).map(([i,[e]])=>[e,i])),Et=new TextEncoder,bt=new TextDecoder("\
+utf-8",{ignoreBOM:!0});function b(i){return typeof i=="string"?Et.encode(i):i}function f(i){return bt.
+decode(i)}function Re(i){let e=new Uint8Array(i.reduce((t,n)=>t+n.length,0));return i.reduce((t,n)=>(e.
+set(n,t),t+n.length),0),e}function I(i,e){let[t,n]=j[i],s=[Ne(n[0],t,901,6)];return We(n,e,s),Re(s)}
+function Ne(...i){return Uint8Array.from(i.flatMap(e=>[e&255,e>>8]))}function We([i,e,t,n],s,r){let o=new Uint8Array(
 i);for(let[a,d,u,c]of e)s[a]!==void 0&&St(o.subarray(d,d+u),c,s[a],a);r.push(o);for(let[a,d,u]of t){
-let c=s[a]??[];r.push(Ae(u[0],B(c.length,d,a))),c.forEach(l=>We(u,l,r))}for(let[a,d]of n){let u=E(s[a]??
-"");r.push(Ae(B(u.length,d,a)),u)}}function B(i,e,t){if(!(i>=0&&i<=e))throw new RangeError(`${t} is \
-limited to ${e}, not ${i}`);return i}function St(i,e,t,n){if(e==="chars")B(E(t).length,i.length,n),i.
-set(E(t));else if(e==="double")new DataView(i.buffer,i.byteOffset).setFloat64(0,t,!0);else{let s=e===
-"word"?T(t):BigInt(typeof e=="object"?yt(e,t,n):e==="uint"?B(t,256**i.length-1,n):t);i.forEach((r,o)=>i[o]=
+let c=s[a]??[];r.push(Ne(u[0],V(c.length,d,a))),c.forEach(l=>We(u,l,r))}for(let[a,d]of n){let u=b(s[a]??
+"");r.push(Ne(V(u.length,d,a)),u)}}function V(i,e,t){if(!(i>=0&&i<=e))throw new RangeError(`${t} is \
+limited to ${e}, not ${i}`);return i}function St(i,e,t,n){if(e==="chars")V(b(t).length,i.length,n),i.
+set(b(t));else if(e==="double")new DataView(i.buffer,i.byteOffset).setFloat64(0,t,!0);else{let s=e===
+"word"?T(t):BigInt(typeof e=="object"?yt(e,t,n):e==="uint"?V(t,256**i.length-1,n):t);i.forEach((r,o)=>i[o]=
 Number(BigInt.asUintN(8,s>>BigInt(8*o))))}}function yt(i,e,t){let n=Object.entries(i).find(([,s])=>s===
 e);if(!n)throw new RangeError(`${t} is one of ${Object.values(i).join(", ")}, not ${String(e)}`);return n[0]}
-function R(i){let e=0,t=a=>i.subarray(e,e+=a),n=()=>Ne(t(2)),s=([,a,d,u],c)=>{let l=t(c),p={};a.forEach(
-([b,A,L,y])=>p[b]=At(l,A,L,y));for(let[b,,A]of d){let L=n();p[b]=Array.from({length:n()},()=>s(A,L))}
-return u.forEach(([b,,A])=>p[b]=A?f(t(n())):t(n())),p},r=n(),o=It.get(n());return e=ft,o&&{message:o,
-...s(W[o][1],r)}}function Ne(i){return i.reduceRight((e,t)=>e*256+t,0)}function At(i,e,t,n){let s=e+
+function R(i){let e=0,t=a=>i.subarray(e,e+=a),n=()=>Te(t(2)),s=([,a,d,u],c)=>{let l=t(c),p={};a.forEach(
+([E,A,L,y])=>p[E]=At(l,A,L,y));for(let[E,,A]of d){let L=n();p[E]=Array.from({length:n()},()=>s(A,L))}
+return u.forEach(([E,,A])=>p[E]=A?f(t(n())):t(n())),p},r=n(),o=It.get(n());return e=ft,o&&{message:o,
+...s(j[o][1],r)}}function Te(i){return i.reduceRight((e,t)=>e*256+t,0)}function At(i,e,t,n){let s=e+
 t<=i.length?i.subarray(e,e+t):new Uint8Array(t),r=new DataView(s.buffer,s.byteOffset);switch(n){case"\
 bool":return s[0]===1;case"chars":return f(s).replace(/\0+$/,"");case"double":return r.getFloat64(0,
 !0);case"id":return String(r.getBigInt64(0,!0));case"int":return t===4?r.getInt32(0,!0):Number(r.getBigInt64(
-0,!0));case"uint":return Ne(s);case"word":return j(r.getBigUint64(0,!0));default:return n[Ne(s)]??"U\
-NKNOWN"}}var Nt=["KEY_EXPIRED","KEY_FORGED","USER_UNKNOWN","KICKED"],Re=i=>btoa(String.fromCharCode(...i)),w=i=>Uint8Array.
-from(atob(i),e=>e.charCodeAt(0));function O(){return String((crypto.getRandomValues(new BigUint64Array(
-1))[0]>>12n)+1n)}async function Oe(i){if("token"in i){let{token:e}=i;return{kind:"JWT",secret:typeof e==
-"string"?e:await e()}}return"email"in i?{kind:"EMAIL",subject:i.email,secret:i.password}:"steam"in i?
-{kind:"STEAM",secret:i.steam}:"device"in i?{kind:"DEVICE",secret:i.device}:{kind:"NAME",name:i.name,
-secret:i.password}}var V=class{call;#e;#t;#n;constructor(e,t,n){let s="visitor"in e?`visitor ${e.visitor}`:
-"guest"in e?"guest":"email"in e?`email ${e.email}`:"name"in e?`name ${e.name}`:"account",r;try{r=JSON.
-parse(t?.getItem(`${n} ${s}`)??""),[r.secret,r.key??"",r.token??""].forEach(w)}catch{r=void 0}this.#e=
-e,this.#n=r?.who===s?r:{who:s,secret:Re(crypto.getRandomValues(new Uint8Array(32)))},this.#t=()=>t?.
-setItem(`${n} ${s}`,JSON.stringify(this.#n)),this.#t()}get accountId(){return this.#n.accountId}get name(){
-return"visitor"in this.#e?this.#e.visitor:this.#n.name??""}get hasKey(){return this.#n.key!==void 0}async frame(e,t){
-let n=this.#e,{key:s,token:r,secret:o}=this.#n;if(this.call=void 0,s)return I("Resume",{eventSeq:e,key:w(
-s)});if("visitor"in n){let u=String(new DataView(w(o).buffer).getBigInt64(0));return I("Login",{name:n.
-visitor,clientId:u})}let a="guest"in n?n.guest:n.create,d=r?{kind:"TOKEN",secret:w(r)}:{name:a,mayCreate:a!==
-void 0,...await Oe("guest"in n?{device:w(o)}:n)};return this.call={...d,callId:t,attempt:0},I("Login\
-Account",this.call)}onWelcome({key:e}){this.#s({key:Re(e)})}onAccepted({accountId:e,name:t,token:n}){
-this.call=void 0,this.#s({accountId:e,name:t,token:Re(n)})}onLoss(e){(Nt.includes(e)||e==="LOGGED_OU\
-T"||e.startsWith("ACCOUNT_"))&&this.#s({key:void 0})}dropToken(){let e=this.call?.kind==="TOKEN";return this.#s(
-{token:void 0}),e}#s(e){Object.assign(this.#n,e),this.#t()}};var Y=class{constructor(e){this.session=e}session;get id(){return this.session.login.accountId}describe(){
-return this.#e("DescribeAccount",{})}async link(e){return this.#e("LinkCredential",await Oe(e))}unlink(e){
-return this.#e("UnlinkCredential",{credentialId:e})}changePassword(e,t){return this.#t("ACCOUNT_LOGG\
-ED_OUT","ChangePassword",{oldPassword:e,newPassword:t})}logOutEverywhere(){return this.#t("ACCOUNT_L\
-OGGED_OUT","LogOutEverywhere",{})}delete(){return this.#t("OWNER_DELETED","DeleteAccount",{})}#e(e,t){
-return this.session.call(e,t,"AccountDescribed")}async#t(e,t,n){await this.#e(t,n).catch(s=>{if(s.code!==
-e)throw s})}},H=class{constructor(e){this.session=e}session;async read(e){let t=e.map(n=>({accountId:n}));
+0,!0));case"uint":return Te(s);case"word":return B(r.getBigUint64(0,!0));default:return n[Te(s)]??"U\
+NKNOWN"}}var m=class extends Error{constructor(t,n){super(n||t);this.code=t}code;name="Refusal"},g=class{resolve;reject;promise=new Promise(
+(e,t)=>Object.assign(this,{resolve:e,reject:t}));constructor(){this.promise.catch(()=>{})}};var Nt=["KEY_EXPIRED","KEY_FORGED","USER_UNKNOWN","KICKED"],Tt=["TOKEN_EXPIRED","TOKEN_FOREIGN","OWN\
+ER_DELETED"],Oe=i=>btoa(String.fromCharCode(...i)),w=i=>Uint8Array.from(atob(i),e=>e.charCodeAt(0));
+function O(){return String((crypto.getRandomValues(new BigUint64Array(1))[0]>>12n)+1n)}async function H(i){
+if("token"in i){let{token:e}=i;return{kind:"JWT",secret:typeof e=="string"?e:await e()}}return"email"in
+i?{kind:"EMAIL",subject:i.email,secret:i.password}:"steam"in i?{kind:"STEAM",secret:i.steam}:"device"in
+i?{kind:"DEVICE",secret:i.device}:{kind:"NAME",name:i.name,secret:i.password}}function Rt(i,e){try{let t=JSON.
+parse(i?.getItem(e)??"");return[t.secret,t.key??"",t.token??""].forEach(w),t}catch{return}}var Y=class{call;#e;#t;#n;#s;constructor(e,t,n){
+let s="visitor"in e?`visitor ${e.visitor}`:"guest"in e?"guest":"account",o=s==="account"&&!("stored"in
+e)?void 0:Rt(t,`${n} ${s}`);if(this.#e=e,this.#t=o?.who===s?o:{who:s,secret:Oe(crypto.getRandomValues(
+new Uint8Array(32)))},"stored"in e&&!this.#t.token)throw new m("TOKEN_EXPIRED","The storage has no l\
+ogin");this.#n=d=>t?.setItem(`${n} ${s}`,JSON.stringify(d)),this.#n(this.#t);let a="email"in e?`${n}\
+ email ${e.email}`:"name"in e&&`${n} name ${e.name}`;a&&t?.getItem(a)&&t.setItem(a,"")}get device(){
+return"guest"in this.#e?{device:w(this.#t.secret)}:void 0}get accountId(){return this.#t.accountId}get name(){
+return"visitor"in this.#e?this.#e.visitor:this.#t.name??""}get hasKey(){return this.#t.key!==void 0}async frame(e,t){
+let n=this.#e,{key:s,token:r,secret:o}=this.#t,a=this.#s!==void 0;if(this.call=void 0,s)return I("Re\
+sume",{eventSeq:e,isReturn:a,key:w(s)});if("visitor"in n){let c=String(new DataView(w(o).buffer).getBigInt64(
+0));return I("Login",{name:n.visitor,clientId:c})}let d="guest"in n?n.guest:"create"in n?n.create:void 0,
+u=r?{kind:"TOKEN",secret:w(r)}:{name:d,mayCreate:d!==void 0&&!a,...await H(this.device??n)};return this.
+call={...u,callId:t,attempt:0,loginId:this.#s},I("LoginAccount",this.call)}onWelcome({key:e,loginId:t}){
+this.#s=t??"0",this.#i({key:Oe(e)})}onAccepted({accountId:e,name:t,token:n,tokenExpiresMs:s}){this.call=
+void 0,this.#i({accountId:e,name:t,token:Oe(n),tokenExpiresMs:s})}onRenamed(e){this.#i({name:e})}onLogout(){
+let{who:e,secret:t}=this.#t;this.#n?.({who:e,secret:t}),this.#n=void 0}onLoss(e){Nt.includes(e)||e===
+"LOGGED_OUT"||e.startsWith("ACCOUNT_")?this.#i({key:void 0}):e==="OWNER_DELETED"&&this.onLogout()}dropToken(e,t){
+return this.call?.kind!=="TOKEN"||!Tt.includes(e)?!1:(this.#i({token:void 0}),!("stored"in this.#e)&&
+e!=="OWNER_DELETED"&&(this.#s===void 0||t>=(this.#t.tokenExpiresMs??0)))}#i(e){Object.assign(this.#t,
+e),this.#n?.(this.#t)}};var $=class{constructor(e){this.session=e}session;get id(){return this.session.login.accountId}describe(){
+return this.#t("DescribeAccount",{})}async confirm(e){await this.session.call("ConfirmCredential",await H(
+e),"CredentialConfirmed")}async rename(e){return this.#e(await this.#t("RenameAccount",{name:e}))}async link(e){
+let{kind:t,name:n,subject:s,secret:r}=await H(e),o=n===this.session.login.name?void 0:n;return this.#e(
+await this.#t("LinkCredential",{kind:t,subject:s??o,secret:r}))}unlink(e){return this.#t("UnlinkCred\
+ential",{credentialId:e})}changePassword(e,t){return this.#n("ACCOUNT_LOGGED_OUT","ChangePassword",{
+oldPassword:e,newPassword:t})}logOutEverywhere(){return this.#n("ACCOUNT_LOGGED_OUT","LogOutEverywhe\
+re",{})}async delete(){await this.#n("OWNER_DELETED","DeleteAccount",{}),this.session.login.onLogout()}#e(e){
+return this.session.login.onRenamed(e.name),e}#t(e,t){let n=()=>this.session.call(e,t,"AccountDescri\
+bed");return n().catch(async s=>{let{device:r}=this.session.login;if(s.code!=="CREDENTIAL_REQUIRED"||
+!r)throw s;return await this.confirm(r),n()})}async#n(e,t,n){await this.#t(t,n).catch(s=>{if(s.code!==
+e)throw s})}},X=class{constructor(e){this.session=e}session;async read(e){let t=e.map(n=>({accountId:n}));
 return(await this.session.call("ReadProfiles",{accounts:t},"ProfilesRead")).profiles}async find(e){return(await this.
 session.call("FindProfile",{name:e},"ProfilesRead")).profiles[0]}};var h=class{#e=new Map;on(e,t){let n=this.#e.get(e)??new Set;return this.#e.set(e,n.add(t)),()=>n.delete(
-t)}emit(e,...t){for(let n of[...this.#e.get(e)??[]])try{n(...t)}catch(s){setTimeout(()=>{throw s})}}};var m=class extends Error{constructor(t,n){super(n||t);this.code=t}code;name="Refusal"},g=class{resolve;reject;promise=new Promise(
-(e,t)=>Object.assign(this,{resolve:e,reject:t}));constructor(){this.promise.catch(()=>{})}};var Be=50,Tt=Number.MAX_SAFE_INTEGER,Rt=256,je=1e3,Ot=["STORE_AWAY","NO_WORLD_NODE","CALL_TIMED_OUT",
-"CALLS_TOO_MANY"];function $(i){return typeof i=="string"?{kind:i}:"name"in i?{kind:"NAMED",name:i.name}:
+t)}emit(e,...t){for(let n of[...this.#e.get(e)??[]])try{n(...t)}catch(s){setTimeout(()=>{throw s})}}};var Be=50,Ot=Number.MAX_SAFE_INTEGER,Mt=256,je=1e3,Ct=["STORE_AWAY","NO_WORLD_NODE","CALL_TIMED_OUT",
+"CALLS_TOO_MANY"];function J(i){return typeof i=="string"?{kind:i}:"name"in i?{kind:"NAMED",name:i.name}:
 "guild"in i?{kind:"GUILD",key:i.guild}:"party"in i?{kind:"PARTY",key:i.party}:{kind:"INSTANCE",key:i.
 room}}var Me=class extends h{constructor(t,n,s){super();this.session=t;this.channel=n;let r=o=>a=>a.
 channelId===this.channelId&&o(a);this.#t=[t.on("ChatPosted",r(o=>this.#u(o.number,o,!0))),t.on("Chat\
@@ -316,47 +333,47 @@ o)))),t.on("Welcome",()=>this.#a()),t.on("connection",(o,a)=>o==="closed"&&a&&th
 this.#t.splice(0).forEach(t=>t())}async start(){await this.#l();let{last:t,seen:n}=await this.#m(0);
 return this.#n=this.channel==="INBOX"||this.channel==="NOTIFICATIONS"?n:t,this.#s=Math.max(this.#s,t),
 this.#r=!1,this.#c(0),this}#a(){this.#i=!1,this.#d()}#u(t,n,s){this.#s=Math.max(this.#s,t),s&&this.#e.
-size<Rt&&this.#e.set(t,n),this.#d()}async#d(){if(!(this.#o||this.#t.length===0)&&([...this.#e.keys()].
+size<Mt&&this.#e.set(t,n),this.#d()}async#d(){if(!(this.#o||this.#t.length===0)&&([...this.#e.keys()].
 sort((t,n)=>t-n).forEach(t=>{t<=this.#n+1&&(this.#g(t,this.#e.get(t)),this.#e.delete(t))}),!this.#i||
 this.#r||this.#s>this.#n)){this.#o=!0;try{this.#c(await(this.#i?this.#h():this.#l())?0:je)}catch(t){
-Ot.includes(t.code)?this.#c(je):this.#p(t)}}}#c(t){setTimeout(()=>{this.#o=!1,this.#d()},t)}async#l(){
-return this.channelId=(await this.session.call("FollowChat",$(this.channel),"ChatFollowed")).channelId,
+Ct.includes(t.code)?this.#c(je):this.#p(t)}}}#c(t){setTimeout(()=>{this.#o=!1,this.#d()},t)}async#l(){
+return this.channelId=(await this.session.call("FollowChat",J(this.channel),"ChatFollowed")).channelId,
 this.#i=this.#r=!0}async#h(){let t=this.#s,{last:n,missed:s,entries:r,reached:o}=await this.#m(Be);return this.#r=
 !1,this.#s=Math.max(this.#s,n),s>0&&this.emit("missed",s),r.forEach(a=>this.#g(a.number,a)),this.#n=
-Math.max(this.#n,o),n>=t}#m(t){let n={...$(this.channel),number:this.#n,isAscending:!0,messagesMax:t};
+Math.max(this.#n,o),n>=t}#m(t){let n={...J(this.channel),number:this.#n,isAscending:!0,messagesMax:t};
 return this.session.call("ReadChat",n,"ChatRead")}#g(t,n){t>this.#n&&this.#t.length>0&&(this.#n=t,n?.
 kind==="REMOVAL"?this.emit("removed",Number(n.subject)):n&&this.emit("message",{...n,channelId:this.
-channelId}))}#p(t){this.#t.length>0&&(this.leave(),this.emit("ended",t))}},J=class{constructor(e){this.
+channelId}))}#p(t){this.#t.length>0&&(this.leave(),this.emit("ended",t))}},Q=class{constructor(e){this.
 session=e}session;#e=new Set;#t=BigInt(O());#n=Promise.resolve();#s=Promise.resolve();join(e){let t=this.#s.
 then(()=>{let n=new Me(this.session,e,()=>this.#i(n));return this.#e.add(n),n.start().catch(s=>{throw n.
 leave(),s})});return this.#s=t.catch(()=>{}),t}send(e,t){let s={..."account"in e?{kind:"INBOX",key:e.
-account}:$(e),text:t,messageId:String(++this.#t)},r=this.#n.then(()=>this.session.call("SendChat",s,
-"ChatStored"));return this.#n=r.catch(()=>{}),r.then(({number:o})=>o)}async history(e,t=Tt,n=Be){let{
-entries:s,channelId:r,reached:o,hasMore:a,last:d,seen:u}=await this.session.call("ReadChat",{...$(e),
+account}:J(e),text:t,messageId:String(++this.#t)},r=this.#n.then(()=>this.session.call("SendChat",s,
+"ChatStored"));return this.#n=r.catch(()=>{}),r.then(({number:o})=>o)}async history(e,t=Ot,n=Be){let{
+entries:s,channelId:r,reached:o,hasMore:a,last:d,seen:u}=await this.session.call("ReadChat",{...J(e),
 number:t,messagesMax:n},"ChatRead");return{messages:s.filter(({kind:l})=>l!=="REMOVAL").map(l=>({...l,
 channelId:r})),reached:o,hasMore:a,last:d,seen:u}}async markRead(e,t){await this.session.call("MarkC\
 hatRead",{kind:e,number:t},"ChatStored")}async report({channelId:e,number:t},n){return(await this.session.
 call("ReportMessage",{channelId:e,number:t,reason:n},"MessageReported")).reportId}#i(e){this.#e.delete(
 e),this.#s=this.#s.then(()=>{let{channelId:t}=e;return!t||[...this.#e].some(s=>s.channelId===t)||this.
-session.call("UnfollowChat",{channelId:t},"ChatFollowed")}).catch(()=>{})}};var Mt=256,Ct=8,_t=12,Lt=1e3,vt=["RATE_LIMITED","AUTH_BUSY","MASTER_UNAVAILABLE","POSITION_NOT_REACH\
-ED","QUERIES_FULL"];function k({code:i,untilMs:e}){return vt.includes(i)||i==="NO_WORLD_NODE"&&!!e}var X=class{constructor(e){
-this.transmit=e}transmit;#e=[];#t=0;nextId(){return++this.#t}add(e,t,n){if(this.#e.length===Mt)throw new m(
+session.call("UnfollowChat",{channelId:t},"ChatFollowed")}).catch(()=>{})}};var _t=256,Lt=8,vt=12,Dt=1e3,wt=["RATE_LIMITED","AUTH_BUSY","MASTER_UNAVAILABLE","POSITION_NOT_REACH\
+ED","QUERIES_FULL"];function k({code:i,untilMs:e}){return wt.includes(i)||i==="NO_WORLD_NODE"&&!!e}var z=class{constructor(e){
+this.transmit=e}transmit;#e=[];#t=0;nextId(){return++this.#t}add(e,t,n){if(this.#e.length===_t)throw new m(
 "CALLS_TOO_MANY");let s=new g;return this.#e.push({id:this.nextId(),name:e,parts:t,isWrite:n,attempts:0,
 dueMs:0,reply:s}),this.send(),s.promise}send(){let e=this.#e.find(({isWrite:n})=>n),t=performance.now();
-for(let n of this.#e.filter(s=>!s.isWrite||s===e).slice(0,Ct)){let s={callId:n.id,queryId:n.id,attempt:n.
-attempts&127};n.dueMs>t||(!n.isWrite&&n.attempts===_t?this.#n(n).reject(new m("CALL_TIMED_OUT")):n.parts.
-every(r=>this.transmit(n.name,{...r,...s}))&&(n.dueMs=t+Lt*Math.min(3,1+(n.attempts++>>1))))}}onReply(e,t){
+for(let n of this.#e.filter(s=>!s.isWrite||s===e).slice(0,Lt)){let s={callId:n.id,queryId:n.id,attempt:n.
+attempts&127};n.dueMs>t||(!n.isWrite&&n.attempts===vt?this.#n(n).reject(new m("CALL_TIMED_OUT")):n.parts.
+every(r=>this.transmit(n.name,{...r,...s}))&&(n.dueMs=t+Dt*Math.min(3,1+(n.attempts++>>1))))}}onReply(e,t){
 let n=this.#e.find(s=>s.id===e);n&&t.message!=="Refused"&&t.message!=="CallRefused"?this.#n(n).resolve(
 t):n&&(t.message==="Refused"||t.message==="CallRefused")&&!k(t)&&!(n.isWrite&&t.code==="NO_WORLD_NOD\
 E")&&this.#n(n).reject(new m(t.code,"detail"in t?t.detail:t.sentence)),this.send()}onWelcome(){this.#e.
 forEach(e=>e.dueMs=0)}onClosed(e){this.#e.splice(0).forEach(({reply:t})=>t.reject(e))}#n(e){return this.#e=
-this.#e.filter(t=>t!==e),e.reply}};var Dt=100;function M(i){return typeof i=="string"?i:i.name}function _e({attributes:i={},tags:e=[]}){
+this.#e.filter(t=>t!==e),e.reply}};var kt=100;function M(i){return typeof i=="string"?i:i.name}function _e({attributes:i={},tags:e=[]}){
 return[...Object.entries(i).map(([t,n])=>{let[s,r]=Array.isArray(n)?n.map(String):[String(n),String(
 n)];return typeof n=="string"?{field:t,test:"EQUAL",low:String(T(n))}:{field:t,test:"RANGE",low:s,high:r}}),
 ...e.map(t=>({field:t,test:"TAGGED"}))]}function Ve({room:i}){let e=R(i),{seatsTaken:t,seatsMax:n,spectators:s,
 spectatorsMax:r,isLocked:o,isMatched:a}=e;return{id:e.instanceId,seatsTaken:t,seatsMax:n,spectators:s,
 spectatorsMax:r,isLocked:o,isMatched:a,attributes:Object.fromEntries(e.attributes.map(({name:d,value:u,
-kind:c})=>[d,c==="KEYWORD"?j(BigInt(u)):Number(u)])),tags:e.tags.map(({name:d})=>d),label:f(e.label),
+kind:c})=>[d,c==="KEYWORD"?B(BigInt(u)):Number(u)])),tags:e.tags.map(({name:d})=>d),label:f(e.label),
 labelBytes:e.label}}var Ce=class extends h{rooms=[];#e=new Map;#t;#n=!1;constructor(e,t){super();let n=e.
 nextId(),s=()=>{this.#n=!1,e.send("WatchRooms",{...t,queryId:n})};s(),this.#t=[e.on("Welcome",s),e.on(
 "second",()=>this.#n||s()),e.on("RoomsChanged",r=>r.queryId===n&&this.#s(r)),e.on("Refused",r=>r.queryId===
@@ -364,23 +381,23 @@ n&&this.#i(r)),()=>e.send("UnwatchRooms",{queryId:n})]}close(){this.#t.splice(0)
 isReset:e,hasMore:t,removed:n,rooms:s}){this.#n=!0,e&&this.#e.clear(),n.forEach(({instanceId:r})=>this.#e.
 delete(r)),s.map(Ve).forEach(r=>this.#e.set(r.id,r)),t||(this.rooms=[...this.#e.values()].sort((r,o)=>Number(
 BigInt(r.id)-BigInt(o.id))),this.emit("change",this.rooms))}#i(e){this.#n=!1,k(e)||(this.close(),this.
-emit("error",new m(e.code,e.sentence)))}},Q=class{constructor(e,t){this.session=e;this.gameType=t}session;gameType;async find(e={}){
+emit("error",new m(e.code,e.sentence)))}},Z=class{constructor(e,t){this.session=e;this.gameType=t}session;gameType;async find(e={}){
 let t=this.#e(e),n=[];for(let s=!0;s&&n.length<t.roomsMax;){let r={roomsMax:t.roomsMax-n.length,afterInstanceId:n.
 at(-1)?.id},o=await this.session.call("FindRooms",{...t,...r},"RoomsFound");n.push(...o.rooms.map(Ve)),
 s=o.hasMore&&o.rooms.length>0}return n}watch(e={}){return new Ce(this.session,this.#e(e))}#e(e){let{
-includesFull:t,roomsMax:n=Dt}=e;return{gameType:this.gameType,includesFull:t,roomsMax:n,conditions:_e(
-e)}}};var wt=4,kt=["INSTANCE_LOCKED","INSTANCE_ENDED","INSTANCE_FULL"];function Le(i){let e=i.replace(/[\s-]/g,
+includesFull:t,roomsMax:n=kt}=e;return{gameType:this.gameType,includesFull:t,roomsMax:n,conditions:_e(
+e)}}};var Pt=4,Ut=["INSTANCE_LOCKED","INSTANCE_ENDED","INSTANCE_FULL"];function Le(i){let e=i.replace(/[\s-]/g,
 "").toLowerCase();if(!/^[a-z0-9]{6}$/.test(e))throw new m("CODE_UNKNOWN","A code has six letters and\
  digits");return e}var P=class{constructor(e,t){this.ask=e;this.isForParty=t}ask;isForParty;joinOrCreate(e,t={}){
 return Ye(()=>this.ask(e,"CreateRoom",{...this.#e(e,t),joinsExisting:!0}))}async create(e,t={}){return this.
 ask(e,"CreateRoom",this.#e(e,t))}async join(e,t){return this.ask(e,"JoinRoom",{...ve(t),isForParty:this.
 isForParty})}#e(e,t){let n=Object.entries(t.attributes??{}).map(([s,r])=>typeof r=="string"?{name:s,
 kind:"KEYWORD",value:String(T(r))}:{name:s,kind:"INTEGER",value:String(r)});return{...t,gameType:M(e),
-attributes:n,isForParty:this.isForParty}}},z=class extends P{joinAny(e,t={}){return Ye(()=>this.ask(
+attributes:n,isForParty:this.isForParty}}},ee=class extends P{joinAny(e,t={}){return Ye(()=>this.ask(
 e,"JoinRoomByFilter",{gameType:M(e),conditions:_e(t),joinData:t.joinData}))}};function ve(i){return{
-..."id"in i?{instanceId:i.id}:{code:Le(i.code)},joinData:i.joinData}}async function Ye(i){for(let e=wt-
-1;;e--)try{return await i()}catch(t){if(e===0||!kt.includes(t.code))throw t}}function De({relations:i}){let e=t=>i.filter(n=>n.relation===t).map(({accountId:n})=>n);return{friends:e(
-"FRIEND"),incoming:e("INCOMING"),outgoing:e("OUTGOING"),blocked:e("BLOCKED")}}var Z=class extends h{presences=new Map;#e;#t;constructor(e){
+..."id"in i?{instanceId:i.id}:{code:Le(i.code)},joinData:i.joinData}}async function Ye(i){for(let e=Pt-
+1;;e--)try{return await i()}catch(t){if(e===0||!Ut.includes(t.code))throw t}}function De({relations:i}){let e=t=>i.filter(n=>n.relation===t).map(({accountId:n})=>n);return{friends:e(
+"FRIEND"),incoming:e("INCOMING"),outgoing:e("OUTGOING"),blocked:e("BLOCKED")}}var te=class extends h{presences=new Map;#e;#t;constructor(e){
 super(),this.#e=e,e.on("Welcome",()=>this.#t&&this.list().catch(()=>{})),e.on("FriendsListed",t=>this.#s(
 De(t))),e.on("PresenceChanged",t=>{let n=JSON.stringify(t)!==JSON.stringify(this.presences.get(t.accountId));
 this.presences.set(t.accountId,t),n&&this.emit("presence",t)})}async list(){return De(await this.#e.
@@ -389,25 +406,25 @@ call("ListFriends",{},"FriendsListed"))}request(e){return this.#n("REQUEST",e)}a
 "BLOCK",e)}unblock(e){return this.#n("UNBLOCK",e)}async setStatus(e){await this.#e.request("SetStatu\
 s",{status:e})}async#n(e,t){return De(await this.#e.write("ChangeFriend",[{action:e,accountId:t}],"F\
 riendsListed"))}#s(e){[...this.presences.keys()].filter(t=>t!==this.#e.login.accountId&&!e.friends.includes(
-t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var Pt=0,C=-1,ee=4096,Ut=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
+t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var qt=0,C=-1,ne=4096,xt=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
 async function ke(i){try{for(let e=new Uint8Array(0),t=0;;){let n=await i(e.length);if(e=e.length>0&&
-n.version!==t?new Uint8Array(0):Te([e,n.part]),t=n.version,e.length>=n.totalBytes)return{version:t,bytes:e,
+n.version!==t?new Uint8Array(0):Re([e,n.part]),t=n.version,e.length>=n.totalBytes)return{version:t,bytes:e,
 text:f(e)}}}catch(e){if(e instanceof m&&e.code==="DOCUMENT_UNKNOWN")return;throw e}}async function Pe(i){
 let e=[];for(let t=!0;t;){let n=await i(e.at(-1)?.name);e.push(...n.documents),t=n.hasMore}return e}
-var te=class{constructor(e){this.session=e}session;async balances(){return we(await this.session.call(
+var se=class{constructor(e){this.session=e}session;async balances(){return we(await this.session.call(
 "ReadBalances",{},"BalancesRead"))}watchBalances(e){let t=new h,n=!1,s=!1,r=0,o=async()=>{for(n=!0;n&&
 !s&&this.session.login.accountId;s=!1)[n,s,r]=[!1,!0,0],await this.balances().then(d=>t.emit("read",
-d),()=>r=Ut)},a=[t.on("read",e),this.session.on("BalancesChanged",o),this.session.on("Welcome",o),this.
+d),()=>r=xt)},a=[t.on("read",e),this.session.on("BalancesChanged",o),this.session.on("Welcome",o),this.
 session.on("second",()=>--r===0&&o())];return o(),()=>a.forEach(d=>d())}read(e,t,n){return ke(s=>this.
 session.call("ReadDocument",{collection:e,name:t,owner:n,start:s},"DocumentRead"))}list(e){return Pe(
 t=>this.session.call("ListDocuments",{collection:e,afterName:t},"DocumentsListed"))}async write(e,t,n,s=C){
-let r=E(n),o=Array.from({length:Math.max(1,Math.ceil(r.length/ee))},(a,d)=>({collection:e,name:t,expectedVersion:s,
-totalBytes:r.length,start:d*ee,part:r.slice(d*ee,(d+1)*ee)}));return(await this.session.write("Write\
+let r=b(n),o=Array.from({length:Math.max(1,Math.ceil(r.length/ne))},(a,d)=>({collection:e,name:t,expectedVersion:s,
+totalBytes:r.length,start:d*ne,part:r.slice(d*ne,(d+1)*ne)}));return(await this.session.write("Write\
 Document",o,"DocumentWritten")).version}async delete(e,t,n=C){await this.session.write("DeleteDocume\
 nt",[{collection:e,name:t,expectedVersion:n}],"DocumentWritten")}async rating(e,t){let n=await this.
-read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,qt=32,xt=6e4,Gt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
-"WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>Gt.filter((e,t)=>i>>t&1);function Ft(i){return[...i.replace(/[\u200C\u200D]/g,
-"")].map(e=>e==="\u0131"?e:e.toLowerCase().toUpperCase().toLowerCase()).join("").normalize("NFKC")}var ne=class extends h{membership;#e;#t=new Map;constructor(e){
+read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,Gt=32,Ft=6e4,Kt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
+"WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>Kt.filter((e,t)=>i>>t&1);function Wt(i){return[...i.replace(/[\u200C\u200D]/g,
+"")].map(e=>e==="\u0131"?e:e.toLowerCase().toUpperCase().toLowerCase()).join("").normalize("NFKC")}var ie=class extends h{membership;#e;#t=new Map;constructor(e){
 super(),this.#e=e,e.on("GuildMembership",({guildId:t,rank:n,permissions:s})=>this.emit("membership",
 this.membership=t==="0"?void 0:{guildId:t,rank:n,permissions:$e(s)})),e.on("GuildChanged",t=>this.emit(
 "change",t)),e.on("GuildOfferChanged",t=>this.emit("offer",t)),e.on("GuildStatesChanged",({members:t})=>t.
@@ -425,7 +442,7 @@ Y",{guildId:e})}withdrawApplication(e){return this.#s("WITHDRAW_APPLICATION",{gu
 return this.#s(t?"ACCEPT_APPLICATION":"REJECT_APPLICATION",{accountId:e})}passLead(e){return this.#s(
 "PASS_LEAD",{accountId:e})}leave(){return this.#s("LEAVE",{})}disband(){return this.#s("DISBAND",{})}deposit(e,t){
 return this.#r("DEPOSIT",e,t)}withdraw(e,t){return this.#r("WITHDRAW",e,t)}async search(e,t="0 0"){let[
-n,s]=t.split(" "),r=f(E(Ft(e)).subarray(0,qt)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
+n,s]=t.split(" "),r=f(b(Wt(e)).subarray(0,Gt)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
 s",{prefix:r,afterKey:n,afterGuildId:s,guildsMax:He},"GuildsFound"),a=o.afterGuildId==="0"?void 0:`${o.
 afterKey} ${o.afterGuildId}`;return{items:o.guilds,next:a}}async roster(e,t="0"){let n=await this.#e.
 call("FindGuildRoster",{guildId:e??this.#n,afterNumber:Number(t),membersMax:He},"GuildRosterFound"),
@@ -443,22 +460,22 @@ D_REQUIRED");return this.membership.guildId}async#s(e,t){await this.#e.request("
 guildId??this.#n,action:e})}async#i(e){let t={...e,guildId:this.#n};return(await this.#e.write("Writ\
 eGuildDocument",[t],"DocumentWritten")).version}async#r(e,t,n){let s=this.#o(await this.#e.request("\
 TransferGuildAsset",{guildId:this.#n,action:e,asset:t,amount:n})),r=setTimeout(()=>s.reject(new m("C\
-ALL_TIMED_OUT")),xt);await s.promise.finally(()=>{clearTimeout(r),this.#t.forEach((o,a)=>o===s&&this.#t.
+ALL_TIMED_OUT")),Ft);await s.promise.finally(()=>{clearTimeout(r),this.#t.forEach((o,a)=>o===s&&this.#t.
 delete(a))})}#o({guildId:e,revision:t}){let n=this.#t.get(`${e} ${t}`)??new g;return this.#t.set(`${e}\
- ${t}`,n),n}};var se=class{constructor(e){this.session=e}session;async list(){return(await this.session.call("List\
+ ${t}`,n),n}};var re=class{constructor(e){this.session=e}session;async list(){return(await this.session.call("List\
 Leaderboards",{},"LeaderboardsListed")).boards}async read(e,t={}){let{view:n="TOP",entriesMax:s=20}=t,
 r=await this.session.call("ReadLeaderboard",{...t,board:e,view:n,entriesMax:s},"LeaderboardRead");return{
-...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var Kt=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function Je(i){let e=[];for(let t of i){
-let[n,s]=[Wt(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
-s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function Wt(i){
-let e=i===i.toLowerCase();return!Kt.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
-0:2)}var jt=896;function U(i){let e=Xe(i,!1);return e.length<=jt?e:Xe(i,!0)}function Xe({attributes:i={},
-latencies:e={},blocked:t=[],joinData:n},s){let r=d=>(s?Je(d):d).map(u=>({text:u})),o=d=>Object.entries(
+...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var jt=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function Xe(i){let e=[];for(let t of i){
+let[n,s]=[Bt(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
+s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function Bt(i){
+let e=i===i.toLowerCase();return!jt.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
+0:2)}var Vt=896;function U(i){let e=Je(i,!1);return e.length<=Vt?e:Je(i,!0)}function Je({attributes:i={},
+latencies:e={},blocked:t=[],joinData:n},s){let r=d=>(s?Xe(d):d).map(u=>({text:u})),o=d=>Object.entries(
 d).map(([u,c])=>({text:u,number:c})),a=Object.entries(i).map(([d,u])=>typeof u=="string"?{name:d,kind:"\
 STRING",values:[{text:u}]}:typeof u=="number"?{name:d,kind:"NUMBER",values:[{number:u}]}:Array.isArray(
 u)?{name:d,kind:s?"PACKED_STRING_LIST":"STRING_LIST",values:r(u)}:{name:d,kind:"STRING_NUMBER_MAP",values:o(
 u)});return a.push({kind:"LATENCIES",values:o(e)}),a.push({kind:"BLOCKED_PLAYERS",values:r(t)}),I("T\
-icketAttributes",{attributes:a.filter(d=>d.name||d.values?.length),joinData:n})}var ie=class extends h{#e;#t;constructor(e){
+icketAttributes",{attributes:a.filter(d=>d.name||d.values?.length),joinData:n})}var oe=class extends h{#e;#t;constructor(e){
 super(),this.#e=e,e.on("Welcome",()=>this.#s()),e.on("second",()=>this.#a()),e.on("Resync",()=>this.#t&&
 Object.assign(this.#t,{mayHaveMissedEnd:!0})),e.on("TicketRestored",t=>this.#t||this.#n(t)),e.on("Ti\
 cketStatus",t=>this.#r(t)),e.on("MatchFound",t=>this.emit("found",t)),e.on("TicketEnded",({eventSeq:t,
@@ -478,7 +495,7 @@ proposedMatchId:c,answer:l}),Object.assign(u.values,{createdMs:r,proof:o})}else 
 u.mayHaveMissedEnd&&d<=this.#e.eventSeq&&this.#o(s,"");this.emit("status",e)}}#o(e,t){let n=this.#t;
 if(n){let s=new m(e,t);this.#t=void 0,n.outcome.reject(s),this.emit("ended",s)}}#a(){let e=this.#t;e?.
 isCancelled?this.#e.send("CancelTicket",e.values):e&&!e.isConfirmed?this.#e.send("SubmitTicket",e.values):
-e?.answer!==void 0&&this.#e.send("AnswerMatch",{matchId:e.proposedMatchId,isAccepted:e.answer})}};var re=class extends h{constructor(t,n,s){super();this.tickets=s;this.#e=t,this.rooms=new z(n,!0),t.
+e?.answer!==void 0&&this.#e.send("AnswerMatch",{matchId:e.proposedMatchId,isAccepted:e.answer})}};var ae=class extends h{constructor(t,n,s){super();this.tickets=s;this.#e=t,this.rooms=new ee(n,!0),t.
 on("Welcome",({eventSeq:r})=>this.#s=r),t.on("PartyMembersNamed",({members:r})=>this.#t=r),t.on("Par\
 tyChanged",r=>this.#o(r)),t.on("PartyInvitationsChanged",r=>this.emit("invitations",this.invitations=
 r.invitations)),t.on("userGone",()=>{this.invitations=[],this.current&&this.emit("change",this.current=
@@ -492,55 +509,55 @@ t?"READY":"NOT_READY")}setOpen(t){return this.#r(t?"OPEN":"CLOSE")}async share(t
 "ShareWithParty",{shared:t})}prepareTicket(t){this.#n=U(t)}async submitTicket(...t){await this.#e.request(
 "SubmitPartyTicket",{queues:t.map(n=>({queue:n}))})}cancelTicket(){return this.#r("CANCEL_TICKET")}async#r(t,n){
 await this.#e.request("ChangeParty",{action:t,userId:n})}#o(t){let{partyId:n,leaderId:s,sizeMax:r,needsReady:o,
-code:a,shared:d,ticketId:u,change:c,userId:l,refusal:p}=t,b=t.members.flatMap(y=>this.#t.filter(v=>v.
-userId===y.userId).map(v=>({...v,...y})));if(b.length<t.members.length)return;let A=t.queues.map(({queue:y})=>y),
-L=t.invited.map(y=>y.userId);if(this.current=b.length===0?void 0:{id:n,leaderId:s,members:b,invited:L,
+code:a,shared:d,ticketId:u,change:c,userId:l,refusal:p}=t,E=t.members.flatMap(y=>this.#t.filter(v=>v.
+userId===y.userId).map(v=>({...v,...y})));if(E.length<t.members.length)return;let A=t.queues.map(({queue:y})=>y),
+L=t.invited.map(y=>y.userId);if(this.current=E.length===0?void 0:{id:n,leaderId:s,members:E,invited:L,
 sizeMax:r,needsReady:o,code:a,queues:A,shared:d},this.current&&A.length>0&&u!==this.#i&&t.eventSeq>this.#s){
-this.#i=u;let y=b.length>1?b.map(v=>v.userId):[];this.tickets.follow(A,this.#n,y,u)}this.emit("chang\
-e",this.current,{change:c,userId:l,refusal:p})}};function ae(i){let e=i.split(" ").reverse(),[t,n,s]=[...Ue(()=>e.pop()??"").members.values()].map(({
+this.#i=u;let y=E.length>1?E.map(v=>v.userId):[];this.tickets.follow(A,this.#n,y,u)}this.emit("chang\
+e",this.current,{change:c,userId:l,refusal:p})}};function ue(i){let e=i.split(" ").reverse(),[t,n,s]=[...Ue(()=>e.pop()??"").members.values()].map(({
 shape:r})=>r);return{state:t,inputs:n,events:s}}function Ue(i){let e=i(),t=e==="int"||e==="float"?Number(
 i()):0,n=e==="bool"||e==="long"||e==="double"?1:Number(i()),s=e==="list"||e==="map"?Ue(i):void 0,r=Array.
 from({length:e==="enum"?n:0},i),o=new Map,a=s?e==="list"?1+n*s.slots:n*(1+s.slots):e==="text"?1+Math.
 ceil(n/4):e==="long"||e==="double"?2:e==="record"?0:1;for(let d=0;e==="record"&&d<n;d++){let[u]=[i(),
 i()],c=Ue(i);o.set(u,{shape:c,offset:a}),a+=c.slots}return{kind:e,min:t,max:n,names:r,element:s,members:o,
-slots:a}}function de({kind:i,element:e},t,n){return t+1+n*((e?.slots??0)+(i==="map"?1:0))}function oe(i,e,t){
+slots:a}}function ce({kind:i,element:e},t,n){return t+1+n*((e?.slots??0)+(i==="map"?1:0))}function de(i,e,t){
 if(!e||e.kind!==i.kind)return`${t} is ${e?.kind??"missing"} in the game, but ${i.kind} in this clien\
 t`;let n=i.names.find(s=>!e.names.includes(s));return n?`${t} has no constant ${n} in the game`:i.element?
-oe(i.element,e.element,t):[...i.members].map(([s,{shape:r}])=>oe(r,e.members.get(s)?.shape,`${t}.${s}`)).
+de(i.element,e.element,t):[...i.members].map(([s,{shape:r}])=>de(r,e.members.get(s)?.shape,`${t}.${s}`)).
 find(Boolean)}var S=new DataView(new ArrayBuffer(8));function _(i,e,t,n){let{kind:s,element:r}=i;if(n?.value!==void 0&&
-Bt(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
-value;return Array.from({length:e[t]},(d,u)=>_(r,e,de(i,t,u),o(a?.[u])))}if(r){let a=n?.value,d=Array.
-from({length:i.max},(u,c)=>de(i,t,c)).filter(u=>e[u-1]);return new Map(d.map(u=>[e[u-1]-1,_(r,e,u,o(
+Yt(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
+value;return Array.from({length:e[t]},(d,u)=>_(r,e,ce(i,t,u),o(a?.[u])))}if(r){let a=n?.value,d=Array.
+from({length:i.max},(u,c)=>ce(i,t,c)).filter(u=>e[u-1]);return new Map(d.map(u=>[e[u-1]-1,_(r,e,u,o(
 n?.slots[u-1]===e[u-1]?a?.get(e[u-1]-1):void 0))]))}if(s==="record"){let a=n?.value;return Object.fromEntries(
-[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return Vt(i,e,t)}function Bt(i,e,t,n){
-for(;t<n&&i[t]===e[t];)t++;return t===n}function Vt({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
+[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return Ht(i,e,t)}function Yt(i,e,t,n){
+for(;t<n&&i[t]===e[t];)t++;return t===n}function Ht({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
 S.setInt32(4,t[n+1]??0,!0),i){case"bool":return t[n]!==0;case"float":return S.getFloat32(0,!0);case"\
 long":return S.getBigInt64(0,!0);case"double":return S.getFloat64(0,!0);case"enum":return e[t[n]];case"\
-text":return f(Uint8Array.from({length:t[n]},(s,r)=>t[n+1+(r>>2)]>>8*r));default:return t[n]}}function ue(i,e,t,n,s){
+text":return f(Uint8Array.from({length:t[n]},(s,r)=>t[n+1+(r>>2)]>>8*r));default:return t[n]}}function me(i,e,t,n,s){
 let{kind:r,element:o,min:a,max:d}=i,u=(c,l)=>{if(!c)throw new RangeError(`${s} must be ${l}, not ${String(
 e)}`)};if(r==="record"){let c=e??{};u(Object.keys(c).every(l=>i.members.has(l)),[...i.members.keys()].
-join(", ")),i.members.forEach((l,p)=>ue(l.shape,c[p],t,n+l.offset,`${s}.${p}`))}else if(o){let c=e??
-[];u(Array.isArray(c)&&c.length<=d,`an array of at most ${d}`),t[n]=c.length,c.forEach((l,p)=>ue(o,l,
-t,de(i,n,p),s))}else if(r==="text"){let c=E(String(e??""));u(c.length<=d,`at most ${d} bytes`),t[n]=
+join(", ")),i.members.forEach((l,p)=>me(l.shape,c[p],t,n+l.offset,`${s}.${p}`))}else if(o){let c=e??
+[];u(Array.isArray(c)&&c.length<=d,`an array of at most ${d}`),t[n]=c.length,c.forEach((l,p)=>me(o,l,
+t,ce(i,n,p),s))}else if(r==="text"){let c=b(String(e??""));u(c.length<=d,`at most ${d} bytes`),t[n]=
 c.length,c.forEach((l,p)=>t[n+1+(p>>2)]|=l<<8*p)}else if(r==="enum"||r==="bool")t[n]=e===void 0?0:r===
 "bool"?+!!e:i.names.indexOf(`${e}`),u(t[n]>=0,i.names.join(" or "));else{let c=e??Math.max(a,Math.min(
 0,d));u(r==="long"||(r==="double"?Number.isFinite(c):c>=a&&c<=d&&(r==="float"||Number.isInteger(c))),
-`${r} ${a} to ${d}`),Yt(r,c,t,n)}}function Yt(i,e,t,n){switch(i){case"long":S.setBigInt64(0,BigInt(e),
+`${r} ${a} to ${d}`),$t(r,c,t,n)}}function $t(i,e,t,n){switch(i){case"long":S.setBigInt64(0,BigInt(e),
 !0);break;case"double":S.setFloat64(0,e,!0);break;case"float":S.setFloat32(0,e,!0);break;default:S.setInt32(
-0,e,!0)}t[n]=S.getInt32(0,!0),(i==="long"||i==="double")&&(t[n+1]=S.getInt32(4,!0))}var Qe=63,ze=32,Ht=245,$t=0,Jt=1,Xt=2,qe=128,Qt=127,x=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){
+0,e,!0)}t[n]=S.getInt32(0,!0),(i==="long"||i==="double")&&(t[n+1]=S.getInt32(4,!0))}var Qe=63,ze=32,Xt=245,Jt=0,Qt=1,zt=2,qe=128,Zt=127,x=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){
 let e=0;for(let t=0,n=128;n>=128;t+=7)n=this.bytes[this.at++]??0,e|=(n&127)<<t;return e}runs(e){for(let t=0;this.
 at<this.bytes.length;){t+=this.varint();for(let n=this.bytes[this.at++];n>0;n--){let s=this.varint();
-e[t++]=s>>>1^-(s&1)}}return e}};function q(i){return i>>>7?[i&127|128,...q(i>>>7)]:[i]}var ce=class{constructor(e){
+e[t++]=s>>>1^-(s&1)}}return e}};function q(i){return i>>>7?[i&127|128,...q(i>>>7)]:[i]}var le=class{constructor(e){
 this.listener=e}listener;shape;state;tick=0;#e=new Int32Array(0);#t=0;#n=!1;#s={tick:0,base:0,count:0,
 parts:[]};#i=[];get isAckDue(){return this.#n||this.tick!==this.#t}onState(e,t){return e===Qe&&!this.
-shape?(this.shape=ae(f(t)),this.listener.onShape(this.shape),this.#o(),this.#i.splice(0).forEach(n=>this.
-onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Ht)return!1;if(!this.
-shape)this.#i.push(e);else if(n===$t)this.#r(new x(e,2));else if(n===Jt)this.listener.onEvent("Input\
-Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-Xt];this.
+shape?(this.shape=ue(f(t)),this.listener.onShape(this.shape),this.#o(),this.#i.splice(0).forEach(n=>this.
+onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Xt)return!1;if(!this.
+shape)this.#i.push(e);else if(n===Jt)this.#r(new x(e,2));else if(n===Qt)this.listener.onEvent("Input\
+Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-zt];this.
 listener.onEvent(s,_(r,new x(e,2).runs(new Int32Array(r.slots)),0))}return!0}input(e,t,n=0){let s=[...this.
 shape?.inputs.members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(`\
 the game has no input ${e}`);let o=[r,...q(this.tick),...q(n)];if(e!==void 0){let{shape:a}=s[r-1][1],
-d=new Int32Array(a.slots);ue(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===Qt)&&
+d=new Int32Array(a.slots);me(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===Zt)&&
 (c=o.push(...q(p-u),0)-1),o[c]++,o.push(...q(l<<1^l>>31)),u=p+1)})}return this.#t=this.tick,this.#n=
 !1,Uint8Array.from(o)}#r(e){let t=e.bytes[e.at++],n=e.varint(),s=n-e.varint();n<=this.tick||n<this.#s.
 tick||((n!==this.#s.tick||s!==this.#s.base)&&(this.#s={tick:n,base:s,count:0,parts:[]}),this.#s.parts[t&
@@ -548,13 +565,13 @@ tick||((n!==this.#s.tick||s!==this.#s.base)&&(this.#s={tick:n,base:s,count:0,par
 count:n,parts:s}=this.#s;if(!this.shape||n===0||t>this.tick||s.filter(Boolean).length<n)return;let r=t===
 0?new Int32Array(this.shape.state.slots):this.#e.slice();s.forEach(o=>o.runs(r)),this.state=_(this.shape.
 state,r,0,{slots:this.#e,value:this.state}),this.#e=r,this.#s.count=0,this.tick=e,this.listener.onState(
-this.state,e)}};var me=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#t=-1/0;add(e,t,n){let s=e-n*this.ticksPerMs;
+this.state,e)}};var he=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#t=-1/0;add(e,t,n){let s=e-n*this.ticksPerMs;
 this.#t=s>this.#t||this.#t-s>64?s:this.#t+(s-this.#t)*.02,this.#e=[...this.#e.slice(-63),{tick:e,state:t}]}tickAt(e){
 return e*this.ticksPerMs+this.#t}valueAt(e,t){let n=this.#e.findIndex(u=>u.tick>e),s=this.#e.at(n),r=n>
 0?this.#e[n-1]:s;if(!r||!s)return;let[o,a]=[t(r.state),t(s.state)],d=Math.min(s.tick-r.tick,3);return o===
-void 0||a===void 0||d===0?a??o:a-(a-o)*Math.min(1,(s.tick-e)/d)}};var Ze=4096,zt=250,xe=class extends h{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
-let n=E(t).slice();if(n.length>Ze)throw new RangeError(`an input has at most ${Ze} bytes, not ${n.length}`);
-return this.seat.add(n)}},le=class extends h{raw;closed;delayMs=0;#e;#t;#n=new g;#s=new ce({onShape:()=>this.#l(),
+void 0||a===void 0||d===0?a??o:a-(a-o)*Math.min(1,(s.tick-e)/d)}};var Ze=4096,en=250,xe=class extends h{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
+let n=b(t).slice();if(n.length>Ze)throw new RangeError(`an input has at most ${Ze} bytes, not ${n.length}`);
+return this.seat.add(n)}},pe=class extends h{raw;closed;delayMs=0;#e;#t;#n=new g;#s=new le({onShape:()=>this.#l(),
 onState:(e,t)=>this.#h(e,t),onEvent:(e,t)=>this.#p(e,t)});#i;#r;#o=1/0;#a=0;#u=[];#d=[];constructor(e,t){
 super(),this.#e=e,this.#t=t,this.raw=new xe(t),this.closed=new Promise(n=>t.on("closed",({reason:s,text:r})=>{
 this.#n.reject(new m("NOT_SEATED",r||`The seat was closed: ${s}`)),this.#f(()=>n({reason:s,text:r})),
@@ -572,17 +589,17 @@ d))};return s(),this.on("state",s)}smooth(e){return this.#o=this.#r?.tickAt(perf
 values:o}=s??{};return n===void 0?n:t[r]?.(n,o)??n},e(this.state))}async leave(){this.#e.seat===this.#t&&
 (this.#t.isLeaving=!0,await this.#e.request("Leave",{instanceId:this.id}).catch(e=>{if(this.#e.seat===
 this.#t)throw this.#t.isLeaving=!1,e}))}#c(e){let t=this.#u;this.#u=void 0,t&&typeof e!="string"&&(this.#i=
-e,this.delayMs=2e3/e.ticksPerSecond,this.#r=new me(e.ticksPerSecond/1e3)),t?.forEach(n=>this.#m(n))}#l(){
-let e=this.#s.shape,t=this.#i&&ae(this.#i.shape),n=e&&t&&["state","inputs","events"].map(s=>oe(t[s],
+e,this.delayMs=2e3/e.ticksPerSecond,this.#r=new he(e.ticksPerSecond/1e3)),t?.forEach(n=>this.#m(n))}#l(){
+let e=this.#s.shape,t=this.#i&&ue(this.#i.shape),n=e&&t&&["state","inputs","events"].map(s=>de(t[s],
 e[s],s)).find(Boolean);n&&this.#n.reject(new m("TYPES_MISMATCH",`${n}; generate the types of ${this.
 game} again`))}#h(e,t){this.#r?.add(t,e,performance.now()),this.#n.resolve(this),this.#d||this.#p("s\
 tate",e,t)}#m(e){let{payload:t,tick:n}=e;this.#u?(this.#u=this.#u.filter(s=>!("key"in s&&"key"in e&&
 s.key===e.key)),this.#u.push(e)):e.message==="Output"?(!this.#i||!this.#s.onEvent(t))&&this.#f(()=>this.
 raw.emit("event",t,n)):(!this.#i||!this.#s.onState(e.key,t))&&(this.raw.states.set(e.key,t),this.#f(
 ()=>this.raw.emit("state",e.key,t,n)))}#g(){this.#s.isAckDue&&!this.isSpectator&&performance.now()-this.#a>=
-zt&&this.#t.inputs.length===0&&(this.#a=performance.now(),this.#t.add(this.#s.input()))}#p(e,...t){this.#f(
+en&&this.#t.inputs.length===0&&(this.#a=performance.now(),this.#t.add(this.#s.input()))}#p(e,...t){this.#f(
 ()=>this.emit(e,...t))}#f(e){this.#d?this.#d.push(e):e()}#I(){setTimeout(()=>{let e=this.#d;this.#d=
-void 0,e?.forEach(t=>t())})}};var et=1e4,Zt=3,tt=50,en=2e3,tn=8,nn=1e3,he=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=et;#u=[];constructor(e,t,n){
+void 0,e?.forEach(t=>t())})}};var et=1e4,tn=3,tt=50,nn=2e3,sn=8,rn=1e3,ge=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=et;#u=[];constructor(e,t,n){
 this.nodes=e.map(s=>({nodeId:0,url:s})),this.#n=e[Math.floor(Math.random()*e.length)],this.#t=t,this.#e=
 n}get serverMs(){let e=[...this.#u].sort((t,n)=>t.roundTripMs-n.roundTripMs)[0];return e?performance.
 now()+e.offsetMs:Date.now()}connect(){let e=!1,t=()=>this.#e.onLoss(e?"NONE":"CONNECTION_FAILED",e?"\
@@ -592,7 +609,7 @@ CheckIn",{sdkVersion:1})),this.#e.onOpen()},onmessage:n=>this.#d(R(new Uint8Arra
 onclose:t}),this.#m(et)}enter(e){this.#s?.readyState===this.#t.OPEN&&this.#s.send(e)}send(e,t){this.
 isAttached&&this.enter(I(e,t))}reconnect(e){let t=this.nodes.filter(({url:o})=>o!==this.#n),n=t.find(
 ({nodeId:o})=>o===this.#i?.nodeId)??t[Math.floor(Math.random()*t.length)],s=this.isAttached?e==="NOD\
-E_STOPPING"?nn:tt:Math.min(en,tt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
+E_STOPPING"?rn:tt:Math.min(nn,tt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
 (1+Math.random())/2);this.#n=n&&(e!=="NONE"||!this.isAttached)?n.url:this.#n,this.#i=void 0,this.close(),
 this.#r=setTimeout(()=>this.connect(),r)}close(){if(clearTimeout(this.#r),clearInterval(this.#o),this.#s){
 let e=()=>{};Object.assign(this.#s,{onopen:null,onmessage:null,onerror:e,onclose:null}).close()}this.#s=
@@ -602,96 +619,97 @@ e&&this.#e.onMessage(e)}#c({nodes:e,webSocketUrls:t}){let n=r=>/^wss:/i.test(r),
 webSocketPort:a})=>({nodeId:r,url:t.find(d=>d.nodeId===r)?.url??`ws://${o.includes(":")?`[${o}]`:o}:${a}\
 /`})).filter(({url:r})=>n(r)||!n(this.#n));this.nodes=s.length>0?s:this.nodes}#l({heartbeatMs:e}){let t=()=>this.
 send("PlayerHeartbeat",{clientNs:Math.ceil(performance.now()*1e3)});this.isAttached=!0,this.failures=
-0,this.#a=Zt*e,this.#o=setInterval(t,e/2),t()}#h({clientNs:e,serverMs:t}){if(e>0){let n=this.roundTripMs=
+0,this.#a=tn*e,this.#o=setInterval(t,e/2),t()}#h({clientNs:e,serverMs:t}){if(e>0){let n=this.roundTripMs=
 Math.max(0,performance.now()-e/1e3),s=(t||Date.now())+n/2-performance.now();this.#u=[...this.#u.slice(
-1-tn),{roundTripMs:n,offsetMs:s}]}}#m(e){this.#a=e,clearTimeout(this.#r),this.#r=setTimeout(()=>this.#e.
-onLoss("NONE",`${this.#n} has sent nothing for ${e} ms`),e)}};var sn=8,rn=["MASTER_UNAVAILABLE","REQUEST_PENDING","REQUESTS_TOO_MANY"],pe=class{constructor(e){this.
+1-sn),{roundTripMs:n,offsetMs:s}]}}#m(e){this.#a=e,clearTimeout(this.#r),this.#r=setTimeout(()=>this.#e.
+onLoss("NONE",`${this.#n} has sent nothing for ${e} ms`),e)}};var on=8,an=["MASTER_UNAVAILABLE","REQUEST_PENDING","REQUESTS_TOO_MANY"],fe=class{constructor(e){this.
 transmit=e}transmit;#e=[];#t=0;get isAllSent(){return this.#e.every(({isSent:e})=>e)}add(e,t){let n=new g;
 return this.#e.push({name:e,values:t,requestSeq:0,isSent:!1,reply:n}),this.send(),n.promise}send(){for(let e of this.#e.
-slice(0,sn).filter(({isSent:t})=>!t)){let t=e.requestSeq||this.#t+1;if(!this.transmit(e.name,{...e.values,
+slice(0,on).filter(({isSent:t})=>!t)){let t=e.requestSeq||this.#t+1;if(!this.transmit(e.name,{...e.values,
 requestSeq:t}))return;this.#t=Math.max(this.#t,t),Object.assign(e,{requestSeq:t,isSent:!0})}}onWelcome(e){
 this.#t=Math.max(this.#t,e),this.#e.forEach(t=>t.isSent=t.requestSeq>0&&t.requestSeq<=e)}onReply(e){
-let t=this.#e.find(({requestSeq:n})=>n>0&&n===e.requestSeq);t&&e.message==="Refused"&&!e.eventSeq&&rn.
+let t=this.#e.find(({requestSeq:n})=>n>0&&n===e.requestSeq);t&&e.message==="Refused"&&!e.eventSeq&&an.
 includes(e.code)?t.isSent=!1:t&&(this.#e=this.#e.filter(n=>n!==t),e.message==="Refused"?t.reply.reject(
 new m(e.code,e.sentence)):t.reply.resolve(e),this.send())}onResync(e){let t=({requestSeq:s})=>s>0&&s<=
 e,n=new m("REPLY_LOST","The request was applied, but its reply is lost");this.#e.filter(t).forEach(({
 reply:s})=>s.reject(n)),this.#e=this.#e.filter(s=>!t(s))}onUserGone(e){this.#t=0,this.#e.splice(0).forEach(
-({reply:t})=>t.reject(e))}};var on=254,an=256,dn=100,un=100,cn=1e3,ge=class extends h{instanceId;gameType;index;seatsMax;code;inputs=[];inputSeq=0;isLeaving=!1;#e;#t;#n=0;#s=0;#i=0;#r=!1;#o=0;#a=0;#u=-1/0;constructor(e,t){
+({reply:t})=>t.reject(e))}};var dn=254,un=256,cn=100,mn=100,ln=1e3,Ie=class extends h{instanceId;gameType;index;seatsMax;code;inputs=[];inputSeq=0;isLeaving=!1;#e;#t;#n=0;#s=0;#i=0;#r=!1;#o=0;#a=0;#u=-1/0;constructor(e,t){
 super(),this.#e=e,this.#t=t.message==="SeatGranted",this.instanceId=t.instanceId,this.gameType=t.gameType,
 this.index=t.seat,this.seatsMax=t.seatsMax,this.code="code"in t?t.code:""}get isSpectator(){return this.
-index===on}add(e,t){return this.isSpectator||this.isLeaving||this.inputs.length===an?!1:(this.#a=this.
+index===dn}add(e,t){return this.isSpectator||this.isLeaving||this.inputs.length===un?!1:(this.#a=this.
 inputs.length===0?performance.now():this.#a,this.inputs.push({inputSeq:++this.inputSeq,payload:e,note:t}),
 this.flush(),!0)}flush(){if(!this.#t)return this.inputs.length===0;for(let{inputSeq:e,payload:t}of this.
 inputs.filter(n=>n.inputSeq>this.#i))this.#e.send("Input",{...this.#l(),ackedOutputSeq:this.#n,inputSeq:e,
 payload:t});return this.#i=this.inputSeq,!0}onWelcome(){this.#i=0,this.#u=-1/0}poll(){this.inputs.length>
-0&&performance.now()-Math.max(this.#a,this.#u)>cn&&this.#c(),this.emit("poll"),this.#r&&performance.
-now()-this.#o>=dn&&this.#e.send("OutputAck",{...this.#l(),outputSeq:this.#n})}onPacket(e){if(e.message===
+0&&performance.now()-Math.max(this.#a,this.#u)>ln&&this.#c(),this.emit("poll"),this.#r&&performance.
+now()-this.#o>=cn&&this.#e.send("OutputAck",{...this.#l(),outputSeq:this.#n})}onPacket(e){if(e.message===
 "Attached"&&!this.#t&&this.#d(e),!this.#t)return;let t=this.inputs.filter(({inputSeq:n})=>n>e.ackedInputSeq);
 if(this.#a=t.length<this.inputs.length?performance.now():this.#a,this.inputs=t,this.#r=!0,e.message===
 "Output"&&e.outputSeq===this.#n+1)this.#n++,this.emit("output",e);else if(e.message==="State"){let n=e.
 stateSeq>this.#s&&e.previousStateSeq<=this.#s;this.#s=n?e.stateSeq:this.#s,this.emit("state",e)}else
-e.message==="Attached"&&performance.now()-this.#u>=un&&this.#c();this.poll()}#d({ackedInputSeq:e,ackedOutputSeq:t,
+e.message==="Attached"&&performance.now()-this.#u>=mn&&this.#c();this.poll()}#d({ackedInputSeq:e,ackedOutputSeq:t,
 ackedStateSeq:n,code:s}){this.#t=!0,this.code=s,this.inputSeq+=e,this.inputs.forEach(r=>r.inputSeq+=
 e),this.#n=t,this.#s=n}#c(){this.#i=0,this.#u=performance.now(),this.flush()}#l(){return this.#r=!1,
-this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var mn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
-ln=4,st=100,hn=1e3/st,pn=1e4,fe=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
-new he(t,n,{onOpen:()=>{this.#l()},onMessage:r=>this.#g(r),onLoss:(r,o)=>this.#b(r,o)}),this.connection.
-connect(),this.#s=setInterval(()=>this.#m(),st)}login;state="reconnecting";userId="0";seat;connection;welcomed=new g;ended=new g;#e=O();#t=new pe(
-(t,n)=>this.#h(t,n));#n=new X((t,n)=>this.#h(t,n));#s;#i=0;#r=0;#o=0;#a=0;#u=!0;#d;get eventSeq(){return Math.
+this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var hn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
+pn=4,st=100,gn=1e3/st,fn=1e4,Ee=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
+new ge(t,n,{onOpen:()=>{this.#l()},onMessage:r=>this.#g(r),onLoss:(r,o)=>this.#E(r,o)}),this.connection.
+connect(),this.#s=setInterval(()=>this.#m(),st)}login;state="reconnecting";userId="0";seat;connection;welcomed=new g;ended=new g;#e=O();#t=new fe(
+(t,n)=>this.#h(t,n));#n=new z((t,n)=>this.#h(t,n));#s;#i=0;#r=0;#o=0;#a=0;#u=!0;#d;get eventSeq(){return Math.
 max(this.#o,this.#a)}send(t,n){this.connection.send(t,n)}async request(t,n){return this.#c(t,[n]),await this.#t.
 add(t,n)}async call(t,n,s){return this.#c(t,[n]),nt(s,await this.#n.add(t,[n],!1))}async write(t,n,s){
 if(this.#c(t,n),!this.login.accountId)throw new m("ACCOUNT_REQUIRED");let r={writer:this.#e,number:++this.#i};
 return nt(s,await this.#n.add(t,n.map(o=>({...o,...r})),!0))}nextId(){return this.#n.nextId()}interrupt(){
-this.connection.isAttached&&this.#b("NONE","The connection was interrupted")}logout(){this.#d??={isSent:!1,
-untilMs:performance.now()+pn},this.seat&&(this.seat.isLeaving=!0),this.#m()}end(t,n){if(this.state!==
-"closed"){let s=new m(t,n);this.state="closed",clearInterval(this.#s),this.connection.close(),this.#n.
-onClosed(s),this.#y(s),this.welcomed.reject(s),this.ended.resolve(s),this.emit("connection","closed",
-s)}}#c(t,n){if(this.state==="closed"||this.#d)throw new m("NOT_LOGGED_IN");n.forEach(s=>I(t,s))}async#l(){
-let t=this.connection.failures;try{let n=await this.login.frame(this.#o,this.#n.nextId());t===this.connection.
-failures&&!this.connection.isAttached&&this.connection.enter(n)}catch(n){this.welcomed.reject(n),this.#b(
-this.userId==="0"?"LOGGED_OUT":"CONNECTION_FAILED",String(n))}}#h(t,n){let s=t==="Logout"||t==="Leav\
-e"&&this.seat?.isLeaving?this.seat:void 0;return!this.connection.isAttached||s?.flush()===!1?!1:(this.
-connection.send(t,s?{...n,inputSeq:s.inputSeq}:n),!0)}#m(){if(this.seat?.poll(),this.#t.send(),this.#n.
-send(),++this.#r%hn===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+1&127,this.connection.enter(
-I("LoginAccount",t))),this.emit("second")}this.#d&&performance.now()>this.#d.untilMs?this.end("LOGGE\
-D_OUT","No session node has confirmed the logout"):this.#d&&!this.#d.isSent&&this.#t.isAllSent&&(this.#d.
-isSent=this.#h("Logout",{}))}#g(t){if("eventSeq"in t&&t.eventSeq>0&&t.message!=="Welcome"&&t.message!==
-"TicketRestored"){let r=t.eventSeq>this.#o;if(this.#o=Math.max(this.#o,t.eventSeq),this.send("EventA\
-ck",{eventSeq:this.#o}),!r)return}this.#p(t),this.emit(t.message,t),"requestSeq"in t&&t.message!=="W\
-elcome"&&t.message!=="Resync"&&"eventSeq"in t&&this.#t.onReply(t);let s="callId"in t?t.callId:"query\
-Id"in t?t.queryId:0;s>0&&this.#n.onReply(s,t)}#p(t){switch(t.message){case"Welcome":return this.#f(t);case"\
-Resync":return this.#A(t);case"Closing":return this.#b(t.code,t.sentence);case"Refused":return this.
-connection.isAttached?void 0:this.#b(t.code,t.sentence);case"AccountAccepted":return this.login.onAccepted(
-t);case"CallRefused":return this.#N(t);case"SeatGranted":return t.eventSeq>this.#a?this.#I(t):void 0;case"\
-SeatClosed":return t.eventSeq>this.#a?this.#E(t):void 0;case"Attached":case"Output":case"State":return t.
-instanceId===this.seat?.instanceId?this.seat.onPacket(t):void 0}}#f(t){this.userId!=="0"&&t.userId!==
-this.userId&&this.#y(new m("USER_UNKNOWN","The player was disconnected for longer than the grace tim\
-e")),this.userId=t.userId,this.login.onWelcome(t),this.#u&&(this.#u=!1,this.#a=t.eventSeq,(t.instanceId!==
-this.seat?.instanceId||t.seat!==this.seat.index)&&this.#I(t)),this.#d&&(this.#d.isSent=!1),this.#t.onWelcome(
-t.requestSeq),this.#n.onWelcome(),this.seat?.onWelcome(),this.state="online",this.#m(),this.welcomed.
-resolve(),this.emit("connection","online",void 0)}#I(t){this.#S(),t.instanceId!=="0"&&(this.seat=new ge(
-this,t),this.emit("seat",this.seat))}#E(t){let{seat:n}=this;n?.instanceId===t.instanceId&&(this.seat=
-void 0,n.isLeaving=!0,n.emit("closed",t))}#S(){let t=this.seat?.instanceId??"";this.#E({message:"Sea\
-tClosed",requestSeq:0,eventSeq:0,instanceId:t,reason:"USER_GONE",text:""})}#y(t){this.#S(),this.#u=!0,
-this.#o=0,this.#t.onUserGone(t),this.emit("userGone",t)}#A({requestSeq:t,eventSeq:n}){this.#t.onResync(
-t),n>this.#a&&(this.#u=!0,this.interrupt())}#N(t){t.callId!==this.login.call?.callId||k(t)||t.code===
-"ACCOUNTS_AWAY"&&this.userId!=="0"||(t.code==="TOKEN_EXPIRED"&&this.login.dropToken()?this.#l():this.
-end(t.code,t.detail))}#b(t,n){let{connection:s}=this;this.login.onLoss(t);let r=t==="KICKED"&&this.userId===
-"0"&&s.failures===0;mn.test(t)&&!r||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=ln*s.
+this.connection.isAttached&&this.#E("NONE","The connection was interrupted")}logout(){this.login.onLogout(),
+this.#d??={isSent:!1,untilMs:performance.now()+fn},this.seat&&(this.seat.isLeaving=!0),this.#m()}end(t,n){
+if(this.state!=="closed"){let s=new m(t,n);this.state="closed",clearInterval(this.#s),this.connection.
+close(),this.#n.onClosed(s),this.#y(s),this.welcomed.reject(s),this.ended.resolve(s),this.emit("conn\
+ection","closed",s)}}#c(t,n){if(this.state==="closed"||this.#d)throw new m("NOT_LOGGED_IN");n.forEach(
+s=>I(t,s))}async#l(){let t=this.connection.failures;try{let n=await this.login.frame(this.#o,this.#n.
+nextId());t===this.connection.failures&&!this.connection.isAttached&&this.connection.enter(n)}catch(n){
+this.welcomed.reject(n),this.#E(this.userId==="0"?"LOGGED_OUT":"CONNECTION_FAILED",String(n))}}#h(t,n){
+let s=t==="Logout"||t==="Leave"&&this.seat?.isLeaving?this.seat:void 0;return!this.connection.isAttached||
+s?.flush()===!1?!1:(this.connection.send(t,s?{...n,inputSeq:s.inputSeq}:n),!0)}#m(){if(this.seat?.poll(),
+this.#t.send(),this.#n.send(),++this.#r%gn===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+
+1&127,this.connection.enter(I("LoginAccount",t))),this.emit("second")}this.#d&&performance.now()>this.#d.
+untilMs?this.end("LOGGED_OUT","No session node has confirmed the logout"):this.#d&&!this.#d.isSent&&
+this.#t.isAllSent&&(this.#d.isSent=this.#h("Logout",{}))}#g(t){if("eventSeq"in t&&t.eventSeq>0&&t.message!==
+"Welcome"&&t.message!=="TicketRestored"){let r=t.eventSeq>this.#o;if(this.#o=Math.max(this.#o,t.eventSeq),
+this.send("EventAck",{eventSeq:this.#o}),!r)return}this.#p(t),this.emit(t.message,t),"requestSeq"in t&&
+t.message!=="Welcome"&&t.message!=="Resync"&&"eventSeq"in t&&this.#t.onReply(t);let s="callId"in t?t.
+callId:"queryId"in t?t.queryId:0;s>0&&this.#n.onReply(s,t)}#p(t){switch(t.message){case"Welcome":return this.#f(
+t);case"Resync":return this.#A(t);case"Closing":return this.#E(t.code,t.sentence);case"Refused":return this.
+connection.isAttached?void 0:this.#E(t.code,t.sentence);case"AccountAccepted":return this.login.onAccepted(
+t);case"NameChanged":return this.login.onRenamed(t.name);case"CallRefused":return this.#N(t);case"Se\
+atGranted":return t.eventSeq>this.#a?this.#I(t):void 0;case"SeatClosed":return t.eventSeq>this.#a?this.#b(
+t):void 0;case"Attached":case"Output":case"State":return t.instanceId===this.seat?.instanceId?this.seat.
+onPacket(t):void 0}}#f(t){this.userId!=="0"&&t.userId!==this.userId&&this.#y(new m("USER_UNKNOWN","T\
+he player was disconnected for longer than the grace time")),this.userId=t.userId,this.login.onWelcome(
+t),this.#u&&(this.#u=!1,this.#a=t.eventSeq,(t.instanceId!==this.seat?.instanceId||t.seat!==this.seat.
+index)&&this.#I(t)),this.#d&&(this.#d.isSent=!1),this.#t.onWelcome(t.requestSeq),this.#n.onWelcome(),
+this.seat?.onWelcome(),this.state="online",this.#m(),this.welcomed.resolve(),this.emit("connection",
+"online",void 0)}#I(t){this.#S(),t.instanceId!=="0"&&(this.seat=new Ie(this,t),this.emit("seat",this.
+seat))}#b(t){let{seat:n}=this;n?.instanceId===t.instanceId&&(this.seat=void 0,n.isLeaving=!0,n.emit(
+"closed",t))}#S(){let t=this.seat?.instanceId??"";this.#b({message:"SeatClosed",requestSeq:0,eventSeq:0,
+instanceId:t,reason:"USER_GONE",text:""})}#y(t){this.#S(),this.#u=!0,this.#o=0,this.#t.onUserGone(t),
+this.emit("userGone",t)}#A({requestSeq:t,eventSeq:n}){this.#t.onResync(t),n>this.#a&&(this.#u=!0,this.
+interrupt())}#N(t){t.callId!==this.login.call?.callId||k(t)||t.code==="ACCOUNTS_AWAY"&&this.userId!==
+"0"||(this.login.dropToken(t.code,Math.max(Date.now(),this.connection.serverMs))?this.#l():this.end(
+t.code,t.detail))}#E(t,n){let{connection:s}=this;this.login.onLoss(t);let r=t==="KICKED"&&this.userId===
+"0"&&s.failures===0;hn.test(t)&&!r||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=pn*s.
 nodes.length?this.end(t==="NONE"?"CONNECTION_FAILED":t,n):(s.reconnect(t),this.state==="online"&&(this.
 state="reconnecting",this.emit("connection","reconnecting",new m(t,n))))}};function nt(i,e){if(e.message!==
-i)throw new m("FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function gn(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
-t?"connect needs an address":"this runtime needs the option WebSocket");let n=new fe([i].flat(),t,new V(
-e.auth,e.storage,e.storageKey??"muster")),s=new Ie(n);return await n.welcomed.promise,s}var Ie=class extends P{account;profiles;store;tickets;party;guild;friends;chat;leaderboards;closed;#e;#t=new h;#n;constructor(e){
+i)throw new m("FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function In(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
+t?"connect needs an address":"this runtime needs the option WebSocket");let n=new Ee([i].flat(),t,new Y(
+e.auth,e.storage,e.storageKey??"muster")),s=new be(n);return await n.welcomed.promise,s}var be=class extends P{account;profiles;store;tickets;party;guild;friends;chat;leaderboards;closed;#e;#t=new h;#n;constructor(e){
 let t={},n=async(s,r,o)=>(await e.request(r,o),it(e,t.latest,s));super(n,!1),this.#e=e,this.#n=t,this.
-closed=e.ended.promise,e.on("seat",s=>this.#t.emit("room",t.latest=new le(e,s))),e.on("connection",(s,r)=>this.#t.
-emit("connection",s,r)),e.on("Outages",s=>this.#t.emit("outages",s)),this.account=new Y(e),this.profiles=
-new H(e),this.store=new te(e),this.tickets=new ie(e),this.party=new re(e,n,this.tickets),this.guild=
-new ne(e),this.friends=new Z(e),this.chat=new J(e),this.leaderboards=new se(e)}on(e,t){return this.#t.
+closed=e.ended.promise,e.on("seat",s=>this.#t.emit("room",t.latest=new pe(e,s))),e.on("connection",(s,r)=>this.#t.
+emit("connection",s,r)),e.on("Outages",s=>this.#t.emit("outages",s)),this.account=new $(e),this.profiles=
+new X(e),this.store=new se(e),this.tickets=new oe(e),this.party=new ae(e,n,this.tickets),this.guild=
+new ie(e),this.friends=new te(e),this.chat=new Q(e),this.leaderboards=new re(e)}on(e,t){return this.#t.
 on(e,t)}get state(){return this.#e.state}get userId(){return this.#e.userId}get name(){return this.#e.
 login.name}get sessionNodes(){return this.#e.connection.nodes}get roundTripMs(){return this.#e.connection.
 roundTripMs}get serverMs(){return this.#e.connection.serverMs}async room(e){return this.#e.seat?.gameType===
-M(e)?this.#n.latest?.as(e):void 0}rooms(e){return new Q(this.#e,M(e))}async spectate(e,t){return this.
+M(e)?this.#n.latest?.as(e):void 0}rooms(e){return new Z(this.#e,M(e))}async spectate(e,t){return this.
 ask(e,"JoinRoom",{...ve(t),isSpectator:!0})}enter(e,t){return this.ask(e,"Travel",{...t,instanceId:"\
 id"in t?t.id:void 0})}async match(e,t){let{queue:n,signal:s,onStatus:r}=t;s?.throwIfAborted();let o=this.
 tickets.submit([n].flat(),U(t)),a=()=>this.tickets.cancel(),d=this.tickets.on("status",u=>r?.(u));return s?.
@@ -699,4 +717,4 @@ addEventListener("abort",a),await o.finally(()=>{d(),s?.removeEventListener("abo
 this.#n.latest,e)}interrupt(){this.#e.interrupt()}close(){this.#e.end("NOT_LOGGED_IN","The applicati\
 on has closed the client")}async logout(){this.#e.logout(),await this.closed}};async function it(i,e,t){
 if(!e)throw new m("NOT_SEATED");return e.as(t).catch(async n=>{throw n.code==="TYPES_MISMATCH"&&i.state!==
-"closed"&&await e.leave(),n})}export{Pt as ABSENT,C as ANY_VERSION,Ie as Client,m as Refusal,gn as connect};
+"closed"&&await e.leave(),n})}export{qt as ABSENT,C as ANY_VERSION,be as Client,m as Refusal,In as connect};

@@ -21,9 +21,21 @@ export class Account {
         return this.#call('DescribeAccount', {});
     }
 
-    /** Adds a way to log in, such as an e-mail address for a guest. */
+    /** Shows a credential again. After the refusal CREDENTIAL_REQUIRED, call this method and repeat the change. */
+    async confirm(credential: Credential): Promise<void> {
+        await this.session.call('ConfirmCredential', await proofOf(credential), 'CredentialConfirmed');
+    }
+
+    /** The player stays logged in, and keeps its seat. */
+    async rename(name: string): Promise<AccountDescription> {
+        return this.#named(await this.#call('RenameAccount', { name }));
+    }
+
+    /** Adds a way to log in, such as an e-mail address for a guest. A `name` also becomes that of the account. */
     async link(credential: Credential): Promise<AccountDescription> {
-        return this.#call('LinkCredential', await proofOf(credential));
+        const { kind, name, subject, secret } = await proofOf(credential);
+        const chosen = name === this.session.login.name ? undefined : name;
+        return this.#named(await this.#call('LinkCredential', { kind, subject: subject ?? chosen, secret }));
     }
 
     unlink(credentialId: string): Promise<AccountDescription> {
@@ -39,12 +51,28 @@ export class Account {
         return this.#closingCall('ACCOUNT_LOGGED_OUT', 'LogOutEverywhere', {});
     }
 
-    delete(): Promise<void> {
-        return this.#closingCall('OWNER_DELETED', 'DeleteAccount', {});
+    async delete(): Promise<void> {
+        await this.#closingCall('OWNER_DELETED', 'DeleteAccount', {});
+        this.session.login.onLogout();
     }
 
+    /** The notice of the master may arrive after the reply. */
+    #named(account: AccountDescription): AccountDescription {
+        this.session.login.onRenamed(account.name);
+        return account;
+    }
+
+    /** The application does not know the credential of a guest, so the SDK shows that credential. */
     #call<N extends Name>(name: N, values: Values<N>): Promise<AccountDescription> {
-        return this.session.call(name, values, 'AccountDescribed');
+        const call = (): Promise<AccountDescription> => this.session.call(name, values, 'AccountDescribed');
+        return call().catch(async (refusal: Refusal) => {
+            const { device } = this.session.login;
+            if (refusal.code !== 'CREDENTIAL_REQUIRED' || !device) {
+                throw refusal;
+            }
+            await this.confirm(device);
+            return call();
+        });
     }
 
     /** The closing that the call causes may overtake its reply. */

@@ -190,7 +190,7 @@ export class Client extends Entries {
         this.#session.end('NOT_LOGGED_IN', 'The application has closed the client');
     }
 
-    /** Frees the seat and ends the user. The game gets all earlier inputs first. */
+    /** Frees the seat, ends the user and forgets the token. The game gets all earlier inputs first. */
     async logout(): Promise<void> {
         this.#session.logout();
         await this.closed;

@@ -1,7 +1,7 @@
 // The proofs of a player's identity, and the message with which each new connection presents them.
 
 import { encode, type Message, type Values } from './codec.js';
-import type { Code } from './refusal.js';
+import { Refusal, type Code } from './refusal.js';
 
 /** A proof of an account. */
 export type Credential =
@@ -10,9 +10,10 @@ export type Credential =
 
 /**
  * Who connects. A `visitor` has no account. A `guest` has one, whose secret the storage keeps; an empty name lets the
- * cluster choose one. With `create`, the first login with a credential creates its account under that name.
+ * cluster choose one. With `create`, the first login with a credential creates its account under that name. A given
+ * credential is always checked. `stored` continues the last login with a credential, unless a logout has ended it.
  */
-export type Auth = { visitor: string } | { guest: string } | Credential & { create?: string };
+export type Auth = { visitor: string } | { guest: string } | { stored: true } | Credential & { create?: string };
 
 /** Keeps the login across a reload, like `localStorage`. Protect it like a password. */
 export interface Storage {
@@ -20,17 +21,19 @@ export interface Storage {
     setItem(key: string, value: string): void;
 }
 
-/** All in Base64 but `who`, which tells the logins of different players apart. */
+/** Secrets are in Base64. `who` tells the logins of different players apart. */
 interface Identity {
     who: string;
     secret: string;
     key?: string;
     token?: string;
+    tokenExpiresMs?: number;
     accountId?: string;
     name?: string;
 }
 
 const KEY_CODES: Code[] = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN', 'KICKED'];
+const TOKEN_CODES: Code[] = ['TOKEN_EXPIRED', 'TOKEN_FOREIGN', 'OWNER_DELETED'];
 
 const toBase64 = (bytes: Uint8Array): string => btoa(String.fromCharCode(...bytes));
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), character => character.charCodeAt(0));
@@ -50,29 +53,50 @@ export async function proofOf(credential: Credential): Promise<Values<'LoginAcco
         { kind: 'NAME', name: credential.name, secret: credential.password };
 }
 
+/** Returns undefined if there is no identity, or a damaged one. */
+function load(storage: Storage | undefined, item: string): Identity | undefined {
+    try {
+        const stored = JSON.parse(storage?.getItem(item) ?? '') as Identity;
+        [stored.secret, stored.key ?? '', stored.token ?? ''].forEach(fromBase64);
+        return stored;
+    } catch {
+        return undefined;
+    }
+}
+
 export class Login {
     /** The LoginAccount that has no reply yet. */
     call?: Values<'LoginAccount'>;
 
     readonly #auth: Auth;
-    readonly #save: () => void;
     readonly #identity: Identity;
+    #save?: (identity: Identity) => void;
+    /** The login of the last Welcome, which a reconnect continues; undefined until then. */
+    #loginId?: string;
 
     constructor(auth: Auth, storage: Storage | undefined, item: string) {
-        const who = 'visitor' in auth ? `visitor ${auth.visitor}` : 'guest' in auth ? 'guest' :
-            'email' in auth ? `email ${auth.email}` : 'name' in auth ? `name ${auth.name}` : 'account';
-        let stored: Identity | undefined;
-        try {
-            stored = JSON.parse(storage?.getItem(`${item} ${who}`) ?? '') as Identity;
-            [stored.secret, stored.key ?? '', stored.token ?? ''].forEach(fromBase64);
-        } catch {
-            stored = undefined; // There is none, or it is damaged.
-        }
+        const who = 'visitor' in auth ? `visitor ${auth.visitor}` : 'guest' in auth ? 'guest' : 'account';
+        const hasCredential = who === 'account' && !('stored' in auth);
+        const stored = hasCredential ? undefined : load(storage, `${item} ${who}`);
         this.#auth = auth;
         this.#identity = stored?.who === who ? stored :
             { who, secret: toBase64(crypto.getRandomValues(new Uint8Array(32))) };
-        this.#save = () => storage?.setItem(`${item} ${who}`, JSON.stringify(this.#identity));
-        this.#save();
+        if ('stored' in auth && !this.#identity.token) {
+            throw new Refusal('TOKEN_EXPIRED', 'The storage has no login');
+        }
+        this.#save = identity => storage?.setItem(`${item} ${who}`, JSON.stringify(identity));
+        this.#save(this.#identity);
+
+        // Earlier versions keep a token for each address and each name, which no logout would remove.
+        const earlier = 'email' in auth ? `${item} email ${auth.email}` : 'name' in auth && `${item} name ${auth.name}`;
+        if (earlier && storage?.getItem(earlier)) {
+            storage.setItem(earlier, '');
+        }
+    }
+
+    /** The credential of a guest, which only the SDK has. */
+    get device(): Credential | undefined {
+        return 'guest' in this.#auth ? { device: fromBase64(this.#identity.secret) } : undefined;
     }
 
     get accountId(): string | undefined {
@@ -91,49 +115,70 @@ export class Login {
     async frame(eventSeq: number, callId: number): Promise<Uint8Array> {
         const auth = this.#auth;
         const { key, token, secret } = this.#identity;
+        const isReturn = this.#loginId !== undefined;
         this.call = undefined;
         if (key) {
-            return encode('Resume', { eventSeq, key: fromBase64(key) });
+            return encode('Resume', { eventSeq, isReturn, key: fromBase64(key) });
         }
         if ('visitor' in auth) {
             const clientId = String(new DataView(fromBase64(secret).buffer).getBigInt64(0));
             return encode('Login', { name: auth.visitor, clientId });
         }
-        const name = 'guest' in auth ? auth.guest : auth.create;
+        const name = 'guest' in auth ? auth.guest : 'create' in auth ? auth.create : undefined;
         const proof: Values<'LoginAccount'> = token ? { kind: 'TOKEN', secret: fromBase64(token) } : {
             name,
-            mayCreate: name !== undefined,
-            ...await proofOf('guest' in auth ? { device: fromBase64(secret) } : auth)
+            mayCreate: name !== undefined && !isReturn,
+            ...await proofOf(this.device ?? auth as Credential)
         };
-        this.call = { ...proof, callId, attempt: 0 };
+        this.call = { ...proof, callId, attempt: 0, loginId: this.#loginId };
         return encode('LoginAccount', this.call);
     }
 
-    onWelcome({ key }: Message<'Welcome'>): void {
+    onWelcome({ key, loginId }: Message<'Welcome'>): void {
+        this.#loginId = loginId ?? '0';
         this.#update({ key: toBase64(key) });
     }
 
-    onAccepted({ accountId, name, token }: Message<'AccountAccepted'>): void {
+    onAccepted({ accountId, name, token, tokenExpiresMs }: Message<'AccountAccepted'>): void {
         this.call = undefined;
-        this.#update({ accountId, name, token: toBase64(token) });
+        this.#update({ accountId, name, token: toBase64(token), tokenExpiresMs });
+    }
+
+    onRenamed(name: string): void {
+        this.#update({ name });
+    }
+
+    /** Takes key and token out of the storage at once, because the page may close before a node has replied. */
+    onLogout(): void {
+        const { who, secret } = this.#identity;
+        this.#save?.({ who, secret });
+        this.#save = undefined;
     }
 
     /** Discards a key that is refused or ended, so that the next attempt is a login. */
     onLoss(code: Code): void {
         if (KEY_CODES.includes(code) || code === 'LOGGED_OUT' || code.startsWith('ACCOUNT_')) {
             this.#update({ key: undefined });
+        } else if (code === 'OWNER_DELETED') {
+            this.onLogout();
         }
     }
 
-    /** Discards a token that is refused. Returns true if the credential is still worth a try. */
-    dropToken(): boolean {
-        const hadToken = this.call?.kind === 'TOKEN';
+    /**
+     * Discards a token that is refused. Returns true if the credential is still worth a try. A client that returns by
+     * itself replaces only a token whose time is over, since it would otherwise undo a logout everywhere.
+     */
+    dropToken(code: Code, nowMs: number): boolean {
+        if (this.call?.kind !== 'TOKEN' || !TOKEN_CODES.includes(code)) {
+            return false;
+        }
         this.#update({ token: undefined });
-        return hadToken;
+        return !('stored' in this.#auth) && code !== 'OWNER_DELETED' &&
+            (this.#loginId === undefined || nowMs >= (this.#identity.tokenExpiresMs ?? 0));
     }
 
     #update(change: Partial<Identity>): void {
         Object.assign(this.#identity, change);
-        this.#save();
+        this.#save?.(this.#identity);
     }
 }

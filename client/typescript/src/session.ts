@@ -107,6 +107,7 @@ export class Session extends Emitter<SessionEvents> {
     }
 
     logout(): void {
+        this.login.onLogout();
         this.#logout ??= { isSent: false, untilMs: performance.now() + LOGOUT_MS };
         if (this.seat) {
             this.seat.isLeaving = true;
@@ -209,6 +210,7 @@ export class Session extends Emitter<SessionEvents> {
             case 'Refused':
                 return this.connection.isAttached ? undefined : this.#onLoss(message.code, message.sentence);
             case 'AccountAccepted': return this.login.onAccepted(message);
+            case 'NameChanged': return this.login.onRenamed(message.name);
             case 'CallRefused': return this.#onCallRefused(message);
             case 'SeatGranted': return message.eventSeq > this.#restoredSeq ? this.#take(message) : undefined;
             case 'SeatClosed': return message.eventSeq > this.#restoredSeq ? this.#closeSeat(message) : undefined;
@@ -289,7 +291,7 @@ export class Session extends Emitter<SessionEvents> {
             refusal.code === 'ACCOUNTS_AWAY' && this.userId !== '0') {
             return;
         }
-        if (refusal.code === 'TOKEN_EXPIRED' && this.login.dropToken()) {
+        if (this.login.dropToken(refusal.code, Math.max(Date.now(), this.connection.serverMs))) {
             void this.#enter();
         } else {
             this.end(refusal.code, refusal.detail);

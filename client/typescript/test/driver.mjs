@@ -24,6 +24,10 @@ const bytesOf = hex => Uint8Array.from(hex.match(/../g), pair => parseInt(pair, 
 class Player {
     #url;
     #options;
+    #items = new Map();
+    #ended;
+    /** The frames that a sleeping device has yet to send. */
+    #unsent;
     #client;
     #room;
     #mirror;
@@ -42,6 +46,10 @@ class Player {
     guest = name => this.#login({ guest: name });
     visitor = name => this.#login({ visitor: name });
     email = (email, password) => this.#login({ email, password });
+    password = (name, password) => this.#login({ name, password });
+    device = create => this.#login({ device: crypto.getRandomValues(new Uint8Array(32)), create });
+    stored = () => this.#login({ stored: true });
+    ended = () => this.#ended;
     logout = () => this.#client?.logout();
     interrupt = () => this.#client.interrupt();
     user = () => this.#client.userId;
@@ -50,6 +58,16 @@ class Player {
     nodes = () => this.#client.sessionNodes.length;
     wasDisconnected = () => this.#wasDisconnected;
     clock = () => this.#client.roundTripMs > 0 && Math.abs(this.#client.serverMs - Date.now()) < 60_000;
+
+    sleep() {
+        this.#unsent = [];
+        this.interrupt();
+    }
+
+    wake() {
+        this.#unsent.forEach(send => send());
+        this.#unsent = undefined;
+    }
 
     async restart() {
         this.#client.close();
@@ -105,6 +123,17 @@ class Player {
     delete = name => this.#client.store.delete(NOTES, name);
     link = async (email, password) => (await this.#client.account.link({ email, password })).credentials.length;
     deleteAccount = () => this.#client.account.delete();
+    linkName = async (name, password) => (await this.#client.account.link({ name, password })).name;
+    confirm = (email, password) => this.#client.account.confirm({ email, password });
+    rename = name => this.#client.account.rename(name).then(this.name);
+    credentials = async () => (await this.#client.account.describe()).credentials.map(it => it.kind);
+    unlinkFirst = async () => (await this.#client.account.unlink(
+        (await this.#client.account.describe()).credentials[0].credentialId)).credentials.length;
+    changePassword = (from, to) => this.#client.account.changePassword(from, to);
+    logOutEverywhere = () => this.#client.account.logOutEverywhere();
+    profileName = async id => (await this.#client.profiles.read([id])).map(it => it.name);
+    inviter = () => this.#client.party.invitations[0]?.leaderName;
+    partyNames = () => this.#client.party.current?.members.map(it => it.name);
     profile = async name => (await this.#client.profiles.find(name))?.accountId;
 
     partyCreate = () => this.#client.party.create();
@@ -161,14 +190,21 @@ class Player {
     }
 
     #login(auth) {
-        const items = new Map();
+        const items = this.#items;
+        const whenAwake = send => this.#unsent ? this.#unsent.push(send) : send();
+        this.#client?.close();
         this.#options = { auth, storage: { getItem: key => items.get(key) ?? null, setItem: items.set.bind(items) } };
+        this.#options.WebSocket = class extends WebSocket {
+            send = frame => whenAwake(() => super.send(frame));
+        };
         return this.#connect();
     }
 
     async #connect() {
         this.#room = undefined;
         this.#client = await connect(this.#url, this.#options);
+        this.#ended = undefined;
+        this.#client.closed.then(({ code }) => this.#ended = code);
         this.#client.on('connection', state => this.#wasDisconnected ||= state === 'reconnecting');
         // A seat that this player has asked for has its types by then.
         this.#client.on('room', room => setTimeout(() => this.#take(room.as(tavern)).catch(() => undefined)));

@@ -18,12 +18,25 @@ namespace Muster
 
         public Task<AccountDescribed> DescribeAsync() => CallAsync(new DescribeAccount());
 
-        /// <summary>Adds a way to log in, such as an e-mail address for a guest.</summary>
+        /// <summary>Shows a credential again. Call it after CredentialRequired, and repeat the change.</summary>
+        public async Task ConfirmAsync(Credential credential)
+        {
+            LoginAccount proof = await credential.ProveAsync(_session.Loop);
+            await _session.CallAsync<CredentialConfirmed>(
+                new ConfirmCredential { Kind = proof.Kind, Subject = proof.Subject, Secret = proof.Secret });
+        }
+
+        /// <summary>The player stays logged in, and keeps its seat.</summary>
+        public async Task<AccountDescribed> RenameAsync(string name) =>
+            Named(await CallAsync(new RenameAccount { Name = name }));
+
+        /// <summary>Adds a way to log in, such as an e-mail address. A name also becomes that of the account.</summary>
         public async Task<AccountDescribed> LinkAsync(Credential credential)
         {
             LoginAccount proof = await credential.ProveAsync(_session.Loop);
-            return await CallAsync(
-                new LinkCredential { Kind = proof.Kind, Subject = proof.Subject, Secret = proof.Secret });
+            string subject = proof.Name.Length > 0 && proof.Name != _session.Login.Name ? proof.Name : proof.Subject;
+            return Named(
+                await CallAsync(new LinkCredential { Kind = proof.Kind, Subject = subject, Secret = proof.Secret }));
         }
 
         public Task<AccountDescribed> UnlinkAsync(long credentialId) =>
@@ -39,9 +52,33 @@ namespace Muster
 
         public Task LogOutEverywhereAsync() => CloseAsync(RefusalCode.AccountLoggedOut, new LogOutEverywhere());
 
-        public Task DeleteAsync() => CloseAsync(RefusalCode.OwnerDeleted, new DeleteAccount());
+        public async Task DeleteAsync()
+        {
+            await CloseAsync(RefusalCode.OwnerDeleted, new DeleteAccount());
+            _session.Login.OnLogout();
+        }
 
-        private Task<AccountDescribed> CallAsync(Message call) => _session.CallAsync<AccountDescribed>(call);
+        /// <summary>The notice of the master may arrive after the reply.</summary>
+        private AccountDescribed Named(AccountDescribed account)
+        {
+            _session.Login.OnRenamed(account.Name);
+            return account;
+        }
+
+        /// <summary>The application does not know the credential of a guest, so the SDK shows it.</summary>
+        private async Task<AccountDescribed> CallAsync(Message call)
+        {
+            try
+            {
+                return await _session.CallAsync<AccountDescribed>(call);
+            }
+            catch (RefusalException refusal)
+                when (refusal.Code == RefusalCode.CredentialRequired && _session.Login.Device is Credential device)
+            {
+                await ConfirmAsync(device);
+                return await _session.CallAsync<AccountDescribed>(call);
+            }
+        }
 
         private async Task CloseAsync(RefusalCode closing, Message call)
         {

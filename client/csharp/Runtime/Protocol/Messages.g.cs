@@ -324,6 +324,9 @@ namespace Muster.Protocol
         AccountLoggedOut = 174,
         CredentialPresent = 175,
         CredentialsTooMany = 176,
+        CredentialRequired = 405,
+        CredentialUnknown = 406,
+        RenameUnavailable = 407,
         AccountsTooMany = 177,
         PasswordNone = 178,
         CallsTooMany = 185,
@@ -561,19 +564,22 @@ namespace Muster.Protocol
 
     public sealed class Resume : Message
     {
+        public bool IsReturn { get; set; }
         public byte[] Key { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 4;
-        internal override int Length => 8;
+        internal override int Length => 9;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, EventSeq);
+            block.PutNumber(8, 1, IsReturn ? 1 : 0);
             block.PutData(Key, 65534, nameof(Key));
         }
 
         internal override void Read(Block block)
         {
             EventSeq = block.Number(0, 8);
+            IsReturn = block.Number(8, 1) == 1;
             Key = block.Data();
         }
     }
@@ -588,9 +594,10 @@ namespace Muster.Protocol
         public int Seat { get; set; }
         public int SeatsMax { get; set; }
         public bool Resumed { get; set; }
+        public long LoginId { get; set; }
         public byte[] Key { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 5;
-        internal override int Length => 63;
+        internal override int Length => 71;
 
         internal override void Write(Block block)
         {
@@ -604,6 +611,7 @@ namespace Muster.Protocol
             block.PutNumber(60, 1, (long)Seat);
             block.PutNumber(61, 1, (long)SeatsMax);
             block.PutNumber(62, 1, Resumed ? 1 : 0);
+            block.PutNumber(63, 8, LoginId);
             block.PutData(Key, 65534, nameof(Key));
         }
 
@@ -619,6 +627,7 @@ namespace Muster.Protocol
             Seat = (int)block.Number(60, 1);
             SeatsMax = (int)block.Number(61, 1);
             Resumed = block.Number(62, 1) == 1;
+            LoginId = block.Number(63, 8);
             Key = block.Data();
         }
     }
@@ -1501,11 +1510,12 @@ namespace Muster.Protocol
     {
         public CredentialKind Kind { get; set; }
         public bool MayCreate { get; set; }
+        public long LoginId { get; set; }
         public string Name { get; set; } = "";
         public string Subject { get; set; } = "";
         public byte[] Secret { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 330;
-        internal override int Length => 11;
+        internal override int Length => 19;
 
         internal override void Write(Block block)
         {
@@ -1513,6 +1523,7 @@ namespace Muster.Protocol
             block.PutNumber(8, 1, (long)Attempt);
             block.PutNumber(9, 1, (long)Kind);
             block.PutNumber(10, 1, MayCreate ? 1 : 0);
+            block.PutNumber(11, 8, LoginId);
             block.PutData(Name, 256, nameof(Name));
             block.PutData(Subject, 254, nameof(Subject));
             block.PutData(Secret, 8192, nameof(Secret));
@@ -1524,6 +1535,7 @@ namespace Muster.Protocol
             Attempt = (int)block.Number(8, 1);
             Kind = (CredentialKind)block.Number(9, 1);
             MayCreate = block.Number(10, 1) == 1;
+            LoginId = block.Number(11, 8);
             Name = block.Text();
             Subject = block.Text();
             Secret = block.Data();
@@ -4628,6 +4640,89 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class ConfirmCredential : Message
+    {
+        public CredentialKind Kind { get; set; }
+        public string Subject { get; set; } = "";
+        public byte[] Secret { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 820;
+        internal override int Length => 10;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, (long)Attempt);
+            block.PutNumber(9, 1, (long)Kind);
+            block.PutData(Subject, 254, nameof(Subject));
+            block.PutData(Secret, 8192, nameof(Secret));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Attempt = (int)block.Number(8, 1);
+            Kind = (CredentialKind)block.Number(9, 1);
+            Subject = block.Text();
+            Secret = block.Data();
+        }
+    }
+
+    public sealed class CredentialConfirmed : Message
+    {
+        internal override int TemplateId => 821;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+        }
+    }
+
+    public sealed class RenameAccount : Message
+    {
+        public string Name { get; set; } = "";
+        internal override int TemplateId => 822;
+        internal override int Length => 9;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, (long)Attempt);
+            block.PutData(Name, 256, nameof(Name));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Attempt = (int)block.Number(8, 1);
+            Name = block.Text();
+        }
+    }
+
+    public sealed class NameChanged : Message
+    {
+        public string Name { get; set; } = "";
+        internal override int TemplateId => 825;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, EventSeq);
+            block.PutData(Name, 32, nameof(Name));
+        }
+
+        internal override void Read(Block block)
+        {
+            EventSeq = block.Number(0, 8);
+            Name = block.Text();
+        }
+    }
+
     public sealed class BalancesChanged : Message
     {
         public long AccountId { get; set; }
@@ -4777,6 +4872,10 @@ namespace Muster.Protocol
             727 => new MessageReported(),
             752 => new Outages(),
             782 => new Travel(),
+            820 => new ConfirmCredential(),
+            821 => new CredentialConfirmed(),
+            822 => new RenameAccount(),
+            825 => new NameChanged(),
             865 => new BalancesChanged(),
             _ => null,
         };

@@ -44,6 +44,8 @@ namespace Muster
     /// <summary>The player that connects.</summary>
     public sealed class Auth
     {
+        private const string AccountItem = "account";
+
         private Auth(string who, string? name, bool isVisitor, Credential? credential) =>
             (Who, Name, IsVisitor, Credential) = (who, name, isVisitor, credential);
 
@@ -55,6 +57,8 @@ namespace Muster
 
         internal bool IsVisitor { get; }
 
+        internal bool IsStored => Who == AccountItem && Credential == null;
+
         internal Credential? Credential { get; }
 
         /// <summary>A player without an account.</summary>
@@ -65,6 +69,9 @@ namespace Muster
 
         /// <summary>The account of a credential. With <paramref name="create"/>, a new one gets that name.</summary>
         public static Auth With(Credential credential, string? create = null) =>
-            new(credential.Who, create, false, credential);
+            new(AccountItem, create, false, credential);
+
+        /// <summary>The last login with a credential in the storage, unless a logout has ended that login.</summary>
+        public static Auth Stored() => new(AccountItem, null, false, null);
     }
 }

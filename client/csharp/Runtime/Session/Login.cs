@@ -15,17 +15,30 @@ namespace Muster
         private const int SecretBytes = 32;
 
         private readonly Auth _auth;
-        private readonly IStorage? _storage;
+        private IStorage? _storage;
         private readonly string _item;
         private byte[] _secret = RandomBytes(SecretBytes);
         private byte[] _key = Array.Empty<byte>();
         private byte[] _token = Array.Empty<byte>();
         private string _name = "";
+        private long _tokenExpiresMs;
+
+        /// <summary>The login of the last Welcome, which a reconnect continues; null until then.</summary>
+        private long? _loginId;
 
         internal Login(ClientOptions options)
         {
             (_auth, _storage, _item) = (options.Auth, options.Storage, $"{options.StorageKey} {options.Auth.Who}");
-            Restore((_storage?.Load(_item) ?? "").Split(' '));
+            string earlier = $"{options.StorageKey} {_auth.Credential?.Who}";
+            if (_auth.Credential == null)
+            {
+                Restore((_storage?.Load(_item) ?? "").Split(' '));
+            }
+            else if (_storage?.Load(earlier)?.Length > 0)
+            {
+                // Earlier versions keep a token for each credential, which no logout would remove.
+                _storage.Save(earlier, "");
+            }
             Save();
         }
 
@@ -39,6 +52,10 @@ namespace Muster
 
         internal bool HasKey => _key.Length > 0;
 
+        /// <summary>The credential of a guest, which only the SDK has; otherwise null.</summary>
+        internal Credential? Device =>
+            _auth.Credential == null && !_auth.IsVisitor && !_auth.IsStored ? Credential.Device(_secret) : null;
+
         /// <summary>Returns a positive number that leaves room to count on.</summary>
         internal static long RandomId() => (long)(BitConverter.ToUInt64(RandomBytes(8)) >> 12) + 1;
 
@@ -48,7 +65,7 @@ namespace Muster
             Call = null;
             if (HasKey)
             {
-                return new Resume { EventSeq = eventSeq, Key = _key };
+                return new Resume { EventSeq = eventSeq, IsReturn = _loginId != null, Key = _key };
             }
             if (_auth.IsVisitor)
             {
@@ -57,24 +74,41 @@ namespace Muster
             var call = new LoginAccount { Kind = CredentialKind.Token, Secret = _token };
             if (_token.Length == 0)
             {
-                call = await (_auth.Credential ?? Credential.Device(_secret)).ProveAsync(loop);
-                call.MayCreate = _auth.Name != null;
+                Credential credential = _auth.Credential ?? Device ??
+                    throw new RefusalException(RefusalCode.TokenExpired, "The storage has no login");
+                call = await credential.ProveAsync(loop);
+                call.MayCreate = _auth.Name != null && _loginId == null;
                 call.Name = call.Name.Length > 0 ? call.Name : _auth.Name ?? "";
             }
-            call.CallId = callId;
+            (call.CallId, call.LoginId) = (callId, _loginId ?? 0);
             return Call = call;
         }
 
         internal void OnWelcome(Welcome welcome)
         {
-            _key = welcome.Key;
+            (_key, _loginId) = (welcome.Key, welcome.LoginId);
             Save();
         }
 
         internal void OnAccepted(AccountAccepted accepted)
         {
             (Call, AccountId, _name, _token) = (null, accepted.AccountId, accepted.Name, accepted.Token);
+            _tokenExpiresMs = accepted.TokenExpiresMs;
             Save();
+        }
+
+        internal void OnRenamed(string name)
+        {
+            _name = name;
+            Save();
+        }
+
+        /// <summary>Takes key and token out of the storage at once, because the game may end before a reply.</summary>
+        internal void OnLogout()
+        {
+            byte[] none = Array.Empty<byte>();
+            Write(_secret, none, none, new byte[sizeof(long)], none);
+            _storage = null;
         }
 
         /// <summary>Discards a key that is refused or ended, so that the next attempt is a login.</summary>
@@ -86,17 +120,30 @@ namespace Muster
                 _key = Array.Empty<byte>();
                 Save();
             }
+            else if (code == RefusalCode.OwnerDeleted)
+            {
+                OnLogout();
+            }
         }
 
         internal static bool EndsAccount(RefusalCode code) => code is RefusalCode.AccountRequired
             or RefusalCode.AccountUnknown or RefusalCode.AccountBanned or RefusalCode.AccountLoggedOut;
 
-        /// <summary>Discards a token that is refused. Returns true if the credential is still worth a try.</summary>
-        internal bool DropToken()
+        /// <summary>
+        /// Discards a token that is refused. Returns true if the credential is still worth a try. A client that returns
+        /// by itself replaces only a token whose time is over, since it would otherwise undo a logout everywhere.
+        /// </summary>
+        internal bool DropToken(RefusalCode code, double nowMs)
         {
+            if (Call?.Kind != CredentialKind.Token ||
+                code is not (RefusalCode.TokenExpired or RefusalCode.TokenForeign or RefusalCode.OwnerDeleted))
+            {
+                return false;
+            }
             _token = Array.Empty<byte>();
             Save();
-            return Call?.Kind == CredentialKind.Token;
+            return !_auth.IsStored && code != RefusalCode.OwnerDeleted &&
+                (_loginId == null || nowMs >= _tokenExpiresMs);
         }
 
         private static byte[] RandomBytes(int count)
@@ -115,6 +162,8 @@ namespace Muster
                 {
                     (_secret, _key, _token) = (parts[0], parts[1], parts[2]);
                     (AccountId, _name) = (BitConverter.ToInt64(parts[3]), Encoding.UTF8.GetString(parts[4]));
+                    bool hasExpiry = parts.Length > 5 && parts[5].Length == sizeof(long);
+                    _tokenExpiresMs = hasExpiry ? BitConverter.ToInt64(parts[5]) : 0;
                 }
             }
             catch (FormatException)
@@ -123,8 +172,10 @@ namespace Muster
             }
         }
 
-        private void Save() => _storage?.Save(_item, string.Join(" ",
-            new[] { _secret, _key, _token, BitConverter.GetBytes(AccountId), Encoding.UTF8.GetBytes(_name) }
-                .Select(part => Convert.ToBase64String(part))));
+        private void Save() => Write(_secret, _key, _token, BitConverter.GetBytes(AccountId),
+            Encoding.UTF8.GetBytes(_name), BitConverter.GetBytes(_tokenExpiresMs));
+
+        private void Write(params byte[][] parts) =>
+            _storage?.Save(_item, string.Join(" ", parts.Select(part => Convert.ToBase64String(part))));
     }
 }

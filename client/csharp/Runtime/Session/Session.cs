@@ -98,6 +98,7 @@ namespace Muster
 
         internal void LogOut()
         {
+            Login.OnLogout();
             _logoutUntilMs ??= Loop.NowMs + LogoutMs;
             if (Seat != null)
             {
@@ -277,6 +278,7 @@ namespace Muster
                 case Closing closing: OnLoss(closing.Code, closing.Sentence); break;
                 case Refused refused when !Connection.IsAttached: OnLoss(refused.Code, refused.Sentence); break;
                 case AccountAccepted accepted: Login.OnAccepted(accepted); break;
+                case NameChanged changed: Login.OnRenamed(changed.Name); break;
                 case CallRefused refused when refused.CallId == Login.Call?.CallId: OnLoginRefused(refused); break;
                 case SeatGranted grant when grant.EventSeq > _restoredSeq: Take(grant, true); break;
                 case SeatClosed closed when closed.EventSeq > _restoredSeq && closed.InstanceId == seatId:
@@ -361,7 +363,8 @@ namespace Muster
         /// </summary>
         private void OnLoginRefused(CallRefused refused)
         {
-            if (refused.Code == RefusalCode.TokenExpired && Login.DropToken())
+            double nowMs = Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), Connection.ServerMs);
+            if (Login.DropToken(refused.Code, nowMs))
             {
                 OnConnecting();
             }

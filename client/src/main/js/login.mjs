@@ -27,6 +27,9 @@ export class Login
     #clientId;
     #token;
     #deviceSecret;
+    /** The login of the last Welcome, which a reconnect continues; undefined until then. */
+    #loginId;
+    #isLoggedOut = false;
     /** The values of the LoginAccount that has no reply yet, or null. */
     #call = null;
 
@@ -56,11 +59,20 @@ export class Login
         {
             throw new TypeError('the identity is damaged: it must be a value of Player.identity', { cause });
         }
+        if (deviceSecret)
+        {
+            // The identity may be that of another account.
+            [this.key, this.#token, this.accountId] = [undefined, undefined, 0n];
+        }
     }
 
     /** @returns {Identity} */
     get identity()
     {
+        if (this.#isLoggedOut)
+        {
+            return { name: this.#name, clientId: String(this.#clientId) };
+        }
         const account = this.#token && { accountId: String(this.accountId), token: toBase64(this.#token) };
         return { name: this.#name, clientId: String(this.#clientId), key: toBase64(this.key), ...account };
     }
@@ -77,14 +89,15 @@ export class Login
         this.#call = null;
         if (this.key)
         {
-            connection.enter('Resume', { eventSeq, key: this.key });
+            const isReturn = this.#loginId === undefined ? 'FALSE' : 'TRUE';
+            connection.enter('Resume', { eventSeq, isReturn, key: this.key });
         }
         else if (this.#deviceSecret || this.#token)
         {
             const proof = this.#deviceSecret ?
                 { kind: 'DEVICE', mayCreate: 'TRUE', name: this.#name, secret: this.#deviceSecret } :
                 { kind: 'TOKEN', mayCreate: 'FALSE', secret: this.#token };
-            this.#call = { ...proof, callId, attempt: 0 };
+            this.#call = { ...proof, callId, attempt: 0, loginId: this.#loginId ?? 0n };
             connection.enter('LoginAccount', this.#call);
         }
         else
@@ -128,6 +141,25 @@ export class Login
         this.#token = token;
         this.#deviceSecret = undefined;
         this.#call = null;
+    }
+
+    /** @param {{key: Uint8Array, loginId?: bigint}} welcome */
+    onWelcome({ key, loginId })
+    {
+        this.key = key;
+        this.#loginId = loginId ?? 0n;
+    }
+
+    /** @param {{name: string}} change */
+    onRenamed({ name })
+    {
+        this.#name = name;
+    }
+
+    /** Takes key and token out of the identity. The key still serves to deliver the logout. */
+    onLogout()
+    {
+        this.#isLoggedOut = true;
     }
 
     /**

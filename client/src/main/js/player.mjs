@@ -76,7 +76,7 @@ export class Player
      * @param {string | import('./login.mjs').Identity} who a name, or the stored `identity` of an earlier player.
      * @param {(message: Message) => void} listener
      * @param {Uint8Array} [deviceSecret] 16 to 64 random bytes that the page has stored. Their first login creates the
-     *     account.
+     *     account. They decide the account, whatever `who` contains.
      */
     constructor(schema, url, who, listener, deviceSecret)
     {
@@ -188,6 +188,7 @@ export class Player
      */
     logout()
     {
+        this.#login.onLogout();
         if (this.state !== 'closed' && this.#login.key)
         {
             const giveUp = () => this.#end('LOGGED_OUT', 'No session node has confirmed the logout');
@@ -311,6 +312,7 @@ export class Player
             case 'SeatClosed': return this.#onSeatClosed(message);
             case 'Attached': return this.#sendDue();
             case 'AccountAccepted': return this.#onAccountAccepted(message);
+            case 'NameChanged': return this.#login.onRenamed(message);
             case 'CallRefused': return this.#onCallRefused(message);
             case 'BalancesRead': return this.#calls.onReply(message);
             case 'RoomsFound': return this.#lists.onFound(message);
@@ -328,7 +330,7 @@ export class Player
             this.#onUserReplaced();
         }
         this.userId = welcome.userId;
-        this.#login.key = welcome.key;
+        this.#login.onWelcome(welcome);
         this.state = this.#logout ? 'closed' : 'attached';
         if (this.#isSeatUnknown)
         {

@@ -744,6 +744,9 @@
             <validValue name="ACCOUNT_LOGGED_OUT" description="The account was logged out everywhere">174</validValue>
             <validValue name="CREDENTIAL_PRESENT" description="The account has another e-mail address; unlink that one first">175</validValue>
             <validValue name="CREDENTIALS_TOO_MANY" description="The account has reached its limit of credentials">176</validValue>
+            <validValue name="CREDENTIAL_REQUIRED" description="This change needs a credential that was shown just now; confirm one and try again">405</validValue>
+            <validValue name="CREDENTIAL_UNKNOWN" description="The account has no such credential">406</validValue>
+            <validValue name="RENAME_UNAVAILABLE" description="Accounts can be renamed once the upgrade of the cluster is finalized">407</validValue>
             <validValue name="ACCOUNTS_TOO_MANY" description="Too many accounts were created from this network; wait before the next one">177</validValue>
             <validValue name="PASSWORD_NONE" description="The account has no password">178</validValue>
             <validValue name="CALLS_TOO_MANY" description="Too many calls of this player have no reply yet; wait for one">185</validValue>
@@ -885,6 +888,7 @@
     </sbe:message>
     <sbe:message name="Resume" id="4" semanticType="player>session" description="Attaches a user again, on this or another session node">
         <field name="eventSeq" id="1" type="int64" description="The last event that the player has received; later ones are sent again"/>
+        <field name="isReturn" id="3" type="BooleanType" sinceVersion="6" description="TRUE if the client reconnects by itself. Refused with USER_MOVED if another client has logged in to the account since"/>
         <data name="key" id="2" type="varSecret" description="The key of the last Welcome"/>
     </sbe:message>
     <sbe:message name="Welcome" id="5" semanticType="session>player" description="The user is logged in. Contains the state of the user in the master">
@@ -898,6 +902,7 @@
         <field name="seat" id="8" type="uint8"/>
         <field name="seatsMax" id="9" type="uint8"/>
         <field name="resumed" id="10" type="BooleanType"/>
+        <field name="loginId" id="12" type="int64" sinceVersion="6" description="Identifies this login to an account, above 0; 0 for a visitor"/>
         <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">
@@ -1146,6 +1151,7 @@
         <field name="keyGeneration" id="9" type="int64" sinceVersion="3" description="From the key; refused with KEY_FORGED unless it is the user's. For a login by name: the random number for a new user"/>
         <field name="accountId" id="10" type="int64" sinceVersion="5" description="The account that a world node has authenticated, or 0"/>
         <field name="keyEpoch" id="11" type="int32" sinceVersion="5" description="From Authenticated. Refused if RevokeAccount has named a higher one"/>
+        <field name="isReturn" id="12" type="BooleanType" sinceVersion="6" description="TRUE to continue the login that the upper half of keyGeneration names; FALSE to begin a new login"/>
         <data name="name" id="5" type="varString" description="Empty if a key proves the user"/>
     </sbe:message>
     <sbe:message name="UserDetach" id="51" semanticType="session>master" description="The user's connection is closed; the master keeps the user for the grace time. Ignored if the user is attached to another connection">
@@ -2963,6 +2969,7 @@
         <field name="attempt" id="2" type="uint8" description="0 at first. The player repeats a call that has no reply after a second, with the next number"/>
         <field name="kind" id="3" type="CredentialKind"/>
         <field name="mayCreate" id="4" type="BooleanType" description="TRUE to create the account if the credential is unknown"/>
+        <field name="loginId" id="8" type="int64" sinceVersion="6" description="From the last Welcome if the client logs in again by itself, otherwise 0. Refused with USER_MOVED while the user of the account belongs to another login"/>
         <data name="name" id="5" type="givenNameString" description="The name of a new account, or empty for a generated one. With the kind NAME: the account to log in to"/>
         <data name="subject" id="6" type="subjectString" description="EMAIL: the address. Otherwise empty"/>
         <data name="secret" id="7" type="credentialSecret"/>
@@ -3047,14 +3054,14 @@
         <field name="callId" id="1" type="int64" description="Chosen by the player, above 0"/>
         <field name="attempt" id="2" type="uint8" description="0 at first. The player repeats a call that has no reply after a second, with the next number"/>
     </sbe:message>
-    <sbe:message name="LinkCredential" id="351" semanticType="player>world" sinceVersion="5" description="Adds a credential to the account">
+    <sbe:message name="LinkCredential" id="351" semanticType="player>session,world" sinceVersion="5" description="Adds a credential to the account">
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="kind" id="3" type="CredentialKind"/>
-        <data name="subject" id="4" type="subjectString" description="As in LoginAccount"/>
+        <data name="subject" id="4" type="subjectString" description="EMAIL: the address. NAME: the name that the account takes, or empty to keep its name"/>
         <data name="secret" id="5" type="credentialSecret"/>
     </sbe:message>
-    <sbe:message name="UnlinkCredential" id="352" semanticType="player>world" sinceVersion="5" description="Removes a credential from the account">
+    <sbe:message name="UnlinkCredential" id="352" semanticType="player>session,world" sinceVersion="5" description="Removes a credential from the account">
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="credentialId" id="3" type="int64" description="From AccountDescribed"/>
@@ -3069,9 +3076,39 @@
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
     </sbe:message>
-    <sbe:message name="DeleteAccount" id="355" semanticType="player>world" sinceVersion="5" description="Deletes the account with its documents, balances and ledger. Closing with OWNER_DELETED may come instead of the reply">
+    <sbe:message name="DeleteAccount" id="355" semanticType="player>session,world" sinceVersion="5" description="Deletes the account with its documents, balances and ledger. Closing with OWNER_DELETED may come instead of the reply">
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="ConfirmCredential" id="820" semanticType="player>world" sinceVersion="6" description="Shows a credential of the account again. The reply is CredentialConfirmed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="kind" id="3" type="CredentialKind" description="Any kind but TOKEN"/>
+        <data name="subject" id="4" type="subjectString" description="As in LoginAccount"/>
+        <data name="secret" id="5" type="credentialSecret"/>
+    </sbe:message>
+    <sbe:message name="CredentialConfirmed" id="821" semanticType="world>player,session" sinceVersion="6" description="For five minutes this connection may link, unlink, rename and delete">
+        <field name="callId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="RenameAccount" id="822" semanticType="player>session,world" sinceVersion="6" description="Gives the account another name. The reply is AccountDescribed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <data name="name" id="3" type="givenNameString"/>
+    </sbe:message>
+    <sbe:message name="RenameUser" id="823" semanticType="world>master" sinceVersion="6" description="Gives the user of an account, if there is one, the name of the account. The reply is UserRenamed">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="nameKeyHigh" id="3" type="int64" description="As in UserEnter"/>
+        <field name="nameKeyLow" id="4" type="int64"/>
+        <field name="isFinal" id="5" type="BooleanType" description="TRUE to log out the user of another account that still has the name; FALSE to change nothing in that case"/>
+        <data name="name" id="6" type="nameString"/>
+    </sbe:message>
+    <sbe:message name="UserRenamed" id="824" semanticType="master>world" sinceVersion="6" description="The reply to RenameUser">
+        <field name="commandId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="NameChanged" id="825" semanticType="master>player" sinceVersion="6" description="The player or an operator has renamed the account">
+        <field name="eventSeq" id="1" type="int64"/>
+        <data name="name" id="2" type="nameString"/>
     </sbe:message>
     <sbe:message name="AccountDescribed" id="356" semanticType="world>player" sinceVersion="5" description="The account after the call">
         <field name="callId" id="1" type="int64"/>

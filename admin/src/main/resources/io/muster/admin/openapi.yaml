@@ -828,7 +828,62 @@ paths:
       summary: Gives an account a random password, and logs it out everywhere. Only this reply contains the password.
       x-role: admin
       parameters: *accountChange
-      requestBody: *reason
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                keepCredentials: {type: boolean, description: "True to leave devices, Steam and issuers linked."}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              reason: {value: {reason: ticket 815}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/rename:
+    post:
+      operationId: renameAccount
+      summary: Gives an account another name. The player stays logged in.
+      x-role: operator
+      parameters: *accountChange
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {type: string, minLength: 1, maxLength: 256}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              name: {value: {name: Ada Byron, reason: ticket 815}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/unlink:
+    post:
+      operationId: unlinkCredential
+      summary: Removes a credential other than the last one, and logs the account out everywhere.
+      x-role: admin
+      parameters: *accountChange
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [credentialId]
+              properties:
+                credentialId: {type: integer, minimum: 1, description: From the credentials of the account.}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              device: {value: {credentialId: 4711, reason: stolen phone}}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}

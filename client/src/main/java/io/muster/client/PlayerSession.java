@@ -9,6 +9,7 @@ import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AccountAcceptedDecoder;
+import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.seat.Causes;
 import org.agrona.DirectBuffer;
@@ -46,6 +47,8 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private long stateNs;
     private byte[] name;
     private byte[] key;
+    /** The login of the last Welcome, which a reconnect continues; 0 until then. */
+    private long loginId;
     private RefusalCode resumeRefusalCode = RefusalCode.NONE;
     private String resumeRefusalSentence = "";
     private boolean isLeaving;
@@ -152,6 +155,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         }
         isLeaving = false;
         isFirstEntry = true;
+        loginId = 0;
         isBanned = false;
         account.reset();
         failures = 0;
@@ -170,8 +174,9 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     /** Returns the identity of the last login, or null before the first one. */
     Identity identity()
     {
-        final Identity visitor = name == null ? null : Identity.of(name, player.clientId(), key);
-        return visitor == null || account.token() == null ? visitor :
+        final boolean isEnding = isLeaving && account.hasProof();
+        final Identity visitor = name == null ? null : Identity.of(name, player.clientId(), isEnding ? null : key);
+        return visitor == null || account.token() == null || isEnding ? visitor :
             visitor.withAccount(account.id(), account.token());
     }
 
@@ -189,9 +194,23 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     void logout()
     {
         isLeaving = true;
-        if (key == null && state != PlayerState.IDLE && state != PlayerState.CLOSED)
+        if (state == PlayerState.IDLE || state == PlayerState.CLOSED)
+        {
+            forgetAccountIfLeaving();
+        }
+        else if (key == null)
         {
             end(RefusalCode.LOGGED_OUT, "the player logged out before its login was complete");
+        }
+    }
+
+    /** A logout that no node has confirmed also ends the token and the key of an account. */
+    private void forgetAccountIfLeaving()
+    {
+        if (isLeaving && account.hasProof())
+        {
+            account.forget();
+            key = null;
         }
     }
 
@@ -208,6 +227,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         {
             become(PlayerState.CLOSED);
         }
+        forgetAccountIfLeaving();
         player.facets().calls.onClosed(codeOfCalls);
     }
 
@@ -260,7 +280,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         {
             final byte[] validKey = key; // No node has refused it.
             end(code, sentence);
-            key = state == PlayerState.CLOSED ? validKey : key;
+            key = state == PlayerState.CLOSED && !isLeaving ? validKey : key;
             return;
         }
         final boolean wasAttached = state == PlayerState.ATTACHED;
@@ -290,7 +310,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     }
 
     /** Returns true if the message is valid. */
-    boolean onWelcome(final byte[] key, final int heartbeatMs)
+    boolean onWelcome(final byte[] key, final int heartbeatMs, final long newLoginId)
     {
         if (state != PlayerState.ENTERING || heartbeatMs < 1 || key.length < 1 || key.length > KEY_BYTES_MAX)
         {
@@ -299,6 +319,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             return false;
         }
         this.key = key;
+        loginId = Math.max(0, newLoginId);
         heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
         failures = 0;
         isLogoutSent = false;
@@ -316,6 +337,21 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             name = account.name().getBytes(StandardCharsets.UTF_8);
             become(PlayerState.ENTERING); // The wait for the master begins now.
         }
+    }
+
+    void on(final NameChangedDecoder message)
+    {
+        if (player.isNewEvent(message.eventSeq()))
+        {
+            onRenamed(message.name());
+        }
+    }
+
+    @Override
+    public void onRenamed(final String newName)
+    {
+        account.onRenamed(newName);
+        name = newName.getBytes(StandardCharsets.UTF_8);
     }
 
     /** An application that waits for its login learns of an outage; a player that only logs in again outlasts it. */
@@ -433,7 +469,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             end(new CallRefusedException(isBanned ? RefusalCode.ACCOUNT_BANNED : RefusalCode.CALL_TIMED_OUT));
             return;
         }
-        final DirectBuffer message = account.nextAttempt(nowNs);
+        final DirectBuffer message = account.nextAttempt(nowNs, loginId);
         publisher.encoded(message, message.capacity(), 0);
     }
 
@@ -474,7 +510,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             return;
         }
         final boolean isSent = key == null ?
-            publisher.login(player.clientId(), name) : publisher.resume(player.eventSeq(), key);
+            publisher.login(player.clientId(), name) : publisher.resume(player.eventSeq(), !isFirstEntry, key);
         if (!isSent)
         {
             throw new IllegalStateException("the login does not fit into an empty send buffer");

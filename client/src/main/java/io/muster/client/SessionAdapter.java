@@ -16,6 +16,7 @@ import io.muster.codecs.ChatPostedDecoder;
 import io.muster.codecs.ChatReadDecoder;
 import io.muster.codecs.ChatStoredDecoder;
 import io.muster.codecs.ClosingDecoder;
+import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.DocumentReadDecoder;
 import io.muster.codecs.DocumentWrittenDecoder;
 import io.muster.codecs.DocumentsListedDecoder;
@@ -38,6 +39,7 @@ import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageReportedDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
+import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.OutagesDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.PartyChangedDecoder;
@@ -117,6 +119,7 @@ final class SessionAdapter
     private final RoomsFoundDecoder roomsFound = new RoomsFoundDecoder();
     private final RoomsChangedDecoder roomsChanged = new RoomsChangedDecoder();
     private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
+    private final NameChangedDecoder nameChanged = new NameChangedDecoder();
     private final CallRefusedDecoder callRefused = new CallRefusedDecoder();
 
     private final Player player;
@@ -225,10 +228,11 @@ final class SessionAdapter
                 player.facets().friends.on(presenceChanged.wrapAndApplyHeader(frame, 0, header));
             case StatusSetDecoder.TEMPLATE_ID ->
                 player.facets().friends.on(statusSet.wrapAndApplyHeader(frame, 0, header));
+            case NameChangedDecoder.TEMPLATE_ID -> session.on(nameChanged.wrapAndApplyHeader(frame, 0, header));
             case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
             case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
             case LeaderboardsListedDecoder.TEMPLATE_ID, LeaderboardReadDecoder.TEMPLATE_ID,
-                MessageReportedDecoder.TEMPLATE_ID,
+                MessageReportedDecoder.TEMPLATE_ID, CredentialConfirmedDecoder.TEMPLATE_ID,
                 AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
                 DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
                 DocumentWrittenDecoder.TEMPLATE_ID -> player.facets().calls.onReply(templateId, frame);
@@ -293,7 +297,7 @@ final class SessionAdapter
     {
         final byte[] key = new byte[message.keyLength()];
         message.getKey(key, 0, key.length);
-        if (session.onWelcome(key, message.heartbeatMs()))
+        if (session.onWelcome(key, message.heartbeatMs(), message.loginId()))
         {
             player.onWelcome(message);
         }

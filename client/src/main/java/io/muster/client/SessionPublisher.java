@@ -4,6 +4,7 @@ import io.muster.client.state.InputWindow;
 import io.muster.client.state.Seat;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.FrameListener;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CheckInEncoder;
 import io.muster.codecs.EventAckEncoder;
 import io.muster.codecs.InputEncoder;
@@ -82,7 +83,7 @@ final class SessionPublisher
         return sent(LoginEncoder.TEMPLATE_ID, 0);
     }
 
-    boolean resume(final long eventSeq, final byte[] key)
+    boolean resume(final long eventSeq, final boolean isReturn, final byte[] key)
     {
         final int at = connection.claim(
             HEADER + ResumeEncoder.BLOCK_LENGTH + ResumeEncoder.keyHeaderLength() + key.length);
@@ -90,7 +91,8 @@ final class SessionPublisher
         {
             return false;
         }
-        resume.wrapAndApplyHeader(connection.buffer(), at, header).eventSeq(eventSeq).putKey(key, 0, key.length);
+        resume.wrapAndApplyHeader(connection.buffer(), at, header).eventSeq(eventSeq)
+            .isReturn(isReturn ? BooleanType.TRUE : BooleanType.FALSE).putKey(key, 0, key.length);
         return sent(ResumeEncoder.TEMPLATE_ID, 0);
     }
 

@@ -104,6 +104,19 @@ class PlayerAccountTest
     }
 
     @Test
+    void shouldForgetTheTokenAtALogoutThatNoNodeConfirms()
+    {
+        fixture.loginToAccount();
+
+        fixture.player.logout();
+        assertEquals("", fixture.client.identity(fixture.player).token());
+        fixture.player.close();
+
+        assertFalse(account.resume());
+        assertEquals("", fixture.client.identity(fixture.player).key());
+    }
+
+    @Test
     void shouldLearnTheReasonAndTheEndOfABan()
     {
         fixture.loginToAccount();

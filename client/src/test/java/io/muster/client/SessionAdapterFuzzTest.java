@@ -15,6 +15,7 @@ import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatPostedEncoder;
 import io.muster.codecs.ChatReadEncoder;
 import io.muster.codecs.ClosingEncoder;
+import io.muster.codecs.CredentialConfirmedEncoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DocumentReadEncoder;
 import io.muster.codecs.DocumentsListedEncoder;
@@ -34,6 +35,7 @@ import io.muster.codecs.LeaderboardsListedEncoder;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NameChangedEncoder;
 import io.muster.codecs.OutagesEncoder;
 import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.PartyChangedEncoder;
@@ -231,6 +233,10 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .eventSeq(seq).ticketId(TICKET).code(code).text("no").limit();
             case MatchFoundEncoder.TEMPLATE_ID -> new MatchFoundEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .eventSeq(seq).queue(Keyword.of("duel")).region("eu").limit();
+            case NameChangedEncoder.TEMPLATE_ID ->
+                new NameChangedEncoder().wrapAndApplyHeader(buffer, 0, header).eventSeq(seq).name("ada").limit();
+            case CredentialConfirmedEncoder.TEMPLATE_ID ->
+                new CredentialConfirmedEncoder().wrapAndApplyHeader(buffer, 0, header).callId(seq).limit();
             case AccountAcceptedEncoder.TEMPLATE_ID ->
                 new AccountAcceptedEncoder().wrapAndApplyHeader(buffer, 0, header).callId(seq).name("ada")
                 .putToken(BYTES, 0, 3).limit();

@@ -71,6 +71,12 @@ final class AccountLoginHandler
         {
             extendDeadline(player);
             player.login.callId = message.callId();
+            player.login.hasSentToken |= message.kind() == CredentialKind.TOKEN;
+            // The token of an earlier client continues the Resume that was refused on this connection.
+            if (player.schemaVersion >= LoginAccountDecoder.loginIdSinceVersion() || !player.login.hasSentToken)
+            {
+                player.login.returnsTo = Math.max(0, message.loginId());
+            }
             world.authenticate(player, message, name);
         }
     }
@@ -104,6 +110,10 @@ final class AccountLoginHandler
         {
             publisher.accountAccepted(player, packet, name, view);
             player.login.keyEpoch = packet.keyEpoch();
+            if (!player.login.hasSentToken)
+            {
+                player.login.onConfirmed(packet.accountId(), clock.nanoTime());
+            }
             logins.enterByName(player, packet.accountId(), 0, new CheckedName(
                 NONE, new String(name, StandardCharsets.UTF_8), "", packet.nameKeyHigh(), packet.nameKeyLow()));
         }

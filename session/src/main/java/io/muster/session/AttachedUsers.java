@@ -5,6 +5,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMovedDecoder;
+import io.muster.codecs.world.LoginIds;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
@@ -79,6 +80,7 @@ final class AttachedUsers implements Feature
         }
         player.clusterId = event.clusterId();
         player.keyGeneration = event.keyGeneration();
+        player.login.returnsTo = LoginIds.of(event.keyGeneration()); // For the attachment after a lost link.
         player.accountId = Math.max(0, event.accountId()); // An event below feature level 5 has the null value.
         player.login.keyEpoch = Math.max(0, event.keyEpoch());
         player.isEntered = true;

@@ -122,6 +122,7 @@ final class BackendMessageDispatcher implements BackendListener
     {
         features.world.onRules(rules);
         features.friends.onRules(rules);
+        features.accountGuard.onRules(rules);
     }
 
     @Override

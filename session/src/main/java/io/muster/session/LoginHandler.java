@@ -1,10 +1,12 @@
 package io.muster.session;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.UserRefusedDecoder;
+import io.muster.codecs.world.LoginIds;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.session.backend.CommandPublisher;
@@ -142,6 +144,10 @@ final class LoginHandler implements Feature
         player.clientId = clientId;
         player.clusterId = 0;
         player.keyGeneration = keys.newGeneration(clientId ^ accountId, player.connectionId(), clock.time());
+        if (accountId != 0 && player.login.returnsTo != 0)
+        {
+            player.keyGeneration = LoginIds.with(player.keyGeneration, player.login.returnsTo);
+        }
         player.authenticatedUserId = 0;
         player.eventSeq = 0;
         player.ack.reset(0);
@@ -184,13 +190,18 @@ final class LoginHandler implements Feature
             return;
         }
         final Player previous = players.byUser(keys.userId());
-        if (previous != null && previous.state() == REATTACHING && !previous.isEnterSent)
+        if (previous != null && previous.state() == REATTACHING && !previous.isEnterSent &&
+            LoginIds.of(previous.keyGeneration) == LoginIds.of(keys.generation()))
         {
             closer.closeDetached(previous, USER_MOVED); // Otherwise its UserEnter would follow and replace this one.
         }
         player.authenticatedUserId = keys.userId();
         player.clusterId = keys.clusterId();
         player.keyGeneration = keys.generation();
+        // An earlier client does not say that it returns, but after a restart it knows no event.
+        final boolean isReturn = player.schemaVersion < ResumeDecoder.isReturnSinceVersion() ?
+            message.eventSeq() > 0 : message.isReturnRaw() == BooleanType.TRUE.value();
+        player.login.returnsTo = isReturn ? LoginIds.of(keys.generation()) : 0;
         player.eventSeq = message.eventSeq();
         player.ack.reset(message.eventSeq());
         enter(player);

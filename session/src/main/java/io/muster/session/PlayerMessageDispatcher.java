@@ -3,11 +3,13 @@ package io.muster.session;
 import io.muster.codecs.AnswerMatchDecoder;
 import io.muster.codecs.CancelTicketDecoder;
 import io.muster.codecs.CheckInDecoder;
+import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.FollowChatDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListFriendsDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
@@ -18,10 +20,12 @@ import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.ReadChatDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameAccountDecoder;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SendChatDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.codecs.UnfollowChatDecoder;
+import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.UnwatchRoomsDecoder;
 import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.session.frame.FrameKind;
@@ -106,6 +110,9 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.logins.on(player, login.wrapAndApplyHeader(buffer, offset, header));
             case LoginAccountDecoder.TEMPLATE_ID ->
                 features.accountLogins.on(player, loginAccount.wrapAndApplyHeader(buffer, offset, header));
+            case LinkCredentialDecoder.TEMPLATE_ID, UnlinkCredentialDecoder.TEMPLATE_ID,
+                RenameAccountDecoder.TEMPLATE_ID, DeleteAccountDecoder.TEMPLATE_ID ->
+                features.accountGuard.onCall(player, buffer, offset, length);
             case ResumeDecoder.TEMPLATE_ID ->
                 features.logins.on(player, resume.wrapAndApplyHeader(buffer, offset, header));
             case LogoutDecoder.TEMPLATE_ID ->

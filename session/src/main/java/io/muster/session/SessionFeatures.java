@@ -51,6 +51,7 @@ final class SessionFeatures
     final LoginHandler logins;
     final LogoutHandler logouts;
     final AccountLoginHandler accountLogins;
+    final AccountGuard accountGuard;
     final WorldNodes world;
     final CallForwarder calls;
     final BalanceNotices balances;
@@ -103,7 +104,7 @@ final class SessionFeatures
         logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
         balances = new BalanceNotices(clock, players, publisher);
-        calls = new CallForwarder(world, publisher, balances, counters.calls, counters.messagesUnknown);
+        calls = new CallForwarder(clock, world, publisher, balances, counters.calls, counters.messagesUnknown);
         queries = new PlayerQueryHandler(clock, players, publisher,
             new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
         acks = new EventAckCollector(clock, publisher, commands);
@@ -120,6 +121,7 @@ final class SessionFeatures
         final SenderRates chatRates = new SenderRates(clock, players, publisher, settings.chatRate);
         chatReaders = new ChannelReaders(clock, publisher, world, chatAccess);
         chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes, settings.visitorChat);
+        accountGuard = new AccountGuard(clock, publisher, logins.names(), mutes, calls);
         outages = new OutageNotices(clock, players, publisher, world);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.

@@ -2,20 +2,31 @@ package io.muster.session;
 
 import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.CheckNameDecoder;
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.DeleteAccountEncoder;
 import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResumeEncoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.node.link.ClusterRules;
 import io.muster.session.ring.ConnectionIds;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static io.muster.session.ScriptedWorld.ACCOUNT_ID;
 import static io.muster.session.ScriptedWorld.loginAccount;
@@ -59,6 +70,63 @@ class AccountLoginHandlerTest
         final byte[] accepted = fixture.expectMessage(player, AccountAcceptedDecoder.TEMPLATE_ID).bytes();
         assertTrue(new String(accepted, StandardCharsets.ISO_8859_1).endsWith(ScriptedWorld.TOKEN));
         assertEquals(500, fixture.expectMessage(player, WelcomeDecoder.TEMPLATE_ID).welcome().userId());
+    }
+
+    @Test
+    void shouldLetAStrictDeletionPassOnlyShortlyAfterACredential()
+    {
+        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, true)));
+        world.slots(41);
+        world.logIn(player, 500);
+        player.sendMessage(deleteAccount());
+        world.expect(PlayerCallDecoder.TEMPLATE_ID);
+
+        fixture.advance(TimeUnit.NANOSECONDS.toMillis(AccountGuard.CONFIRMED_NS));
+        player.sendMessage(deleteAccount());
+
+        world.expectCallRefused(player, 2, RefusalCode.CREDENTIAL_REQUIRED);
+    }
+
+    @Test
+    void shouldNotTakeTheReplyToATokenForThatToAPassword()
+    {
+        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, true)));
+        world.slots(41);
+        final byte[] token = loginAccount(1, 0, "", "");
+        token[MessageHeaderEncoder.ENCODED_LENGTH + LoginAccountEncoder.kindEncodingOffset()] =
+            (byte)CredentialKind.TOKEN.value();
+        player.sendMessage(token);
+        world.awaitAuthenticate();
+
+        world.logIn(player, 500);
+        player.sendMessage(deleteAccount());
+
+        world.expectCallRefused(player, 2, RefusalCode.CREDENTIAL_REQUIRED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "0, FALSE", "3, TRUE" })
+    void shouldRecognizeTheReturnOfAnEarlierClientByItsEvents(final long eventSeq, final BooleanType isReturn)
+    {
+        world.slots(41);
+        final WelcomeDecoder welcome = world.logIn(player, 500).welcome();
+        final byte[] key = new byte[welcome.keyLength()];
+        welcome.getKey(key, 0, key.length);
+        final ByteBuffer resume = ByteBuffer.allocate(18 + key.length).order(ByteOrder.LITTLE_ENDIAN);
+        new MessageHeaderEncoder().wrap(new UnsafeBuffer(resume), 0).blockLength(Long.BYTES)
+            .templateId(ResumeEncoder.TEMPLATE_ID).schemaId(ResumeEncoder.SCHEMA_ID).version(5);
+        resume.position(MessageHeaderEncoder.ENCODED_LENGTH).putLong(eventSeq).putShort((short)key.length).put(key);
+
+        fixture.connect().sendMessage(resume.array());
+
+        assertEquals(isReturn, fixture.awaitUserEnter().isReturn());
+    }
+
+    private static byte[] deleteAccount()
+    {
+        final byte[] call = new byte[MessageHeaderEncoder.ENCODED_LENGTH + DeleteAccountEncoder.BLOCK_LENGTH];
+        new DeleteAccountEncoder().wrapAndApplyHeader(new UnsafeBuffer(call), 0, new MessageHeaderEncoder()).callId(2);
+        return call;
     }
 
     @Test

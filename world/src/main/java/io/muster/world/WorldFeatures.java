@@ -10,6 +10,7 @@ import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckChatDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
+import io.muster.codecs.ConfirmCredentialDecoder;
 import io.muster.codecs.CountChatDecoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
@@ -46,6 +47,7 @@ import io.muster.codecs.ReadLedgerDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameAccountDecoder;
 import io.muster.codecs.ReportMessageDecoder;
 import io.muster.codecs.ResultNotedDecoder;
 import io.muster.codecs.ScoreParkedDecoder;
@@ -54,6 +56,7 @@ import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonUnscheduledDecoder;
 import io.muster.codecs.StoreChatMarkDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
+import io.muster.codecs.UserRenamedDecoder;
 import io.muster.codecs.WatchChatsDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteGuildDocumentDecoder;
@@ -308,6 +311,8 @@ public final class WorldFeatures
                 mutes.on(new MutesAppliedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case GuildOverruledDecoder.TEMPLATE_ID ->
                 guildOperations.on(new GuildOverruledDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case UserRenamedDecoder.TEMPLATE_ID ->
+                accounts.on(new UserRenamedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountRevokedDecoder.TEMPLATE_ID ->
                 accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AssetDefinedDecoder.TEMPLATE_ID ->
@@ -416,6 +421,7 @@ public final class WorldFeatures
             case FindProfileDecoder.TEMPLATE_ID ->
                 profiles.on(caller, new FindProfileDecoder().wrapAndApplyHeader(call, 0, header));
             case DescribeAccountDecoder.TEMPLATE_ID, LinkCredentialDecoder.TEMPLATE_ID,
+                ConfirmCredentialDecoder.TEMPLATE_ID, RenameAccountDecoder.TEMPLATE_ID,
                 UnlinkCredentialDecoder.TEMPLATE_ID, ChangePasswordDecoder.TEMPLATE_ID,
                 LogOutEverywhereDecoder.TEMPLATE_ID, DeleteAccountDecoder.TEMPLATE_ID -> accounts.onCall(caller, call);
             default -> outbox.refuse(caller, RefusalCode.TEMPLATE_UNKNOWN);

@@ -32,6 +32,7 @@ import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.AssetPages;
 import io.muster.world.operator.ChatPages;
 import io.muster.world.operator.DebtPages;
+import io.muster.world.operator.ExportPage;
 import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
@@ -94,7 +95,7 @@ public final class WorldNode implements Node
         final Outbox outbox = new Outbox(threads::wake);
         final EventPublisher events = resources.add(stream).connect(store, threads::wake, WorldNode::warn);
         final Accounts accounts = resources.add(
-            new Accounts(accountSettings, store, outbox, counters, System::currentTimeMillis, WorldNode::warn))
+            new Accounts(accountSettings, store, outbox, events, counters, System::currentTimeMillis, WorldNode::warn))
             .start(onFailure);
         final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events, WorldNode::warn);
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
@@ -121,6 +122,8 @@ public final class WorldNode implements Node
         new AccountPages(accounts.operations(), new ReportingStore(store, outbox), events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
             () -> outbox.rules().hasFairPlay()).addTo(commands);
+        new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
+            features.leaderboards().reader(), features.reports(), store).addTo(commands);
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);

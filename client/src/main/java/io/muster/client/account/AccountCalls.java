@@ -4,16 +4,20 @@ import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.codecs.AccountDescribedDecoder;
 import io.muster.codecs.ChangePasswordEncoder;
+import io.muster.codecs.ConfirmCredentialEncoder;
+import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.DeleteAccountEncoder;
 import io.muster.codecs.DescribeAccountEncoder;
 import io.muster.codecs.LinkCredentialEncoder;
 import io.muster.codecs.LogOutEverywhereEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameAccountEncoder;
 import io.muster.codecs.UnlinkCredentialEncoder;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,10 +91,30 @@ public final class AccountCalls implements PlayerAccount
     }
 
     @Override
+    public CompletableFuture<Void> confirm(final Credential credential)
+    {
+        return calls.call(CredentialConfirmedDecoder.TEMPLATE_ID, (buffer, header) -> new ConfirmCredentialEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).kind(credential.kind)
+            .putSubject(credential.subject, 0, credential.subject.length)
+            .putSecret(credential.secret, 0, credential.secret.length).limit()).thenApply((reply) -> null);
+    }
+
+    @Override
+    public CompletableFuture<AccountDescription> rename(final String name)
+    {
+        final byte[] bytes = Credential.nameBytes(name);
+        return renamingCall((buffer, header) ->
+            new RenameAccountEncoder().wrapAndApplyHeader(buffer, 0, header).putName(bytes, 0, bytes.length).limit());
+    }
+
+    @Override
     public CompletableFuture<AccountDescription> link(final Credential credential)
     {
-        return call((buffer, header) -> new LinkCredentialEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .kind(credential.kind).putSubject(credential.subject, 0, credential.subject.length)
+        final boolean isRenaming =
+            credential.name.length > 0 && !Arrays.equals(credential.name, Credential.nameBytes(name()));
+        final byte[] subject = isRenaming ? credential.name : credential.subject;
+        return renamingCall((buffer, header) -> new LinkCredentialEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .kind(credential.kind).putSubject(subject, 0, subject.length)
             .putSecret(credential.secret, 0, credential.secret.length).limit());
     }
 
@@ -136,6 +160,16 @@ public final class AccountCalls implements PlayerAccount
                 throw refusal;
             }
             return null;
+        });
+    }
+
+    /** The notice of the master may arrive after the reply. */
+    private CompletableFuture<AccountDescription> renamingCall(final PendingCalls.Encoding message)
+    {
+        return call(message).thenApply((account) ->
+        {
+            channel.onRenamed(account.name());
+            return account;
         });
     }
 

@@ -8,4 +8,9 @@ public interface AccountChannel
 
     /** Starts a login with the key or the token of the last one. */
     void resume();
+
+    /** The account has another name. */
+    default void onRenamed(final String name)
+    {
+    }
 }

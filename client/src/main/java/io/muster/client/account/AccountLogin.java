@@ -78,6 +78,11 @@ public final class AccountLogin
         name = accountName;
     }
 
+    public void onRenamed(final String newName)
+    {
+        name = newName;
+    }
+
     /** Forgets the account and its proof. */
     public void forget()
     {
@@ -127,14 +132,15 @@ public final class AccountLogin
         return attempts != null && attempts.isExhausted();
     }
 
-    /** Returns the message of the next attempt, and counts the attempt. */
-    public DirectBuffer nextAttempt(final long nowNs)
+    /** Returns the message of the next attempt, and counts the attempt. @param loginId to continue, or 0. */
+    public DirectBuffer nextAttempt(final long nowNs, final long loginId)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = new LoginAccountEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .callId(callId)
             .attempt(attempts.next())
             .kind(credential.kind)
+            .loginId(loginId)
             .mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
             .putName(newName, 0, newName.length)
             .putSubject(credential.subject, 0, credential.subject.length)

@@ -48,7 +48,7 @@ public final class Credential
         return new Credential(CredentialKind.EMAIL, "", address, passwordBytes(password));
     }
 
-    /** Returns the account's name with a password. A link uses the name that the account has. */
+    /** Returns a name with a password. A link gives the account that name, or keeps its name for an empty one. */
     public static Credential name(final String name, final String password)
     {
         return new Credential(CredentialKind.NAME, name, "", passwordBytes(password));

@@ -51,6 +51,21 @@ public interface PlayerAccount
 
     CompletableFuture<AccountDescription> describe();
 
+    /**
+     * Shows a credential of the account again. A strict cluster refuses {@link #link}, {@link #unlink}, {@link #rename}
+     * and {@link #delete} with CREDENTIAL_REQUIRED, unless this connection has shown one in the last five minutes.
+     */
+    default CompletableFuture<Void> confirm(final Credential credential)
+    {
+        throw new UnsupportedOperationException("confirm");
+    }
+
+    /** Gives the account another name. The player stays logged in, and keeps its seat. */
+    default CompletableFuture<AccountDescription> rename(final String name)
+    {
+        throw new UnsupportedOperationException("rename");
+    }
+
     /** Adds a credential, for example an e-mail address to the account of a guest. */
     CompletableFuture<AccountDescription> link(Credential credential);
 

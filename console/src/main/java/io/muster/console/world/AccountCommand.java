@@ -9,14 +9,14 @@ import picocli.CommandLine.Spec;
 /** The commands that find, show and change accounts. */
 @Command(
     name = "account",
-    header = "Find accounts, see what they own, grant, ban, mute, export and delete.",
+    header = "Find accounts, see what they own, grant, ban, mute, rename, export and delete.",
     description = {
         "ACCOUNT is an id, a name, an e-mail address, or the subject of an issuer or of Steam. Each change and each" +
             " export is recorded; ./muster audit lists them. See docs/store-operations.md."
     },
     subcommands = {
         FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, FriendsCommand.class,
-        LedgerCommand.class,
+        LedgerCommand.class, RenameAccountCommand.class, UnlinkCommand.class,
         GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ResetPasswordCommand.class,
         ExportAccountCommand.class, DeleteAccountCommand.class, MuteCommand.class, UnmuteCommand.class
     },

@@ -43,7 +43,7 @@ final class AccountText
             out.println("Banned " + banEnd(account.path("banUntilMs").asLong()) + ": " +
                 printable(account.path("banReason").asText()));
         }
-        section(out, "Credentials", account.path("credentials"), "kind issuer subject linked=@createdMs");
+        section(out, "Credentials", account.path("credentials"), "kind issuer subject linked=@createdMs id");
         if (account.has("storeProblem"))
         {
             out.println();

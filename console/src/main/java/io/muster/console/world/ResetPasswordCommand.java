@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reset-password",
     header = "Give an account a new random password, and log it out everywhere.",
-    description = "The password is printed once. An account that had no password can then log in with its name.",
+    description = "The password is printed once. It logs in with the name or the address of the account. Devices," +
+        " Steam and issuers are unlinked, because they may be a thief's.",
     footer = "  ./muster account reset-password ada --reason \"ticket 815\"")
 final class ResetPasswordCommand implements MusterCommand
 {
@@ -25,6 +26,8 @@ final class ResetPasswordCommand implements MusterCommand
     @Mixin
     private AccountArgument account;
 
+    @Option(names = "--keep-credentials", description = "unlink nothing, as for a forgotten password")
+    private boolean keepsCredentials;
     @Option(names = {"-y", "--yes"}, description = "do not ask for a confirmation")
     private boolean isConfirmed;
 
@@ -32,7 +35,12 @@ final class ResetPasswordCommand implements MusterCommand
     public Integer call()
     {
         final ObjectNode arguments = reason.addTo(account.resolve(options));
-        if (options.confirm(isConfirmed, "Replace the password of " + account + "?"))
+        if (keepsCredentials)
+        {
+            arguments.put("keepCredentials", true);
+        }
+        if (options.confirm(isConfirmed, "Replace the password of " + account +
+            (keepsCredentials ? "?" : ", and unlink its devices and external logins?")))
         {
             final JsonNode result = options.call(WorldCall.PASSWORD, arguments);
             options.printChange(result, "The new password of " + account + " is " + result.path("password").asText());

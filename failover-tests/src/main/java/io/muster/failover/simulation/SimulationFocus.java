@@ -2,6 +2,7 @@ package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.area.AreaFeature;
 import io.muster.failover.simulation.chat.ChatFeature;
+import io.muster.failover.simulation.device.DeviceFeature;
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.friend.FriendFeature;
 import io.muster.failover.simulation.guild.GuildFeature;
@@ -99,7 +100,7 @@ public enum SimulationFocus
     private static Stream<SimulatedFeature> withSocial(final SimulatedFeature feature)
     {
         return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store),
-            new LeaderboardFeature(store), new GuildFeature(store),
+            new LeaderboardFeature(store), new GuildFeature(store), new DeviceFeature(),
             new ChatFeature(store, true)) : Stream.of(feature);
     }
 

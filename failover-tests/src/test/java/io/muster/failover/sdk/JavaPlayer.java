@@ -6,6 +6,7 @@ import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
+import io.muster.client.account.AccountDescription;
 import io.muster.client.account.Credential;
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.chat.ChatChannel;
@@ -19,6 +20,7 @@ import io.muster.client.leaderboard.LeaderboardEntry;
 import io.muster.client.party.Party;
 import io.muster.client.party.PartyInvitation;
 import io.muster.client.party.PartyListener;
+import io.muster.client.party.PartyMember;
 import io.muster.client.profile.PublicProfile;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.room.ListedRoom;
@@ -76,6 +78,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     private Object ticket;
     private long tickets;
     private boolean wasDisconnected;
+    private boolean isAsleep;
 
     JavaPlayer(final ClientSettings settings)
     {
@@ -86,7 +89,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     {
         return switch (verb)
         {
-            case "guest" -> logIn(null, () -> player.account().loginOrCreate(
+            case "guest", "device" -> logIn(null, () -> player.account().loginOrCreate(
                 Credential.device(Credential.newDeviceSecret()), a));
             case "visitor" -> logIn(null, () -> player.login(a));
             case "email" -> logIn(null, () -> player.account().login(Credential.email(a, b)));
@@ -112,6 +115,44 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "watch" -> done(() -> player.rooms().watch(RoomQuery.of(GAME), watched));
             case "watched" -> watched.seatsOf(a);
             case "find" -> player.rooms().find(RoomQuery.of(GAME), found) ? found.seatsOf(a) : "";
+            default -> manage(verb, a, b);
+        };
+    }
+
+    private Object manage(final String verb, final String a, final String b)
+    {
+        return switch (verb)
+        {
+            case "password" -> logIn(null, () -> player.account().login(Credential.name(a, b)));
+            case "stored" -> logIn(client.identity(player), () ->
+            {
+                if (!player.account().resume())
+                {
+                    onClosed(player, new Refusal(RefusalCode.TOKEN_EXPIRED, ""));
+                }
+            });
+            case "sleep" ->
+            {
+                isAsleep = true;
+                yield done(player::interrupt);
+            }
+            case "wake" -> done(() -> isAsleep = false);
+            case "ended" -> player.account().refusal().map(CallRefusedException::code);
+            case "linkName" -> player.account().link(Credential.name(a, b)).thenApply(AccountDescription::name);
+            case "confirm" -> player.account().confirm(Credential.email(a, b));
+            case "rename" -> player.account().rename(a).thenApply((it) -> player.account().name());
+            case "credentials" -> player.account().describe()
+                .thenApply((it) -> it.credentials().stream().map(AccountDescription.LinkedCredential::kind).toList());
+            case "unlinkFirst" -> player.account().describe()
+                .thenCompose((it) -> player.account().unlink(it.credentials().get(0).id()))
+                .thenApply((it) -> it.credentials().size());
+            case "changePassword" -> player.account().changePassword(a, b);
+            case "logOutEverywhere" -> player.account().logOutEverywhere();
+            case "profileName" -> player.profiles().byIds(List.of(Long.parseLong(a)))
+                .thenApply((it) -> it.get(Long.parseLong(a)).name());
+            case "inviter" -> player.party().invitations().stream().map(PartyInvitation::leaderName).toList();
+            case "partyNames" ->
+                player.party().current().map((it) -> it.members().stream().map(PartyMember::name).toList());
             default -> play(verb, a, b);
         };
     }
@@ -268,6 +309,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
 
     CompletableFuture<Object> logOut()
     {
+        isAsleep = false;
         if (player != null && !reply(-1).isDone())
         {
             player.logout();
@@ -287,7 +329,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
 
     void poll()
     {
-        if (player != null)
+        if (player != null && !isAsleep)
         {
             client.poll(System.nanoTime());
         }

@@ -1,8 +1,12 @@
 package io.muster.failover.shared;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.muster.client.Player;
 import io.muster.client.PlayerState;
 import io.muster.client.account.Credential;
+import io.muster.client.call.CallRefusedException;
+import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
@@ -11,10 +15,13 @@ import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The commands {@code account} and {@code store}, directly and through the admin API. */
@@ -66,6 +73,38 @@ class AccountCommandsTest
         final String audit = operator.run("audit --where target=" + id);
         assertMatches(".*delete via=api.*asked.*password via=cli.*unban via=api.*cheating.*grant coins=500.*", audit);
         assertFalse(audit.contains("example.com") || audit.contains(password), audit);
+    }
+
+    @Test
+    void shouldRenameUnlinkAndExportAMutedMemberOfAGuild()
+    {
+        final AdminClient api = operator.awaitApi();
+        final Player ivy = cluster.players.login("Ivy", Credential.device(Credential.newDeviceSecret())).player();
+        final String path = "/v1/accounts/" + ivy.account().id();
+        resultOf(ivy.guild().create("Climbers", GuildAdmission.BY_INVITATION));
+        List.of("leaderboard put walls", "leaderboard score walls Ivy 7", "leaderboard close walls --yes",
+            "leaderboard score walls Ivy 9", "account mute Ivy --channel lobby --reason spam").forEach(operator::run);
+        operator.runRemote("account rename Ivy Hedera");
+        cluster.players.await(() -> ivy.account().name().equals("Hedera"));
+
+        Stream.of(ivy.account().rename("buy gold"), ivy.account().link(Credential.name("buy gold", "a long password")))
+            .forEach((call) -> assertEquals(RefusalCode.MUTED, ((CallRefusedException)assertThrows(
+            CompletionException.class, () -> resultOf(call)).getCause()).code()));
+        resultOf(ivy.account().link(Credential.name("Hedera", "a long password")));
+        operator.runRemote("account unlink Hedera " + api.get(path).at("/credentials/0/id") + " --yes");
+
+        final JsonNode export = api.post(path + "/export", JsonNodeFactory.instance.objectNode(), "export-of-ivy");
+        assertEquals(List.of("NAME", "Climbers", "7", "9", "spam"), Stream.of("/account/credentials/0/kind",
+            "/guild/name", "/scores/0/value", "/scores/1/value", "/mutes/0/reason")
+            .map((it) -> export.at(it).asText()).toList());
+        operator.run("account delete Hedera --confirm " + export.at("/account/id"));
+        api.post("/v1/leaderboards/walls/delete", JsonNodeFactory.instance.objectNode(), "delete-walls");
+    }
+
+    private void resultOf(final CompletableFuture<?> call)
+    {
+        cluster.players.await(call::isDone);
+        call.join();
     }
 
     private void shouldGrantOnce(final long id)

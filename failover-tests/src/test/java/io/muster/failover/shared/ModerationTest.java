@@ -62,6 +62,8 @@ class ModerationTest
         final ChatPage page = resultOf(reporter.chat().history(ChatChannel.NOTIFICATIONS, PlayerChat.NEWEST, 5));
         assertEquals(List.of("thanks"), page.messages().stream().map(ChatMessage::text).toList());
 
+        final String export = operator.run("account export Odo");
+        assertTrue(export.contains("<b>rude</b>") && !export.contains("reporterId"), export);
         operator.run("account unmute Odo");
         resultOf(author.chat().send(SQUARE, "sorry"));
     }

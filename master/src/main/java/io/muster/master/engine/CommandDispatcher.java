@@ -35,6 +35,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReleaseSeasonDecoder;
 import io.muster.codecs.RenameGuildDecoder;
+import io.muster.codecs.RenameUserDecoder;
 import io.muster.codecs.ReportBalancesDecoder;
 import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
@@ -131,6 +132,7 @@ final class CommandDispatcher
     private final MuteAccountDecoder muteAccount = new MuteAccountDecoder();
     private final UnmuteAccountDecoder unmuteAccount = new UnmuteAccountDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
+    private final RenameUserDecoder renameUser = new RenameUserDecoder();
     private final AcknowledgeFeedDecoder acknowledgeFeed = new AcknowledgeFeedDecoder();
     private final AcknowledgeFeedEntryDecoder acknowledgeFeedEntry = new AcknowledgeFeedEntryDecoder();
     private final ReportCrashDecoder reportCrash = new ReportCrashDecoder();
@@ -292,6 +294,7 @@ final class CommandDispatcher
                 assets.on(from, defineAsset.wrapAndApplyHeader(buffer, offset, header));
             case ReportBalancesDecoder.TEMPLATE_ID ->
                 assets.on(reportBalances.wrapAndApplyHeader(buffer, offset, header));
+            case RenameUserDecoder.TEMPLATE_ID -> world.on(from, renameUser.wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
             case AcknowledgeFeedEntryDecoder.TEMPLATE_ID ->

@@ -1,5 +1,6 @@
 package io.muster.session.backend;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.UserAckEncoder;
@@ -118,6 +119,7 @@ public final class CommandPublisher
             .keyGeneration(player.keyGeneration)
             .accountId(player.authenticatedUserId == 0 ? player.accountId : 0)
             .keyEpoch(player.login.keyEpoch)
+            .isReturn(player.login.returnsTo == 0 ? BooleanType.FALSE : BooleanType.TRUE)
             .name(name.text());
         send(userEnter.encodedLength());
     }

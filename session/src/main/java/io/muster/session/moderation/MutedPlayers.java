@@ -79,6 +79,13 @@ public final class MutedPlayers implements Feature
         return longest;
     }
 
+    /** Does the same for a mute in any channel. */
+    public boolean refuseAny(final Player player, final long callId)
+    {
+        return bySlot.getOrDefault(player.slot(), List.of()).stream()
+            .anyMatch((mute) -> refuse(player, callId, mute.channelId));
+    }
+
     public void on(final UserMuteChangedDecoder event)
     {
         final Player player = players.byUser(event.userId());

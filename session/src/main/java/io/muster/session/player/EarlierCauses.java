@@ -33,13 +33,13 @@ final class EarlierCauses
     }
 
     /**
-     * True if a client before version 5 would disconnect because of a mailbox message of that version. Other players
+     * True if a client would disconnect because of a mailbox message of a later version, from 5 on. Other players
      * can cause such a message, such as an invitation to a party.
      */
     static boolean isUnknown(final Player player, final DirectBuffer buffer, final int offset)
     {
-        return player.schemaVersion < Causes.SINCE_VERSION &&
-            MusterFrames.FRAMES.sinceVersion(FrameSchema.templateId(buffer, offset)) >= Causes.SINCE_VERSION;
+        return MusterFrames.FRAMES.sinceVersion(FrameSchema.templateId(buffer, offset)) >
+            Math.max(player.schemaVersion, Causes.SINCE_VERSION - 1);
     }
 
     /** Replaces the cause in a mailbox message, if the player does not know it. */

@@ -9,6 +9,14 @@ public final class LoginProgress
     public boolean isExtended;
     /** The key epoch with which the account was authenticated; the master repeats it for a resume. */
     public int keyEpoch;
+    /** The login that the client continues by itself; 0 if the player has asked for a login. */
+    public long returnsTo;
+    /** True once the connection has sent a token. A reply does not name the kind of credential that it accepts. */
+    public boolean hasSentToken;
+    /** The account of which the connection has shown a credential, or 0. */
+    public long confirmedAccountId;
+    /** The time at which that credential was accepted. */
+    public long confirmedNs;
     /** True while UserEnter must wait for the check of a visitor's name. */
     public boolean isNameUnchecked;
     /** The number of CheckName packets that were sent for the name. */
@@ -18,11 +26,21 @@ public final class LoginProgress
     /** The epoch of the slot table at the last CheckName. */
     public long checkEpoch;
 
+    /** A world node has accepted a credential other than a token. */
+    public void onConfirmed(final long accountId, final long nowNs)
+    {
+        confirmedAccountId = accountId;
+        confirmedNs = nowNs;
+    }
+
     void clear()
     {
         callId = 0;
         isExtended = false;
         keyEpoch = 0;
+        returnsTo = 0;
+        hasSentToken = false;
+        confirmedAccountId = 0;
         isNameUnchecked = false;
         checks = 0;
     }

@@ -21,6 +21,7 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.world.LoginIds;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
@@ -96,6 +97,7 @@ public final class PlayerPublisher
             .heartbeatMs(heartbeatMs)
             .seat(event.seat())
             .seatsMax(event.seatsMax())
+            .loginId(player.accountId == 0 ? 0 : LoginIds.of(event.keyGeneration()))
             .resumed(event.resumed());
         GameTypes.put(
             outbound.buffer(),

@@ -1,9 +1,12 @@
 package io.muster.session.world;
 
+import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.session.CycleClock;
 import io.muster.session.asset.BalanceNotices;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -25,6 +28,7 @@ public final class CallForwarder
     private static final int ATTEMPT_OFFSET = CALL_ID_OFFSET + Long.BYTES;
 
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
+    private final CycleClock clock;
     private final WorldNodes world;
     private final PlayerPublisher publisher;
     private final BalanceNotices balances;
@@ -32,12 +36,14 @@ public final class CallForwarder
     private final AtomicCounter malformed;
 
     public CallForwarder(
+        final CycleClock clock,
         final WorldNodes world,
         final PlayerPublisher publisher,
         final BalanceNotices balances,
         final AtomicCounter forwarded,
         final AtomicCounter malformed)
     {
+        this.clock = clock;
         this.world = world;
         this.publisher = publisher;
         this.balances = balances;
@@ -79,6 +85,10 @@ public final class CallForwarder
         }
         else if (player != null)
         {
+            if (FrameSchema.templateId(reply, 0) == CredentialConfirmedDecoder.TEMPLATE_ID)
+            {
+                player.login.onConfirmed(player.accountId, clock.nanoTime());
+            }
             publisher.callReply(player, reply);
         }
     }

@@ -8,6 +8,8 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedEncoder;
 import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckNameDecoder;
+import io.muster.codecs.ConfirmCredentialDecoder;
+import io.muster.codecs.CredentialConfirmedEncoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
@@ -15,7 +17,9 @@ import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameCheckedEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameAccountDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
+import io.muster.codecs.UserRenamedDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.NameKey;
 import io.muster.world.link.Caller;
@@ -140,6 +144,12 @@ final class AccountAdapter implements AccountMessages
     }
 
     @Override
+    public void on(final UserRenamedDecoder event)
+    {
+        calls.onRenamed(event.commandId());
+    }
+
+    @Override
     public void onCall(final Caller caller, final DirectBuffer call)
     {
         if (caller.accountId() <= 0)
@@ -148,10 +158,16 @@ final class AccountAdapter implements AccountMessages
         }
         else if (running.add(caller))
         {
+            final boolean isConfirming = FrameSchema.templateId(call, 0) == ConfirmCredentialDecoder.TEMPLATE_ID;
             start(caller, call).whenComplete((account, error) ->
             {
                 running.remove(caller);
-                if (error == null)
+                if (error == null && isConfirming)
+                {
+                    outbox.reply(caller, (buffer, encoder) -> new CredentialConfirmedEncoder()
+                        .wrapAndApplyHeader(buffer, 0, encoder).callId(caller.callId()).limit());
+                }
+                else if (error == null)
                 {
                     onChanged(caller, account);
                 }
@@ -168,6 +184,10 @@ final class AccountAdapter implements AccountMessages
         return switch (FrameSchema.templateId(call, 0))
         {
             case DescribeAccountDecoder.TEMPLATE_ID -> calls.describe(caller);
+            case ConfirmCredentialDecoder.TEMPLATE_ID ->
+                on(caller, new ConfirmCredentialDecoder().wrapAndApplyHeader(call, 0, header));
+            case RenameAccountDecoder.TEMPLATE_ID ->
+                calls.rename(caller, new RenameAccountDecoder().wrapAndApplyHeader(call, 0, header).name());
             case LinkCredentialDecoder.TEMPLATE_ID ->
                 on(caller, new LinkCredentialDecoder().wrapAndApplyHeader(call, 0, header));
             case UnlinkCredentialDecoder.TEMPLATE_ID ->
@@ -178,6 +198,11 @@ final class AccountAdapter implements AccountMessages
             case DeleteAccountDecoder.TEMPLATE_ID -> calls.delete(caller);
             default -> CompletableFuture.failedFuture(new AccountRefusal(RefusalCode.TEMPLATE_UNKNOWN));
         };
+    }
+
+    private CompletableFuture<Account> on(final Caller caller, final ConfirmCredentialDecoder call)
+    {
+        return calls.confirm(caller, call.kind(), call.subject(), bytesOf(call::wrapSecret));
     }
 
     private CompletableFuture<Account> on(final Caller caller, final LinkCredentialDecoder call)

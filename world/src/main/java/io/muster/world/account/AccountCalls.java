@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
+import io.muster.world.account.AccountChanges.AccountChange;
 import io.muster.world.link.Caller;
 import io.muster.world.sql.Sql;
 import org.agrona.concurrent.EpochClock;
@@ -18,24 +19,20 @@ final class AccountCalls
     /** Credentials of one account. A further one is refused with CREDENTIALS_TOO_MANY. */
     static final int CREDENTIALS_MAX = 12;
 
+    private final AccountChanges changes;
     private final AccountDatabase database;
     private final Passwords passwords;
     private final IdentityProviders providers;
     private final EpochClock clock;
 
-    @FunctionalInterface
-    private interface AccountChange
-    {
-        void apply(Sql sql, AccountRow account) throws SQLException;
-    }
-
     AccountCalls(
-        final AccountDatabase database,
+        final AccountChanges changes,
         final Passwords passwords,
         final IdentityProviders providers,
         final EpochClock clock)
     {
-        this.database = database;
+        this.changes = changes;
+        database = changes.database();
         this.passwords = passwords;
         this.providers = providers;
         this.clock = clock;
@@ -47,13 +44,44 @@ final class AccountCalls
             AccountTables.describe(sql, authorize(call, AccountTables.get(sql, call.accountId())).id(), clock.time()));
     }
 
+    /** Checks that a credential is one of the account's. The future fails with CREDENTIAL_WRONG otherwise. */
+    CompletableFuture<Account> confirm(
+        final Caller call, final CredentialKind kind, final String subject, final byte[] secret)
+    {
+        return AccountRefusal.restartIfOvertaken(() -> read(call).thenCompose((account) -> switch (kind)
+        {
+            case EMAIL, NAME -> requireLinked(account,
+                kind == CredentialKind.EMAIL ? CredentialKey.ofEmail(subject) : CredentialKey.ofName(account.id()))
+                .thenCompose((linked) -> passwords.verify(call, linked, secret));
+            default -> providers.verify(call, kind, secret).thenCompose((key) -> requireLinked(account, key))
+                .thenApply((linked) -> (Void)null);
+        })).thenCompose((ignored) -> describe(call));
+    }
+
+    private CompletableFuture<AccountRow> requireLinked(final AccountRow account, final CredentialKey key)
+    {
+        return database.read((sql) ->
+        {
+            final AccountTables.LinkedAccount found = AccountTables.find(sql, key);
+            AccountRefusal.require(found != null && found.account().id() == account.id(), RefusalCode.CREDENTIAL_WRONG);
+            return found.account();
+        });
+    }
+
+    CompletableFuture<Account> rename(final Caller call, final String name)
+    {
+        return AccountRefusal.restartIfOvertaken(
+            () -> change(call, (sql, account) -> changes.renames().rename(sql, account, name)));
+    }
+
+    /** Adds a credential. @param subject for the kind NAME, a new name of the account, or empty. */
     CompletableFuture<Account> link(
         final Caller call, final CredentialKind kind, final String subject, final byte[] secret)
     {
         return AccountRefusal.restartIfOvertaken(() -> read(call).thenCompose((account) -> switch (kind)
         {
-            case EMAIL -> linkPassword(call, account, CredentialKey.ofEmail(subject), secret);
-            case NAME -> linkPassword(call, account, CredentialKey.ofName(account.id()), secret);
+            case EMAIL -> linkPassword(call, account, CredentialKey.ofEmail(subject), "", secret);
+            case NAME -> linkPassword(call, account, CredentialKey.ofName(account.id()), subject, secret);
             default -> providers.verify(call, kind, secret)
                 .thenCompose((key) -> change(call, (sql, locked) -> addCredential(sql, locked, key)));
         }));
@@ -61,7 +89,7 @@ final class AccountCalls
 
     /** An account has one password. The first link sets it, and a further link must prove it. */
     private CompletableFuture<Account> linkPassword(
-        final Caller call, final AccountRow account, final CredentialKey key, final byte[] password)
+        final Caller call, final AccountRow account, final CredentialKey key, final String name, final byte[] password)
     {
         final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(call, password) :
             passwords.verify(call, account, password).thenApply((ignored) -> account.password());
@@ -69,6 +97,10 @@ final class AccountCalls
         {
             addCredential(sql, locked.requirePasswordOf(account), key);
             AccountTables.setPassword(sql, locked.id(), hash);
+            if (!name.isEmpty())
+            {
+                changes.renames().rename(sql, locked, name);
+            }
         }));
     }
 
@@ -90,20 +122,7 @@ final class AccountCalls
     /** Removes a credential and the tokens of its logins. An unknown id changes nothing, since it may be a repeat. */
     CompletableFuture<Account> unlink(final Caller call, final long credentialId)
     {
-        return change(call, (sql, account) ->
-        {
-            final List<Credential> others =
-                AccountTables.credentials(sql, account.id()).stream().filter((it) -> it.id() != credentialId).toList();
-            AccountRefusal.require(!others.isEmpty(), RefusalCode.CREDENTIAL_LAST);
-            sql.update("DELETE FROM account_credentials WHERE account_id = ? AND id = ?", account.id(), credentialId);
-            sql.update(
-                "DELETE FROM account_tokens WHERE account_id = ? AND credential_id = ?", account.id(), credentialId);
-            if (others.stream().noneMatch(Credential::usesPassword))
-            {
-                AccountTables.setPassword(sql, account.id(), "");
-                Guesses.forget(sql, account.id());
-            }
-        });
+        return change(call, (sql, account) -> AccountTables.unlink(sql, account.id(), credentialId));
     }
 
     CompletableFuture<Account> changePassword(final Caller call, final byte[] oldPassword, final byte[] newPassword)
@@ -162,11 +181,8 @@ final class AccountCalls
 
     private CompletableFuture<Account> change(final Caller call, final AccountChange change)
     {
-        return database.write((sql) ->
-        {
-            change.apply(sql, authorize(call, AccountTables.lock(sql, call.accountId())));
-            return AccountTables.describe(sql, call.accountId(), clock.time());
-        });
+        return changes.apply(
+            call.accountId(), AccountChanges.BY_PLAYER, (sql, account) -> change.apply(sql, authorize(call, account)));
     }
 
     private CompletableFuture<AccountRow> read(final Caller call)
@@ -180,5 +196,11 @@ final class AccountCalls
         AccountRefusal.require(
             call.keyEpoch() >= account.requireActive(clock.time()).keyEpoch(), RefusalCode.ACCOUNT_LOGGED_OUT);
         return account;
+    }
+
+    /** The master has applied a new name. */
+    void onRenamed(final long commandId)
+    {
+        changes.renames().onRenamed(commandId);
     }
 }

@@ -12,20 +12,23 @@ import io.muster.world.chat.Chat;
 import io.muster.world.chat.StoredMessage;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
+import io.muster.world.sql.Sql;
 import io.muster.world.store.Document;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListRange;
 import io.muster.world.store.Store;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Writes everything that is stored about an account as JSON, without its secrets. */
-final class AccountExport
+/** Writes an account and all that it owns in the store as JSON, without its secrets. */
+public final class AccountExport
 {
     /** The newest entries of the ledger that an export contains. With more, {@code isLedgerComplete} is false. */
     private static final int ENTRIES_MAX = 50_000;
@@ -61,6 +64,18 @@ final class AccountExport
             .thenApply((ignored) -> json);
     }
 
+    /** Adds the logins whose tokens are stored, and the times of recent wrong passwords. */
+    static ObjectNode addLogins(final Sql sql, final long id, final ObjectNode json) throws SQLException
+    {
+        json.putArray("logins").addAll(sql.list("SELECT * FROM account_tokens WHERE account_id = ? ORDER BY number",
+            (row) -> json.objectNode().put("number", row.getLong("number"))
+            .put("credentialId", row.getLong("credential_id")).put("expiresMs", row.getLong("expires_ms")), id));
+        json.putArray("wrongPasswordsMs").addAll(sql.list(
+            "SELECT time_ms FROM account_guesses WHERE account_id = ? ORDER BY 1",
+            (row) -> json.numberNode(row.getLong(1)), id));
+        return json;
+    }
+
     private static void write(final Document document, final ObjectNode json)
     {
         json.put("collection", Keyword.text(document.collection())).put("name", document.name())
@@ -80,18 +95,19 @@ final class AccountExport
     {
         return CompletableFuture.allOf(Stream.of(ChatKind.values()).filter(ChatChannels::isPersonal)
             .map((kind) -> Chat.listOf(ChatChannels.of(kind, owner)))
-            .map((list) -> addMessages(store, list, 0, json.putArray(list.name())))
+            .map((list) -> addMessages(store, list, 0, json.putArray(list.name())::add))
             .toArray(CompletableFuture<?>[]::new));
     }
 
-    private static CompletableFuture<Void> addMessages(
-        final Store store, final ListKey list, final long after, final ArrayNode messages)
+    /** Passes on the messages of a channel above a number, in their order. */
+    public static CompletableFuture<Void> addMessages(
+        final Store store, final ListKey list, final long after, final Consumer<ObjectNode> messages)
     {
         return store.page(list, ListRange.after(after, ListRange.ENTRIES_MAX)).thenCompose((page) ->
         {
             AccountRefusal.require(page.code() == RefusalCode.NONE, page.code());
             page.entries().stream().map(StoredMessage::of).filter(StoredMessage::isMessage)
-                .forEach((message) -> messages.add(message.toJson()));
+                .forEach((message) -> messages.accept(message.toJson()));
             return page.entries().size() < ListRange.ENTRIES_MAX ? CompletableFuture.completedFuture(null) :
                 addMessages(store, list, page.entries().get(ListRange.ENTRIES_MAX - 1).number(), messages);
         });

@@ -3,6 +3,7 @@ package io.muster.world.account;
 import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.CheckNameDecoder;
+import io.muster.codecs.UserRenamedDecoder;
 import io.muster.world.link.Caller;
 import io.muster.world.profile.Profiles;
 import org.agrona.DirectBuffer;
@@ -29,6 +30,10 @@ public interface AccountMessages
 
     /** The master has accepted the databases of this incarnation. */
     default void onAccepted()
+    {
+    }
+
+    default void on(final UserRenamedDecoder event)
     {
     }
 

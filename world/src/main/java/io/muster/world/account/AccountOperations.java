@@ -26,6 +26,7 @@ public final class AccountOperations
 
     private static final int FOUND_MAX = 32;
 
+    private final AccountChanges changes;
     private final AccountDatabase database;
     private final Passwords passwords;
     private final Revocations revocations;
@@ -34,14 +35,15 @@ public final class AccountOperations
     private final EpochClock clock;
 
     AccountOperations(
-        final AccountDatabase database,
+        final AccountChanges changes,
         final Passwords passwords,
         final Revocations revocations,
         final Deletions deletions,
         final Store store,
         final EpochClock clock)
     {
-        this.database = database;
+        this.changes = changes;
+        database = changes.database();
         this.passwords = passwords;
         this.revocations = revocations;
         this.deletions = deletions;
@@ -130,19 +132,56 @@ public final class AccountOperations
         return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) -> null);
     }
 
+    /** Gives an account another name. The future may also fail with NAME_TAKEN, or another code about names. */
+    public CompletableFuture<Account> rename(final long id, final String name)
+    {
+        return AccountRefusal.restartIfOvertaken(() -> changes.apply(
+            id, AccountChanges.BY_OPERATOR, (sql, account) -> changes.renames().rename(sql, account, name)));
+    }
+
     /**
-     * Replaces the password and logs the account out. An account without a password gets the credential NAME, so a
-     * guest that has lost its device can log in again. The future may also fail with PASSWORD_WEAK.
+     * Removes a credential and logs the account out, since its connection may be that of a thief. The future may also
+     * fail with CREDENTIAL_UNKNOWN or CREDENTIAL_LAST.
      */
+    public CompletableFuture<Account> unlink(final long id, final long credentialId)
+    {
+        return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) ->
+        {
+            AccountRefusal.require(AccountTables.unlink(sql, id, credentialId), RefusalCode.CREDENTIAL_UNKNOWN);
+            return null;
+        });
+    }
+
+    /** Recovers an account: afterwards only the new password logs in. */
     public CompletableFuture<Account> setPassword(final long id, final String password)
+    {
+        return setPassword(id, password, false);
+    }
+
+    /**
+     * Replaces the password and logs the account out. The account gets the credential NAME, because a guest has no
+     * address, and a thief may have replaced the address. The future may also fail with PASSWORD_WEAK.
+     *
+     * @param keepsCredentials false to remove the credentials that need no password. True adds NAME only to an account
+     *                         without a password.
+     */
+    public CompletableFuture<Account> setPassword(final long id, final String password, final boolean keepsCredentials)
     {
         return CompletableFuture.completedFuture(password.getBytes(StandardCharsets.UTF_8))
             .thenCompose(passwords::hashNew)
             .thenCompose((hash) -> revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) ->
             {
-                if (!AccountTables.get(sql, id).hasPassword())
+                if (keepsCredentials ? !AccountTables.get(sql, id).hasPassword() :
+                    AccountTables.find(sql, CredentialKey.ofName(id)) == null)
                 {
                     AccountTables.link(sql, id, CredentialKey.ofName(id), clock.time());
+                }
+                for (final Credential credential : AccountTables.credentials(sql, id))
+                {
+                    if (!keepsCredentials && !credential.usesPassword())
+                    {
+                        AccountTables.unlink(sql, id, credential.id());
+                    }
                 }
                 AccountTables.setPassword(sql, id, hash);
                 Guesses.forget(sql, id);
@@ -152,18 +191,18 @@ public final class AccountOperations
 
     private CompletableFuture<Account> revoke(final long id, final RefusalCode code, final SqlDatabase.Work<?> change)
     {
-        return database.write((sql) ->
+        return changes.apply(id, AccountChanges.BY_OPERATOR, (sql, account) ->
         {
-            Revocations.record(sql, AccountTables.lock(sql, id).requirePresent(), code);
+            Revocations.record(sql, account, code);
             change.run(sql);
-            return AccountTables.describe(sql, id, clock.time());
         }).whenComplete((account, error) -> revocations.send(id));
     }
 
     /** Returns the account with its balances, documents and ledger. The future may also fail with STORE_AWAY. */
     public CompletableFuture<ObjectNode> export(final long id)
     {
-        return describe(id).thenCompose((account) -> AccountExport.of(account, store, clock.time()));
+        return describe(id).thenCompose((account) -> AccountExport.of(account, store, clock.time()))
+            .thenCompose((json) -> database.read((sql) -> AccountExport.addLogins(sql, id, json)));
     }
 
     /** Deletes an account. Its state is DELETING if the store is away; the world nodes then finish by themselves. */

@@ -3,6 +3,7 @@ package io.muster.world.account;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
+import io.muster.node.link.ClusterRules;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 
@@ -16,6 +17,8 @@ import java.util.List;
  */
 final class AccountTables
 {
+    static final Schema.Step RENAMES = Schema.Step.from(ClusterRules.FAIR_PLAY,
+        Schema.Step.of("CREATE TABLE account_renames (account_id bigint PRIMARY KEY, renamed_ms bigint NOT NULL)"));
     static final Schema SCHEMA = new Schema("accounts", List.of(Schema.Step.of(
         """
         CREATE TABLE accounts (id bigint PRIMARY KEY, name text NOT NULL, name_high bigint, name_low bigint,
@@ -37,7 +40,7 @@ final class AccountTables
         """
         CREATE TABLE account_revocations (account_id bigint PRIMARY KEY, key_epoch integer NOT NULL,
         code text NOT NULL)""",
-        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)")));
+        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), RENAMES));
 
     private static final SecureRandom RANDOM = new SecureRandom();
     /** JavaScript holds an id below this bound exactly. */
@@ -116,6 +119,22 @@ final class AccountTables
         sql.update("INSERT INTO account_credentials VALUES (?, ?, ?, ?, ?, ?)",
             accountId, id, key.kind().name(), key.issuer(), key.subject(), nowMs);
         return id;
+    }
+
+    /** Removes a credential other than the last one, with the tokens of its logins. @return false if it is unknown. */
+    static boolean unlink(final Sql sql, final long accountId, final long credentialId) throws SQLException
+    {
+        final List<Credential> others =
+            credentials(sql, accountId).stream().filter((it) -> it.id() != credentialId).toList();
+        AccountRefusal.require(!others.isEmpty(), RefusalCode.CREDENTIAL_LAST);
+        sql.update("DELETE FROM account_tokens WHERE account_id = ? AND credential_id = ?", accountId, credentialId);
+        if (others.stream().noneMatch(Credential::usesPassword))
+        {
+            setPassword(sql, accountId, "");
+            Guesses.forget(sql, accountId);
+        }
+        return sql.update(
+            "DELETE FROM account_credentials WHERE account_id = ? AND id = ?", accountId, credentialId) > 0;
     }
 
     static List<Credential> credentials(final Sql sql, final long accountId) throws SQLException

@@ -6,6 +6,7 @@ import io.muster.world.friend.FriendChanges;
 import io.muster.world.link.Outbox;
 import io.muster.world.sql.DatabasePassword;
 import io.muster.world.store.Store;
+import io.muster.world.stream.EventPublisher;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.EpochClock;
@@ -29,6 +30,7 @@ public final class Accounts implements AutoCloseable
     private final Passwords passwords;
     private final Revocations revocations;
     private final Deletions deletions;
+    private final Renames renames;
     private final AccountMessages messages;
     private final AccountOperations operations;
 
@@ -44,6 +46,7 @@ public final class Accounts implements AutoCloseable
         final AccountSettings settings,
         final Store store,
         final Outbox outbox,
+        final EventPublisher events,
         final Counters counters,
         final EpochClock clock,
         final Consumer<String> warnings)
@@ -55,11 +58,13 @@ public final class Accounts implements AutoCloseable
             settings.url(), DatabasePassword.read("accounts.passwordFile", settings.passwordFile), counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
         revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));
-        deletions = new Deletions(database, store, new FriendChanges(store, outbox), counters);
-        messages = new AccountAdapter(new Logins(settings, database, passwords, providers, clock),
-            new AccountCalls(database, passwords, providers, clock), revocations, deletions, outbox,
+        deletions = new Deletions(database, store, new FriendChanges(store, outbox), events, counters);
+        renames = new Renames(database, outbox, clock);
+        final AccountChanges changes = new AccountChanges(database, renames, events, clock);
+        messages = new AccountAdapter(new Logins(settings, changes, passwords, providers, clock),
+            new AccountCalls(changes, passwords, providers, clock), revocations, deletions, outbox,
             new AccountCounters(counters, warnings), new StoredProfiles(database, clock));
-        operations = new AccountOperations(database, passwords, revocations, deletions, store, clock);
+        operations = new AccountOperations(changes, passwords, revocations, deletions, store, clock);
     }
 
     /**
@@ -99,7 +104,7 @@ public final class Accounts implements AutoCloseable
         {
             database.reconnect();
         }
-        return CompletableFuture.allOf(revocations.sendAll(), deletions.finishAll());
+        return CompletableFuture.allOf(revocations.sendAll(), renames.sendAll(), deletions.finishAll());
     }
 
     /** Returns the id of the database, or 0 until it has been reached. Any thread may call this method. */

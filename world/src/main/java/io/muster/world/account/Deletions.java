@@ -5,6 +5,7 @@ import io.muster.node.status.Counters;
 import io.muster.world.friend.FriendChanges;
 import io.muster.world.sql.Sql;
 import io.muster.world.store.Store;
+import io.muster.world.stream.EventPublisher;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.sql.SQLException;
@@ -27,13 +28,20 @@ final class Deletions
     private final AccountDatabase database;
     private final Store store;
     private final FriendChanges friends;
+    private final EventPublisher events;
     private final AtomicCounter pending;
 
-    Deletions(final AccountDatabase database, final Store store, final FriendChanges friends, final Counters counters)
+    Deletions(
+        final AccountDatabase database,
+        final Store store,
+        final FriendChanges friends,
+        final EventPublisher events,
+        final Counters counters)
     {
         this.database = database;
         this.store = store;
         this.friends = friends;
+        this.events = events;
         pending = counters.counter("account_deletions_pending", "deleted accounts that the store has not erased yet");
     }
 
@@ -66,6 +74,9 @@ final class Deletions
         }
         friends.removeAll(accountId)
             .thenCompose((ignored) -> store.erase(accountId))
+            .thenCompose((ignored) -> database.read((sql) ->
+                sql.first("SELECT deleted_ms FROM accounts WHERE id = ?", (row) -> row.getLong(1), accountId)))
+            .thenCompose((deletedMs) -> events.emitDeletion(accountId, deletedMs))
             .thenCompose((ignored) ->
                 database.write((sql) -> sql.update("DELETE FROM account_deletions WHERE account_id = ?", accountId)))
             .whenComplete((ignored, error) ->

@@ -19,6 +19,7 @@ final class Logins
     private static final int NAME_SUFFIX_LENGTH = 8;
 
     private final SecureRandom random = new SecureRandom();
+    private final AccountChanges changes;
     private final AccountDatabase database;
     private final Passwords passwords;
     private final IdentityProviders providers;
@@ -28,12 +29,13 @@ final class Logins
 
     Logins(
         final AccountSettings settings,
-        final AccountDatabase database,
+        final AccountChanges changes,
         final Passwords passwords,
         final IdentityProviders providers,
         final EpochClock clock)
     {
-        this.database = database;
+        this.changes = changes;
+        database = changes.database();
         this.passwords = passwords;
         this.providers = providers;
         this.clock = clock;
@@ -53,6 +55,13 @@ final class Logins
                 default -> providers.verify(request.call(), request.kind(), request.secret())
                     .thenCompose((key) -> logInByKey(request, key));
             };
+        }).thenApply((login) ->
+        {
+            if (login.account().logins() == 0)
+            {
+                changes.onCreated(login.account().id(), request.kind());
+            }
+            return login;
         });
     }
 

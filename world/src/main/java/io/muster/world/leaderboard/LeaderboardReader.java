@@ -15,6 +15,7 @@ import io.muster.world.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -81,6 +82,15 @@ public final class LeaderboardReader
         final String name, final int season, final String cursor, final long accountId, final int max)
     {
         return read(name, season, cursor, LeaderboardView.AROUND, accountId, max);
+    }
+
+    /** Returns the entry of an account in a season, which may be closed. */
+    public CompletableFuture<Optional<ScoreEntry>> entryOf(final String name, final int season, final long accountId)
+    {
+        return read(name, season, "", LeaderboardView.AROUND, accountId, 1)
+            .thenApply((page) -> page.entries().stream().filter((it) -> it.accountId() == accountId).findFirst())
+            .exceptionallyCompose((error) -> ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.SEASON_UNKNOWN ?
+                CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(error));
     }
 
     /** Reads a view for an account. */

@@ -50,7 +50,10 @@ public final class AccountPages
         pages.add("/accounts/logout", (arguments) -> changed(accounts.logOut(idOf(arguments)), "logged out"));
         pages.add("/accounts/password", this::resetPassword);
         pages.add("/accounts/delete", this::delete);
-        pages.add("/accounts/export", (arguments) -> await(accounts.export(idOf(arguments))));
+        pages.add("/accounts/rename", (arguments) ->
+            changed(accounts.rename(idOf(arguments), arguments.path("name").asText()), "renamed"));
+        pages.add("/accounts/unlink", (arguments) ->
+            changed(accounts.unlink(idOf(arguments), arguments.path("credentialId").asLong()), "unlinked"));
     }
 
     private ObjectNode find(final JsonNode arguments)
@@ -111,7 +114,8 @@ public final class AccountPages
         final byte[] random = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(random);
         final String password = HexFormat.of().formatHex(random);
-        return changed(accounts.setPassword(idOf(arguments), password), "password reset").put("password", password);
+        return changed(accounts.setPassword(idOf(arguments), password, arguments.path("keepCredentials").asBoolean()),
+            "password reset").put("password", password);
     }
 
     private ObjectNode delete(final JsonNode arguments)
@@ -161,7 +165,7 @@ public final class AccountPages
             json.put("banReason", account.banReason()).put("banUntilMs", account.banUntilMs());
         }
         final ArrayNode credentials = json.putArray("credentials");
-        account.credentials().forEach((credential) -> credentials.addObject()
+        account.credentials().forEach((credential) -> credentials.addObject().put("id", credential.id())
             .put("kind", credential.kind().name().toLowerCase(Locale.ROOT)).put("issuer", credential.issuer())
             .put("subject", masked(credential.subject())).put("createdMs", credential.createdMs()));
         return json;

@@ -105,6 +105,18 @@ public final class EventPublisher
         return DONE;
     }
 
+    /**
+     * Emits the deletion of an account. The event has a source of its own, so that every node emits the same event.
+     *
+     * @return a future that completes when the store has the event.
+     */
+    public synchronized CompletableFuture<Void> emitDeletion(final long accountId, final long deletedMs)
+    {
+        add(new CloudEvent("/muster/deletion/" + accountId, 1, deletedMs, EventType.ACCOUNT_DELETED,
+            "account/" + accountId, EventType.ACCOUNT_DELETED.data(accountId)));
+        return stored();
+    }
+
     private synchronized void addOwn(final EventType type, final String key, final Map<String, Object> data)
     {
         sequence++;

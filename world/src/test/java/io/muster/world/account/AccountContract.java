@@ -477,6 +477,111 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldLeaveAThiefNothingAfterARecovery()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, DEVICE, "", secretOf("thief")));
+        expect(NONE, world.link(ada, EMAIL, "thief@example.org", PASSWORD));
+        assertEquals(3, operator.setPassword(ada.accountId(), PASSWORD, true).join().credentials().size());
+
+        operator.setPassword(ada.accountId(), NEW_PASSWORD).join();
+
+        expect(ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("thief")));
+        expect(CREDENTIAL_WRONG, world.login(EMAIL, false, "", "thief@example.org", PASSWORD));
+        assertEquals(ada.accountId(), expect(NONE, world.password("Ada", NEW_PASSWORD)).accountId());
+    }
+
+    @Test
+    void shouldLetAnOperatorUnlinkAllButTheLastCredential()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        final long phone = expect(NONE, world.describe(ada)).credentials().get(0).id();
+        assertRefused(CREDENTIAL_LAST, operator.unlink(ada.accountId(), phone));
+        expect(NONE, world.link(ada, NAME, "", PASSWORD));
+
+        operator.unlink(ada.accountId(), phone).join();
+
+        assertEquals(ACCOUNT_LOGGED_OUT, node.revocation().code());
+        expect(ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("phone")));
+        assertRefused(RefusalCode.CREDENTIAL_UNKNOWN, operator.unlink(ada.accountId(), phone));
+    }
+
+    @Test
+    void shouldConfirmOnlyACredentialOfTheSameAccount()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        final Answer eve = expect(NONE, world.device("thief", "Eve"));
+        expect(NONE, world.link(eve, EMAIL, "eve@example.org", PASSWORD));
+
+        expect(NONE, world.confirm(ada, DEVICE, "", secretOf("phone")));
+        expect(NONE, world.confirm(eve, EMAIL, "eve@example.org", PASSWORD));
+        expect(CREDENTIAL_WRONG, world.confirm(eve, EMAIL, "eve@example.org", NEW_PASSWORD));
+        expect(CREDENTIAL_WRONG, world.confirm(ada, DEVICE, "", secretOf("thief")));
+        expect(CREDENTIAL_WRONG, world.confirm(ada, EMAIL, "eve@example.org", PASSWORD));
+        expect(CREDENTIAL_WRONG, world.confirm(ada, NAME, "", ""));
+        expect(CREDENTIAL_MALFORMED, world.confirm(ada, TOKEN, "", ada.token()));
+    }
+
+    @Test
+    void shouldLinkAChosenNameOrNothing()
+    {
+        final Answer guest = expect(NONE, world.device("phone", ""));
+        expect(NONE, world.signUp("Bob"));
+        expect(RefusalCode.RENAME_UNAVAILABLE, world.link(guest, NAME, "Ada", PASSWORD));
+        node.finalizeUpgrade();
+        expect(NAME_TAKEN, world.link(guest, NAME, "BOB", PASSWORD));
+        assertEquals(1, expect(NONE, world.describe(guest)).credentials().size());
+
+        assertEquals("Ada", expect(NONE, world.link(guest, NAME, " Ada ", PASSWORD)).name());
+
+        assertEquals(guest.accountId(), expect(NONE, world.password("ada", PASSWORD)).accountId());
+        expect(NONE, AccountNode.checkName(guest.name()));
+        assertRefused(RefusalCode.NAME_SYMBOL, operator.rename(guest.accountId(), "<b>"));
+    }
+
+    @Test
+    void shouldSendANewNameAtOnceAndFinallyFromAnyNode()
+    {
+        node.finalizeUpgrade();
+        expect(NONE, world.rename(expect(NONE, world.signUp("Ada")), "ADA"));
+        assertEquals("ADA FALSE", node.confirmRename());
+        assertEquals(0, node.sweep().renames.size());
+
+        node.close();
+        world.nowMs.addAndGet(Renames.SETTLE_MS);
+        node = world.start().finalizeUpgrade();
+
+        assertEquals("ADA TRUE", node.confirmRename());
+        while (world.count("account_renames") > 0)
+        {
+            node.sweep();
+        }
+    }
+
+    @Test
+    void shouldEmitEachStepOfALifeOnceAndTheDeletionAfterTheErasure()
+    {
+        node.finalizeUpgrade();
+        expect(NONE, world.device("phone", "Ada"));
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        Stream.of(1, 2).forEach((attempt) -> expect(NONE, world.rename(ada, "Byron")));
+        operator.setPassword(ada.accountId(), PASSWORD).join();
+        world.store.setAway(true);
+        operator.delete(ada.accountId()).join();
+        world.store.setAway(false);
+
+        assertEquals(List.of("created", "renamed", "unlinked", "linked", "password-changed", "logged-out"),
+            stepsOf(node));
+        assertEquals(List.of("deleted"), stepsOf(world.start()));
+        assertFalse(node.events.toString().contains("Byron"));
+    }
+
+    private static List<String> stepsOf(final AccountNode emitter)
+    {
+        return emitter.events.stream().map((it) -> it.replaceAll(".*muster.account.(.*?).v1.*", "$1")).toList();
+    }
+
+    @Test
     void shouldRefuseInvalidOperations()
     {
         final long id = expect(NONE, world.device("phone", "Ada")).accountId();
@@ -546,7 +651,7 @@ abstract class AccountContract
     @Test
     void shouldRefuseANewerSchema()
     {
-        world.sql((sql) -> sql.update("UPDATE muster_schema SET version = version + 1"));
+        world.sql((sql) -> sql.update("UPDATE muster_schema SET version = 99"));
         assertEquals(ErrorCode.DATABASE_TOO_NEW, assertThrows(CodedException.class, world::start).error());
     }
 

@@ -1,11 +1,13 @@
 package io.muster.world.account;
 
 import io.muster.codecs.ChangePasswordEncoder;
+import io.muster.codecs.ConfirmCredentialEncoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DeleteAccountEncoder;
 import io.muster.codecs.DescribeAccountEncoder;
 import io.muster.codecs.LinkCredentialEncoder;
 import io.muster.codecs.LogOutEverywhereEncoder;
+import io.muster.codecs.RenameAccountEncoder;
 import io.muster.codecs.UnlinkCredentialEncoder;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.link.Outbox;
@@ -144,6 +146,20 @@ final class AccountFixture implements AutoCloseable
         return AccountNode.call(login, network, (buffer, header) -> new LinkCredentialEncoder()
             .wrapAndApplyHeader(buffer, 0, header).callId(++lastId).kind(kind).subject(subject)
             .putSecret(bytes, 0, bytes.length).limit());
+    }
+
+    Outbox.Encoding confirm(final Answer login, final CredentialKind kind, final String subject, final String secret)
+    {
+        final byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
+        return AccountNode.call(login, network, (buffer, header) -> new ConfirmCredentialEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).callId(++lastId).kind(kind).subject(subject)
+            .putSecret(bytes, 0, bytes.length).limit());
+    }
+
+    Outbox.Encoding rename(final Answer login, final String name)
+    {
+        return AccountNode.call(login, network, (buffer, header) ->
+            new RenameAccountEncoder().wrapAndApplyHeader(buffer, 0, header).callId(++lastId).name(name).limit());
     }
 
     Outbox.Encoding unlink(final Answer login, final Credential credential)

@@ -8,6 +8,7 @@ import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.CheckNameEncoder;
+import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -15,11 +16,14 @@ import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameUserDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SlotsChangedEncoder;
+import io.muster.codecs.UserRenamedEncoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.NameKey;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.world.DatabaseIds;
@@ -28,6 +32,8 @@ import io.muster.world.WorldFeatures;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
 import io.muster.world.store.Store;
+import io.muster.world.stream.EventIntake;
+import io.muster.world.stream.EventPublisher;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -41,6 +47,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +58,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** A world node with accounts, whose session node and master are the test. It sweeps only when the test says so. */
-final class AccountNode implements WorldBackend
+final class AccountNode implements WorldBackend, EventIntake
 {
     private static final int SESSION_NODE = 11;
     private static final long HANG_S = 60;
@@ -59,6 +66,8 @@ final class AccountNode implements WorldBackend
     final Counters counters = new Counters();
     final List<String> warnings = new CopyOnWriteArrayList<>();
     final Queue<Revoked> revocations = new ArrayDeque<>();
+    final Queue<RenameUserDecoder> renames = new ArrayDeque<>();
+    final List<String> events = new CopyOnWriteArrayList<>();
     final Accounts accounts;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -66,6 +75,7 @@ final class AccountNode implements WorldBackend
     private final Queue<Answer> answers = new ArrayDeque<>();
     private final Semaphore wakes = new Semaphore(0);
     private final WorldAgent agent;
+    private final EventPublisher publisher;
 
     boolean isLinked = true;
 
@@ -100,7 +110,8 @@ final class AccountNode implements WorldBackend
         final AccountSettings accountSettings = new AccountSettings(settings);
         settings.validate();
         final Outbox outbox = new Outbox(wakes::release);
-        accounts = new Accounts(accountSettings, store, outbox, counters, clock, warnings::add);
+        publisher = new EventPublisher(this, "/test", clock, this::storeEvents);
+        accounts = new Accounts(accountSettings, store, outbox, publisher, counters, clock, warnings::add);
         agent = new WorldAgent(41, () -> 0, (listener) -> this, () -> new DatabaseIds(0, 0, 0, 0), outbox,
             new WorldFeatures(outbox, store, accounts.messages()), counters);
         event((buffer, encoder) ->
@@ -117,6 +128,40 @@ final class AccountNode implements WorldBackend
         accounts.sweep().exceptionally((away) -> null).orTimeout(HANG_S, TimeUnit.SECONDS).join();
         agent.doWork();
         return this;
+    }
+
+    AccountNode finalizeUpgrade()
+    {
+        accounts.followLevel(() -> ClusterRules.FAIR_PLAY);
+        agent.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, false));
+        return sweep();
+    }
+
+    /** Confirms the next RenameUser, and returns its name and whether it is final. */
+    String confirmRename()
+    {
+        final RenameUserDecoder command = await(renames);
+        event((buffer, encoder) ->
+            new UserRenamedEncoder().wrapAndApplyHeader(buffer, 0, encoder).commandId(command.commandId()).limit());
+        return command.name() + " " + command.isFinal();
+    }
+
+    private void storeEvents()
+    {
+        publisher.poll(0);
+    }
+
+    @Override
+    public CompletableFuture<Void> append(final List<String> lines)
+    {
+        events.addAll(lines);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public boolean isFull()
+    {
+        return false;
     }
 
     Answer ask(final Outbox.Encoding packet)
@@ -218,6 +263,12 @@ final class AccountNode implements WorldBackend
     @Override
     public boolean sendCommand(final DirectBuffer buffer, final int offset, final int length)
     {
+        if (FrameSchema.templateId(buffer, offset) == RenameUserDecoder.TEMPLATE_ID)
+        {
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+            copy.putBytes(0, buffer, offset, length);
+            return renames.add(new RenameUserDecoder().wrapAndApplyHeader(copy, 0, header));
+        }
         final RevokeAccountDecoder command = new RevokeAccountDecoder().wrapAndApplyHeader(buffer, offset, header);
         return isLinked &&
             revocations.add(new Revoked(command.commandId(), command.accountId(), command.keyEpoch(), command.code()));
@@ -246,6 +297,8 @@ final class AccountNode implements WorldBackend
                     login.untilMs(), login.detail(), List.of());
             case NameCheckedDecoder.TEMPLATE_ID:
                 return Answer.of(new NameCheckedDecoder().wrapAndApplyHeader(buffer, 0, header).code(), 0, "");
+            case CredentialConfirmedDecoder.TEMPLATE_ID:
+                return Answer.of(RefusalCode.NONE, 0, "");
             case PlayerReplyDecoder.TEMPLATE_ID:
                 new PlayerReplyDecoder().wrapAndApplyHeader(buffer, 0, header).wrapMessage(view);
                 return decode(view);

@@ -138,6 +138,32 @@ const logOut = asking(id => ({
     path: `/v1/accounts/${id}/logout`
 }));
 
+const rename = asking((id, { newName = '' }) => ({
+    title: 'Rename ' + nameOf(id),
+    notice: 'Mute the account if it must not choose a name again.',
+    fields: field('newName', 'Name', html`maxlength="64"`),
+    checks: [[Boolean(newName.trim()), 'The account gets a name']],
+    steps: ['Other players see the new name.', 'The earlier name is free.'],
+    keeps: ['Its connection and its seat.'],
+    command: `./muster account rename ${id} ${quoted(newName)}`,
+    path: `/v1/accounts/${id}/rename`,
+    body: { name: newName }
+}));
+
+const unlink = asking(ids =>
+{
+    const [id, credentialId] = ids.split('/');
+    return {
+        title: 'Unlink a credential of ' + nameOf(id),
+        notice: 'Only the player can link the credential again.',
+        steps: ['The credential is removed.', 'The account is logged out everywhere, and loses its seat.'],
+        keeps: ['Its other credentials, and all that it owns.'],
+        command: `./muster account unlink ${id} ${credentialId}`,
+        path: `/v1/accounts/${id}/unlink`,
+        body: { credentialId: Number(credentialId) }
+    };
+});
+
 function download(name, value)
 {
     const href = URL.createObjectURL(new Blob([JSON.stringify(value, null, 2)], { type: 'application/json' }));
@@ -186,5 +212,6 @@ const skipWrite = asking(id => ({
 
 export const muteChanges = { mute, unmute };
 export const changes = {
-    grant, ban, unban, mute, notify, logOut, export: exportAccount, delete: deleteAccount, retry, skipWrite
+    grant, ban, unban, mute, notify, logOut, rename, unlink,
+    export: exportAccount, delete: deleteAccount, retry, skipWrite
 };

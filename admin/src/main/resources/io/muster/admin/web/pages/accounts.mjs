@@ -71,7 +71,7 @@ function describe(account)
     const isBanned = account.state === 'banned';
     return html`${account.state !== 'deleted' && html`<p class="row-actions left">${button('Grant…', 'grant', id)}
         ${isBanned ? button('Unban…', 'unban', id) : button('Ban…', 'ban', id)}
-        ${button('Mute…', 'mute', id)}${button('Notify…', 'notify', id)}
+        ${button('Mute…', 'mute', id)}${button('Notify…', 'notify', id)}${button('Rename…', 'rename', id)}
         ${button('Log out…', 'logOut', id)}${button('Export…', 'export', id, 'small', 'admin')}
         ${button('Delete…', 'delete', id, 'small danger', 'admin')}</p>`}
         ${facts([['Name', account.name], ['State', stateOf(account)],
@@ -79,8 +79,9 @@ function describe(account)
             isBanned && ['Ban ends', account.banUntilMs ? when(account.banUntilMs, false) : 'never'],
             ['Online', user ? link(href('users/' + user.id), 'as user ' + user.id) : isOnline === null ? '–' : 'no'],
             ['Created', timeOf(account.createdMs)], ['Last login', timeOf(account.lastLoginMs)]])}
-        ${part('Credentials', credentials.map(({ kind, issuer, subject }) =>
-            [kind, [issuer, subject].filter(Boolean).join(' ') || quiet('secret')]))}
+        ${part('Credentials', credentials.map(({ id: credentialId, kind, issuer, subject }) =>
+            [kind, html`${[issuer, subject].filter(Boolean).join(' ') || quiet('secret')}
+            ${credentials.length > 1 && button('Unlink…', 'unlink', `${id}/${credentialId}`, 'small', 'admin')}`]))}
         ${account.storeProblem ? errorState({ code: 'M0591', detail: account.storeProblem }) : holdings(account)}`;
 }
 

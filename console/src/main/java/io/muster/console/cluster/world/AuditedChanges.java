@@ -113,6 +113,7 @@ final class AuditedChanges
         {
             summary.append(' ').append(arguments.path("id").asLong());
         }
+        arguments.optional("credentialId").ifPresent((id) -> summary.append(" credential=").append(id.asLong()));
         arguments.optional("untilMs")
             .ifPresent((end) -> summary.append(" until=").append(Instant.ofEpochMilli(end.asLong())));
         return OperationRequest

@@ -17,6 +17,8 @@ public enum WorldCall
     UNBAN("unbanAccount", "POST /v1/accounts/{id}/unban"),
     LOGOUT("logOutAccount", "POST /v1/accounts/{id}/logout"),
     PASSWORD("resetPassword", "POST /v1/accounts/{id}/reset-password"),
+    RENAME("renameAccount", "POST /v1/accounts/{id}/rename"),
+    UNLINK("unlinkCredential", "POST /v1/accounts/{id}/unlink"),
     EXPORT("exportAccount", "POST /v1/accounts/{id}/export"),
     DELETE("deleteAccount", "POST /v1/accounts/{id}/delete"),
     CHAT_HISTORY("listChatMessages", "GET /v1/chat/messages"),

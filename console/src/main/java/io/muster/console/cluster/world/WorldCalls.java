@@ -58,7 +58,7 @@ public final class WorldCalls
             case SHOW -> withUser(worldNodes.ask(page, arguments), id);
             case GRANT, NOTIFY -> changes.run(call, arguments, requester,
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE ->
+            case BAN, UNBAN, LOGOUT, PASSWORD, RENAME, UNLINK, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
             case CHAT_HISTORY -> worldNodes.ask("/chat/history", arguments);
             case CHAT_REMOVE ->

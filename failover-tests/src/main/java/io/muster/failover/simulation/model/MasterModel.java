@@ -325,4 +325,9 @@ public final class MasterModel
     {
         return instances.get(instanceId);
     }
+
+    public int featureLevel()
+    {
+        return featureLevel;
+    }
 }

@@ -120,8 +120,7 @@ final class ModelCommands
         }
         if (command.userId() != 0)
         {
-            users.enterProven(
-                from, command.connectionId(), command.userId(), command.keyGeneration(), command.eventSeq());
+            users.enterProven(from, model.users.get(command.userId()), command);
         }
         else if (command.accountId() > 0 && model.featureLevel >= FeatureLevel.WORLD)
         {

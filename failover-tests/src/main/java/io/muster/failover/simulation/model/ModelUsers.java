@@ -1,9 +1,11 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
+import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserEnteredEncoder;
 import io.muster.codecs.UserLeftEncoder;
 import io.muster.codecs.UserMovedEncoder;
@@ -11,7 +13,9 @@ import io.muster.codecs.UserRefusedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.codecs.VacateSeatEncoder;
 import io.muster.codecs.seat.Causes;
+import io.muster.codecs.world.LoginIds;
 import io.muster.failover.simulation.event.EventFields;
+import io.muster.master.engine.settings.FeatureLevel;
 
 /** Logins, disconnects, logouts and seats of users in the model, and the events that these cause. */
 final class ModelUsers
@@ -23,26 +27,38 @@ final class ModelUsers
         this.model = model;
     }
 
-    void enterProven(
-        final ModelNode from,
-        final long connection,
-        final long userId,
-        final long keyGeneration,
-        final long receivedSeq)
+    /** Attaches the user of a key or of an account. @param user null if the key names none. */
+    void enterProven(final ModelNode from, final ModelUser user, final UserEnterDecoder command)
     {
-        final ModelUser user = model.users.get(userId);
+        final long connection = command.connectionId();
         if (user == null)
         {
             refuse(from, connection, RefusalCode.USER_UNKNOWN);
             return;
         }
-        if (user.keyGeneration != keyGeneration)
+        final boolean hasLogins = user.accountId != 0 && model.featureLevel >= FeatureLevel.FAIR_PLAY;
+        final boolean hasKey = command.userId() != 0;
+        final long loginId = LoginIds.of(command.keyGeneration());
+        if (hasLogins && command.isReturn() == BooleanType.TRUE && loginId != LoginIds.of(user.keyGeneration))
+        {
+            refuse(from, connection, RefusalCode.USER_MOVED);
+            return;
+        }
+        if (hasKey && user.keyGeneration != command.keyGeneration())
         {
             refuse(from, connection, RefusalCode.KEY_FORGED);
             return;
         }
+        if (hasLogins && command.isReturn() == BooleanType.FALSE)
+        {
+            user.keyGeneration = LoginIds.with(user.keyGeneration, hasKey ? loginId + 1 : loginId);
+        }
+        if (!hasKey)
+        {
+            user.keyEpoch = command.keyEpoch();
+        }
         attach(user, from, connection, true);
-        sendMissed(user, receivedSeq);
+        sendMissed(user, command.eventSeq());
     }
 
     /** Returns true if this created a user. */

@@ -79,26 +79,21 @@ final class ModelWorld
         }
         if (user != null)
         {
-            users.enterProven(from, command.connectionId(), user.id, user.keyGeneration, command.eventSeq());
+            users.enterProven(from, user, command);
         }
         else
         {
-            user = open(from, command);
-        }
-        if (user != null)
-        {
-            user.keyEpoch = command.keyEpoch();
+            open(from, command);
         }
     }
 
-    /** Returns null after a refusal. */
-    private ModelUser open(final ModelNode from, final UserEnterDecoder command)
+    private void open(final ModelNode from, final UserEnterDecoder command)
     {
         final String name = command.name();
         if (model.users.size() == model.settings.usersMax())
         {
             users.refuse(from, command.connectionId(), RefusalCode.USERS_FULL);
-            return null;
+            return;
         }
         if (model.usersByName.containsKey(name))
         {
@@ -106,12 +101,12 @@ final class ModelWorld
         }
         if (!users.enterNamed(from, command.connectionId(), 0, 0, name))
         {
-            return null;
+            return;
         }
         final ModelUser user = model.usersByName.get(name);
         user.accountId = command.accountId();
         user.keyGeneration = command.keyGeneration();
-        return user;
+        user.keyEpoch = command.keyEpoch();
     }
 
     void on(final RevokeAccountDecoder command)

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.player;
 
 import io.muster.client.state.Seat;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.EventAckEncoder;
 import io.muster.codecs.InputEncoder;
@@ -35,9 +36,10 @@ final class PlayerFrameWriter
         return send(to, login.encodedLength());
     }
 
-    boolean resume(final SimulatedConnection to, final long eventSeq, final byte[] key)
+    boolean resume(final SimulatedConnection to, final long eventSeq, final boolean isReturn, final byte[] key)
     {
-        resume.wrapAndApplyHeader(buffer, AT, header).eventSeq(eventSeq).putKey(key, 0, key.length);
+        resume.wrapAndApplyHeader(buffer, AT, header).eventSeq(eventSeq)
+            .isReturn(isReturn ? BooleanType.TRUE : BooleanType.FALSE).putKey(key, 0, key.length);
         return send(to, resume.encodedLength());
     }
 

@@ -76,7 +76,7 @@ public final class SimulatedPlayer implements ConnectionListener
     {
         state = PlayerState.ENTERING;
         final boolean isSent = key == null ?
-            logIn() : frames.writer().resume(connection, isRestarted ? 0 : ledger.eventSeq(), key);
+            logIn() : frames.writer().resume(connection, isRestarted ? 0 : ledger.eventSeq(), !isRestarted, key);
         if (!isSent)
         {
             disconnect();
@@ -415,7 +415,7 @@ public final class SimulatedPlayer implements ConnectionListener
                 forget();
                 enter();
             }
-            case KEY_EXPIRED, KEY_FORGED ->
+            case KEY_EXPIRED, KEY_FORGED, USER_MOVED ->
             {
                 key = null; // The user still exists, unless the grace time ends before the login.
                 enter();

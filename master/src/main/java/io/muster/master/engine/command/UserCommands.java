@@ -1,11 +1,13 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
+import io.muster.codecs.world.LoginIds;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
@@ -68,6 +70,7 @@ public final class UserCommands
         final RefusalCode refusal = refusalOfKey(user, command);
         if (refusal == RefusalCode.NONE)
         {
+            beginLogin(user, command);
             enter(user, from, command.connectionId(), command.eventSeq());
         }
         else if (refusal != RefusalCode.USER_UNKNOWN ||
@@ -93,8 +96,40 @@ public final class UserCommands
         {
             return RefusalCode.USER_UNKNOWN;
         }
-        return isEarlier || command.keyGeneration() == users.table().slab().get(user, UserFields.KEY_GENERATION) ?
-            RefusalCode.NONE : RefusalCode.KEY_FORGED;
+        if (isSuperseded(user, command))
+        {
+            return RefusalCode.USER_MOVED;
+        }
+        return isEarlier || command.keyGeneration() == keyGeneration(user) ? RefusalCode.NONE : RefusalCode.KEY_FORGED;
+    }
+
+    /** True if a client returns by itself to an account whose user belongs to another login. */
+    public boolean isSuperseded(final int user, final UserEnterDecoder command)
+    {
+        return hasLogins(user) && command.isReturnRaw() == BooleanType.TRUE.value() &&
+            LoginIds.of(command.keyGeneration()) != LoginIds.of(keyGeneration(user));
+    }
+
+    /** Gives the user of an account to a client that does not just return. The keys of earlier logins end. */
+    public void beginLogin(final int user, final UserEnterDecoder command)
+    {
+        if (hasLogins(user) && command.isReturnRaw() == BooleanType.FALSE.value())
+        {
+            final long generation = keyGeneration(user);
+            final long loginId =
+                command.userId() == 0 ? LoginIds.of(command.keyGeneration()) : LoginIds.of(generation) + 1;
+            users.table().slab().put(user, UserFields.KEY_GENERATION, LoginIds.with(generation, loginId));
+        }
+    }
+
+    private boolean hasLogins(final int user)
+    {
+        return settings.level().hasFairPlay() && users.accountId(user) != 0;
+    }
+
+    private long keyGeneration(final int user)
+    {
+        return users.table().slab().get(user, UserFields.KEY_GENERATION);
     }
 
     private void enterByName(final Node from, final UserEnterDecoder command)

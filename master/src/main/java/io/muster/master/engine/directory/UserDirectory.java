@@ -82,6 +82,13 @@ public final class UserDirectory
         return user;
     }
 
+    /** Gives a user a name that no other user has. */
+    public void rename(final int user, final DirectBuffer name, final long keyHigh, final long keyLow)
+    {
+        table.putText(user, UserFields.NAME, name);
+        table.put(user, UserFields.NAME_KEY_HIGH, keyHigh, UserFields.NAME_KEY_LOW, keyHigh == 0 ? 0 : keyLow);
+    }
+
     /** Sets the key of the user's name, unless the user has one. */
     public void setNameKey(final int user, final long keyHigh, final long keyLow)
     {

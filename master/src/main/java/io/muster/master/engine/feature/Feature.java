@@ -85,6 +85,11 @@ public interface Feature
     {
     }
 
+    /** The user of an account has got another name. */
+    default void onUserRenamed(final int user)
+    {
+    }
+
     /** A user is about to be detached. The user keeps its seat for the grace time. */
     default void onUserDetached(final int user)
     {

@@ -158,6 +158,15 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public void onUserRenamed(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserRenamed(user);
+        }
+    }
+
+    @Override
     public void onUserDetached(final int user)
     {
         for (final Feature feature : features)

@@ -19,6 +19,8 @@ public final class MailboxMessage
     public static final int PARTY_INVITATIONS = 3;
     /** The topic of the names in the user's party. */
     public static final int PARTY_NAMES = 7;
+    /** The topic of the name of the user's account. */
+    public static final int NAME = 8;
 
     /** The topic of invitations and applications to guilds. */
     public static final int GUILD_OFFER = 4;

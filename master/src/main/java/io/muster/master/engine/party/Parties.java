@@ -228,6 +228,16 @@ public final class Parties implements SeatFeature
     }
 
     @Override
+    public void onUserRenamed(final int user)
+    {
+        final int party = parties.of(user);
+        if (party != PartyDirectory.NONE)
+        {
+            publisher.renamed(party, users.id(user));
+        }
+    }
+
+    @Override
     public void onUserDetached(final int user)
     {
         final int member = members.of(user);

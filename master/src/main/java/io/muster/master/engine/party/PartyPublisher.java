@@ -91,6 +91,23 @@ final class PartyPublisher
         }
     }
 
+    /** Sends a member's new name to the party, and that of a leader also to the invited. */
+    void renamed(final int party, final long userId)
+    {
+        for (int member = parties.firstMember(party); member != Slab.NONE; member = members.next(member))
+        {
+            members.setBehind(member, !members.isAway(member));
+        }
+        changed(party, PartyChange.NONE, userId);
+        for (int it = invitations.firstOf(parties.id(party)); it != Slab.NONE; it = invitations.nextOfParty(it))
+        {
+            if (invitations.isShown(it) && parties.leaderId(party) == userId)
+            {
+                sendInvitations(users.byId(invitations.userId(it)));
+            }
+        }
+    }
+
     private boolean hasRoom(final int member)
     {
         return nodes.byId(users.nodeId(members.user(member))).isResponsive();

@@ -10,6 +10,7 @@ import io.muster.master.engine.index.UniqueIndex;
 import io.muster.master.engine.index.UniqueTextIndex;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
+import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -220,6 +221,21 @@ public final class Table
             index.unlink(slot);
         }
         slab.put(slot, field, value);
+        for (final Index index : changed)
+        {
+            index.link(slot);
+        }
+    }
+
+    /** Changes a text and updates the indexes over it. */
+    public void putText(final int slot, final Field field, final DirectBuffer text)
+    {
+        final Index[] changed = indexesByOffset[field.offset()];
+        for (final Index index : changed)
+        {
+            index.unlink(slot);
+        }
+        slab.putText(slot, field, text, 0, text.capacity());
         for (final Index index : changed)
         {
             index.link(slot);

@@ -1,10 +1,14 @@
 package io.muster.master.engine.world;
 
 import io.muster.codecs.AccountRevokedEncoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.NameChangedEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameUserDecoder;
 import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.UserEnterDecoder;
+import io.muster.codecs.UserRenamedEncoder;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
@@ -12,8 +16,10 @@ import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.feature.Features;
+import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.moderation.Bans;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,6 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class AccountUsers
 {
     private final AccountRevokedEncoder accountRevoked = new AccountRevokedEncoder();
+    private final UserRenamedEncoder userRenamed = new UserRenamedEncoder();
+    private final NameChangedEncoder nameChanged = new NameChangedEncoder();
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final FeatureLevel level;
@@ -29,6 +37,7 @@ final class AccountUsers
     private final Revocations revocations;
     private final Features features;
     private final UserEvents userEvents;
+    private final PlayerMessages players;
     private final OutboxWriter outboxes;
     private final Bans bans;
 
@@ -43,6 +52,7 @@ final class AccountUsers
         users = directories.users();
         level = directories.settings().level();
         userEvents = events.users();
+        players = events.players();
         outboxes = events.outboxes();
         this.userCommands = userCommands;
         this.revocations = revocations;
@@ -73,8 +83,13 @@ final class AccountUsers
             userCommands.logOut(known, RefusalCode.ACCOUNT_LOGGED_OUT);
             open(from, command);
         }
+        else if (userCommands.isSuperseded(known, command))
+        {
+            userEvents.userRefused(from, command.connectionId(), RefusalCode.USER_MOVED);
+        }
         else
         {
+            userCommands.beginLogin(known, command);
             users.setAccount(known, command.accountId(), command.keyEpoch());
             userCommands.enter(known, from, command.connectionId(), command.eventSeq());
         }
@@ -110,6 +125,28 @@ final class AccountUsers
         {
             userCommands.logOut(user, RefusalCode.NAME_TAKEN);
         }
+    }
+
+    /** Another account's user may still have the name, if the command that renames that user comes later. */
+    void on(final Node from, final RenameUserDecoder command)
+    {
+        command.wrapName(name);
+        final int user = users.byAccount(command.accountId());
+        final int holder = users.byNameKey(command.nameKeyHigh(), command.nameKeyLow());
+        final boolean mustWait = holder != UserDirectory.NONE && holder != user && users.accountId(holder) != 0 &&
+            command.isFinalRaw() != BooleanType.TRUE.value();
+        if (user != UserDirectory.NONE && !mustWait && PlayerName.refusalOf(name) == RefusalCode.NONE &&
+            users.byName(name) != user)
+        {
+            takeNameFrom(holder == user ? UserDirectory.NONE : holder);
+            takeNameFrom(users.byName(name));
+            users.rename(user, name, command.nameKeyHigh(), command.nameKeyLow());
+            nameChanged.wrapAndApplyHeader(players.buffer(), 0, players.header()).putName(name, 0, name.capacity());
+            players.notify(user, MailboxMessage.NAME, NameChangedEncoder.eventSeqEncodingOffset(), nameChanged.limit());
+            features.onUserRenamed(user);
+        }
+        userRenamed.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandId(command.commandId());
+        outboxes.send(from, userRenamed.limit());
     }
 
     /** A user that has logged in after the revocation stays, so the world node may repeat the command. */

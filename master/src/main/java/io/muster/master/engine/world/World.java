@@ -3,6 +3,7 @@ package io.muster.master.engine.world;
 import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameUserDecoder;
 import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.UserEnterDecoder;
@@ -97,6 +98,11 @@ public final class World implements Feature
     }
 
     public void on(final Node from, final RevokeAccountDecoder command)
+    {
+        accounts.on(from, command);
+    }
+
+    public void on(final Node from, final RenameUserDecoder command)
     {
         accounts.on(from, command);
     }

@@ -1,8 +1,10 @@
 package io.muster.master.engine.world;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandBatchEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RenameUserEncoder;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.UserEnterEncoder;
 import io.muster.master.engine.BatchBuilder;
@@ -76,6 +78,30 @@ class AccountUsersTest
         assertEquals(List.of("UserRefused 11 ACCOUNT_BANNED", "UserRefused 12 ACCOUNT_BANNED"),
             session.exchange((it) -> it.enterAccount(12, ANN, 0, "ann")));
         assertEquals(0, log.engine().users());
+    }
+
+    @Test
+    void shouldRenameAUserAndTakeTheNameFromAnotherAccountOnlyFinally()
+    {
+        final TestLog fair = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+        final TestNode accounts = TestNode.world(fair, 3).up();
+        final TestNode gateway = TestNode.session(fair, 1).up();
+        gateway.exchange((it) -> it.enterAccount(11, ANN, 0, "ann").enterAccount(12, 7, 0, "bob").enter(13, 9, "eve"));
+
+        assertEquals(List.of("ann", "bob", "eve"), namesAfter(fair, accounts, "bob", BooleanType.FALSE));
+        assertEquals(List.of("eve", "bob"), namesAfter(fair, accounts, "eve", BooleanType.FALSE));
+        fair.addRestoredReplica();
+        gateway.send((it) -> it.enter(14, 9, "ann", "ann".hashCode()).enter(15, 9, "EVE", "eve".hashCode()));
+        assertEquals(List.of("bob", "ann"), namesAfter(fair, accounts, "bob", BooleanType.TRUE));
+    }
+
+    private static List<String> namesAfter(
+        final TestLog log, final TestNode world, final String name, final BooleanType isFinal)
+    {
+        world.send((it) -> it.add((buffer, at) -> new RenameUserEncoder()
+            .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).accountId(ANN).nameKeyHigh(name.hashCode())
+            .nameKeyLow(name.hashCode()).isFinal(isFinal).name(name).encodedLength()));
+        return QueryResult.of(log.engine(), new FindRecordsBuilder("users").columns("name"), 0).rows;
     }
 
     @Test
