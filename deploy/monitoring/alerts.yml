@@ -236,6 +236,24 @@ groups:
         annotations:
           summary: Events have waited for a sink for more than five minutes
           runbook: docs/monitoring.md#mustersinkbehind
+      - alert: MusterGrantsOwed
+        expr: max by (cluster) (muster_world_grants_owed) > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: Accounts cannot take rewards or guild assets that they are owed
+          runbook: docs/monitoring.md#mustergrantsowed
+      - alert: MusterScoresRefused
+        expr: >-
+          max by (cluster, code) (
+            muster_master_refusals_total{
+              code=~"SCORES_FULL|SCORE_OUT_OF_RANGE|LEADERBOARDS_FULL|LEADERBOARD_UNKNOWN|LEADERBOARD_CONFLICT"} > 0
+            unless muster_master_refusals_total <= muster_master_refusals_total offset 15m)
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: The master refuses scores or leaderboards
+          runbook: docs/monitoring.md#musterscoresrefused
       - alert: MusterAccountsAway
         expr: max by (cluster) (muster_world_accounts_away) > 0
         for: 30s

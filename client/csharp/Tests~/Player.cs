@@ -104,6 +104,10 @@ namespace Muster.Driver
             "coins" => (await _client.Store.BalancesAsync()).GetValueOrDefault("coins"),
             "score" => (await _client.Leaderboards.ReadAsync("tavern", LeaderboardView.Around)).Entries
                 .Find(it => it.AccountId == _client.Account.Id)?.Value,
+            "rankIn" =>
+                (await _client.Leaderboards.ReadAsync(a, LeaderboardView.Around, 1, (int)Number(b))).Entries[0].Rank,
+            "neighboursIn" =>
+                (await _client.Leaderboards.ReadAsync(a, LeaderboardView.Around, 3, (int)Number(b))).Entries.Count,
             "write" => await _client.Store.WriteAsync(Notes, a, Utf8(new string('ä', (int)Number(b))), Store.Absent),
             "read" => (await _client.Store.ReadAsync(Notes, a))?.Text.Count(it => it == 'ä'),
             "documents" => (await _client.Store.ListAsync(Notes)).Select(it => it.Name),

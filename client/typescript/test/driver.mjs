@@ -117,6 +117,10 @@ class Player {
     coins = async () => (await this.#client.store.balances()).get('coins');
     score = async () => (await this.#client.leaderboards.read('tavern', { view: 'AROUND' })).entries
         .filter(it => it.accountId === this.account()).map(it => it.value);
+    #around = async (board, season, entriesMax) =>
+        (await this.#client.leaderboards.read(board, { view: 'AROUND', season: Number(season), entriesMax })).entries;
+    rankIn = async (board, season) => (await this.#around(board, season, 1))[0].rank;
+    neighboursIn = async (board, season) => (await this.#around(board, season, 3)).length;
     write = (name, length) => this.#client.store.write(NOTES, name, 'ä'.repeat(length), ABSENT);
     read = async name => (await this.#client.store.read(NOTES, name))?.text.match(/ä/g).length;
     documents = async () => (await this.#client.store.list(NOTES)).map(it => it.name);

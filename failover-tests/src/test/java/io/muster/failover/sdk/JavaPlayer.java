@@ -189,6 +189,9 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         {
             case "coins" -> player.store().balances().thenApply((it) -> it.get("coins"));
             case "score" -> player.leaderboards().own(GAME).thenApply((it) -> it.map(LeaderboardEntry::value));
+            case "rankIn" -> player.leaderboards().own(a, Integer.parseInt(b)).thenApply((it) -> it.get().rank());
+            case "neighboursIn" ->
+                player.leaderboards().aroundMe(a, Integer.parseInt(b), 3).thenApply((it) -> it.entries().size());
             case "write" -> player.store().write(
                 NOTES, a, 0, "ä".repeat(Integer.parseInt(b)).getBytes(StandardCharsets.UTF_8));
             case "read" -> player.store().read(NOTES, a)

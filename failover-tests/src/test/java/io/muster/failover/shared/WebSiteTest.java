@@ -68,6 +68,8 @@ class WebSiteTest
         assertFalse(get("/v1/leaderboards", "Leaderboards").getJsonArray("items").isEmpty());
         assertEquals(1, get("/v1/leaderboards/arena/entries", "EntryPage").getInteger("season"));
         assertTrue(get("/v1/leaderboards/arena/seasons", "Seasons").getJsonArray("items").isEmpty());
+        assertEquals(1, get("/v1/leaderboards/arena/entries?season=1&around=" + id, "EntryPage").getInteger("season"));
+        assertEquals("M1022", get("/v1/leaderboards/arena/entries?season=9&around=" + id, "Problem").getString("code"));
         assertEquals("M1022", get("/v1/leaderboards/none/entries", "Problem").getString("code"));
         resultOf(player.guild().create("Web Weavers", GuildAdmission.OPEN));
         final JsonObject guild = first(get("/v1/guilds?name=web+w", "GuildPage"));

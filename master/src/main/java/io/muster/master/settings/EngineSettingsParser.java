@@ -53,7 +53,7 @@ public final class EngineSettingsParser
         values[ClusterSetting.GUILD_SIZE_MAX.value()] = settings.count(
             "master.guildSizeMax", base.guildSizeMax(), 1, 1_000, "members of one guild");
         values[ClusterSetting.SCORES_MAX.value()] = settings.count(
-            "master.scoresMax", base.scoresMax(), 1, 1 << 26, "entries of all leaderboards; more are refused");
+            "master.scoresMax", base.scoresMax(), 1, 1 << 26, "entries of all leaderboards; more are parked");
         values[ClusterSetting.BLOCKS_MAX.value()] = settings.count(
             "master.blocksMax", base.blocksMax(), 1, 1 << 26, "blocks of the accounts that are online");
         values[ClusterSetting.MUTES_MAX.value()] = settings.count(

@@ -43,8 +43,9 @@ class FullTablesTest
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[256]);
     private final Map<Long, Long> requestSeqs = new HashMap<>();
-    private final TestLog log =
-        new TestLog(TestLog.SETTINGS.with(ClusterSetting.FEED_MAX, FEED_MAX).with(ClusterSetting.BLOCKS_MAX, 1));
+    private final TestLog log = new TestLog(TestLog.SETTINGS
+        .with(ClusterSetting.FEED_MAX, FEED_MAX).with(ClusterSetting.BLOCKS_MAX, 1)
+        .with(ClusterSetting.CREATE_INTERVAL_MS, 0));
     private TestNode session;
     private TestNode game;
     private TestNode world;
