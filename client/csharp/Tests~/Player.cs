@@ -14,7 +14,7 @@ using Muster.Typed;
 namespace Muster.Driver
 {
     /// <summary>One player of a scenario, with its storage.</summary>
-    internal sealed class Player : IStorage, IDisposable
+    internal sealed partial class Player : IStorage, IDisposable
     {
         private const string Notes = "hall.notes";
 
@@ -90,6 +90,7 @@ namespace Muster.Driver
             "walkFar" => _room.Send(new Tavern.Inputs.Walk { Dx = 2 }),
             "pave" => _room.Send(new Tavern.Inputs.Pave { Factor = (int)Number(a) }),
             "work" => _room.Send(new Tavern.Inputs.Work()),
+            "win" => _room.Send(new Tavern.Inputs.Win()),
             "echo" => _room.Send(Echo()),
             "garbage" => _room.SendBytes(new byte[] { 99, 0, 0 }),
             "view" => _room == null ? null : ViewOf(_room.State),
@@ -170,7 +171,7 @@ namespace Muster.Driver
                 _mirror.Tick > 0 ? Convert.ToHexString(_mirror.Encode(new Tavern.Inputs.Walk { Dx = 1 }, 0)) : "",
             "mirrorState" => _mirror.OnState((int)Number(a), Convert.FromHexString(b)) && _mirror.Tick > 0 ?
                 $"{_mirror.Tick} {HashOf(_mirror.State!)} {ViewOf(_mirror.State!)}" : "",
-            _ => throw new InvalidOperationException("no verb " + verb),
+            _ => await RunOnFacetAsync(verb, a, b),
         };
 
         private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);

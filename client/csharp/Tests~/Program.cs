@@ -40,6 +40,10 @@ namespace Muster.Driver
             int thread = Environment.CurrentManagedThreadId;
             try
             {
+                if (words[0] == "uncalled")
+                {
+                    return TextOf(Uncalled.Methods());
+                }
                 if (words[0] == "end")
                 {
                     await Task.WhenAll(Players.Values.Select(player => player.RunAsync("logout", "", "")));

@@ -2,6 +2,7 @@
 
 import { ABSENT, connect } from '@muster/client';
 import { Mirror } from './node_modules/@muster/client/dist/typed/mirror.js';
+import { facetVerbs } from './facet-verbs.mjs';
 import tavern from './tavern.js';
 
 const NOTES = 'hall.notes';
@@ -95,6 +96,7 @@ class Player {
     walkFar = () => this.#room.send('walk', { dx: 2 });
     pave = factor => this.#room.send('pave', { factor: Number(factor) });
     work = () => this.#room.send('work', {});
+    win = () => this.#room.send('win', {});
     echo = () => this.#room.send('echo', ECHO);
     garbage = () => this.#room.raw.send(Uint8Array.of(99, 0, 0));
     view = () => this.#room && viewOf(this.#room.state);
@@ -209,6 +211,7 @@ class Player {
         this.#client = await connect(this.#url, this.#options);
         this.#ended = undefined;
         this.#client.closed.then(({ code }) => this.#ended = code);
+        Object.assign(this, facetVerbs(this.#client, room => this.#take(room)));
         this.#client.on('connection', state => this.#wasDisconnected ||= state === 'reconnecting');
         // A seat that this player has asked for has its types by then.
         this.#client.on('room', room => setTimeout(() => this.#take(room.as(tavern)).catch(() => undefined)));

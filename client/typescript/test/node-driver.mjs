@@ -2,8 +2,9 @@
 
 import { createInterface } from 'node:readline';
 import { execute } from './driver.mjs';
+import { uncalled } from './uncalled.mjs';
 
 for await (const line of createInterface({ input: process.stdin })) {
-    process.stdout.write(`${await execute(process.argv[2], line)}\n`);
+    process.stdout.write(`${line === 'uncalled' ? [...uncalled].join(' ') : await execute(process.argv[2], line)}\n`);
 }
 process.exit();

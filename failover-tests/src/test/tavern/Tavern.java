@@ -124,4 +124,12 @@ public final class Tavern extends TypedGame<Tavern.Hall>
     {
         send(seat, new Echo(text, ratio, big, exact, flag, cards));
     }
+
+    /** Ends a match of two players. */
+    @Input
+    void win(final int seat)
+    {
+        stage.result(1 + seat, 2 - seat);
+        stage.end();
+    }
 }

@@ -57,7 +57,7 @@ import java.util.stream.IntStream;
 /** One player of a scenario in the Java SDK. The result of a verb is a value, or a future of one. */
 final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
 {
-    private static final String GAME = "tavern";
+    static final String GAME = "tavern";
     private static final String NOTES = "hall.notes";
     private static final Map<String, Object> ECHO = Map.of(
         "text", "é<😀>", "ratio", -0.5f, "big", -(1L << 62) - 1, "exact", Math.PI, "flag", true,
@@ -72,6 +72,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     private final ClientSettings settings;
     private Client client;
     private Player player;
+    private JavaFacetVerbs facets;
     private Mirror mirror = new Mirror();
     private CompletableFuture<Object> firstState = new CompletableFuture<>();
     private SeatReason closed;
@@ -165,7 +166,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
                 .forEach((i) -> send(mirror.input("walk", Map.of("dx", 1), 0))));
             case "walkFar" -> send(mirror.input("walk", Map.of("dx", 2), 0));
             case "pave" -> send(mirror.input(verb, Map.of("factor", Integer.parseInt(a)), 0));
-            case "work" -> send(mirror.input(verb, Map.of(), 0));
+            case "work", "win" -> send(mirror.input(verb, Map.of(), 0));
             case "echo" -> send(mirror.input(verb, ECHO, 0));
             case "garbage" -> send(new UnsafeBuffer(new byte[]{ 99, 0, 0 }));
             case "view" -> mirror.tick() == 0 ? "" : viewOf(mirror.state());
@@ -247,7 +248,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "history" -> player.chat().history(channelOf(a), PlayerChat.NEWEST, 50)
                 .thenApply((it) -> it.messages().stream().map(ChatMessage::text).toList());
             case "report" -> player.reports().report(heard.get(0), "a test");
-            default -> throw new IllegalStateException("no verb " + verb);
+            default -> facets.run(verb, a, b);
         };
     }
 
@@ -287,7 +288,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         return attributes;
     }
 
-    private static String done(final Runnable action)
+    static String done(final Runnable action)
     {
         action.run();
         return "";
@@ -306,6 +307,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         client = new Client(settings);
         player = identity == null ? client.player(this) : client.player(identity, this);
         player.party().listen(this);
+        facets = new JavaFacetVerbs(this, player);
         login.run();
         return reply(0);
     }
@@ -320,12 +322,12 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         return player == null ? CompletableFuture.completedFuture("") : reply(-1);
     }
 
-    private CompletableFuture<Object> reply(final long number)
+    CompletableFuture<Object> reply(final long number)
     {
         return replies.computeIfAbsent(number, (it) -> new CompletableFuture<>());
     }
 
-    private CompletableFuture<Object> seat(final long requestSeq)
+    CompletableFuture<Object> seat(final long requestSeq)
     {
         return reply(requestSeq).thenCompose((it) -> firstState);
     }
@@ -436,7 +438,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         ticket = code;
     }
 
-    private static final class Listing implements RoomListener
+    static final class Listing implements RoomListener
     {
         private List<ListedRoom> rooms = List.of();
 

@@ -36,15 +36,24 @@ public record Scenario(String title, List<String> marks, List<String> steps)
         return marks.contains(LONG);
     }
 
+    boolean isFor(final String driver)
+    {
+        return marks.isEmpty() || isLong() || marks.stream().anyMatch(driver::startsWith);
+    }
+
     /** Plays this scenario with all drivers at once, step by step, so that they share each fault. */
     public void play(final List<Driver> drivers, final Operator operator) throws IOException
     {
         final List<ScenarioRun> runs = drivers.stream()
-            .filter((it) -> marks.isEmpty() || isLong() || marks.stream().anyMatch(it.name()::startsWith))
+            .filter((it) -> isFor(it.name()))
             .map((driver) -> new ScenarioRun(driver, operator)).toList();
         Assumptions.assumeFalse(runs.isEmpty(), "no SDK of " + marks + " can run here");
         Files.writeString(operator.folder().resolve("three.json"),
             "{\"ruleLanguageVersion\":\"1.0\",\"teams\":[{\"name\":\"all\",\"minPlayers\":3,\"maxPlayers\":3}]}");
+        Files.writeString(operator.folder().resolve("duel.json"), """
+            {"acceptanceSeconds": 300, "ruleSet": {"ruleLanguageVersion": "1.0",
+            "playerAttributes": [{"name": "skill", "type": "number"}],
+            "teams": [{"name": "side", "minPlayers": 1, "maxPlayers": 1, "quantity": 2}]}}""");
         try
         {
             for (final String step : steps)

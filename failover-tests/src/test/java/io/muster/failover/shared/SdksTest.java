@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -64,8 +65,11 @@ class SdksTest
     Stream<DynamicTest> shouldPlayEachScenario(final SharedCluster cluster) throws IOException
     {
         drivers = sdks.drivers(cluster.operator.cluster());
-        return Scenario.all().stream().filter((it) -> !it.isLong())
-            .map((it) -> dynamicTest(it.title(), () -> it.play(drivers, cluster.operator)));
+        return Stream.concat(
+            Scenario.all().stream().filter((it) -> !it.isLong())
+            .map((it) -> dynamicTest(it.title(), () -> it.play(drivers, cluster.operator))),
+            drivers.stream().filter((it) -> it.name().matches("ts|cs")).map((it) -> dynamicTest(
+            "Each public method is called in " + it.name(), () -> assertEquals("", it.execute("uncalled")))));
     }
 
     @Test

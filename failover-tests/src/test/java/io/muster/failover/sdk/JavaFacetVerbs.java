@@ -1,0 +1,206 @@
+package io.muster.failover.sdk;
+
+import io.muster.client.Player;
+import io.muster.client.chat.ChatChannel;
+import io.muster.client.chat.ChatPage;
+import io.muster.client.chat.PlayerChat;
+import io.muster.client.friend.FriendList;
+import io.muster.client.friend.FriendListener;
+import io.muster.client.guild.GuildChange;
+import io.muster.client.guild.GuildListener;
+import io.muster.client.guild.GuildOffer;
+import io.muster.client.guild.GuildRank;
+import io.muster.client.guild.GuildRoster;
+import io.muster.client.guild.Membership;
+import io.muster.client.guild.PlayerGuild;
+import io.muster.client.leaderboard.LeaderboardEntry;
+import io.muster.client.leaderboard.LeaderboardSeason;
+import io.muster.client.leaderboard.PlayerLeaderboards;
+import io.muster.client.party.Party;
+import io.muster.client.party.PlayerParty;
+import io.muster.client.room.ListedRoom;
+import io.muster.client.room.RoomQuery;
+import io.muster.client.room.RoomWatch;
+import io.muster.client.store.ListedDocument;
+import io.muster.client.ticket.TicketListener;
+import io.muster.codecs.GuildAction;
+import io.muster.codecs.GuildAdmission;
+import io.muster.codecs.GuildPermission;
+import io.muster.codecs.match.PlayerAttributes;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+import static io.muster.failover.sdk.JavaPlayer.GAME;
+import static io.muster.failover.sdk.JavaPlayer.done;
+
+/** The verbs of the form {@code facet.verb}, for one login of a {@link JavaPlayer}. */
+final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListener
+{
+    private final JavaPlayer owner;
+    private final Player player;
+    private final List<String> texts = new ArrayList<>();
+    private List<Long> incoming;
+    private GuildAction action;
+    private RoomWatch watch;
+    private boolean isProposed;
+
+    JavaFacetVerbs(final JavaPlayer owner, final Player player)
+    {
+        this.owner = owner;
+        this.player = player;
+    }
+
+    Object run(final String verb, final String a, final String b)
+    {
+        final PlayerLeaderboards boards = player.leaderboards();
+        return switch (verb)
+        {
+            case "rooms.joinOrCreate" -> owner.seat(player.rooms().joinOrCreate(GAME));
+            case "rooms.spectate" -> owner.seat(player.rooms().spectateByCode(a, new byte[0]));
+            case "rooms.travel" -> owner.seat(player.areas().travelTo(number(a)));
+            case "rooms.watch" ->
+                done(() -> watch = player.rooms().watch(RoomQuery.of(GAME), new JavaPlayer.Listing()));
+            case "rooms.has" -> each(watch.rooms(), ListedRoom::instanceId).contains(number(a));
+            case "rooms.unwatch" -> done(watch::close);
+            case "tickets.listen" -> done(() -> player.tickets().listen(this));
+            case "tickets.isProposed" -> isProposed;
+            case "tickets.isOpen" -> player.tickets().isOpen();
+            case "tickets.accept" -> done(() -> player.tickets().answer(true));
+            case "store.rating" -> (b.isEmpty() ? player.store().rating(a) : player.store().rating(number(b), a))
+                .thenApply((found) -> found.map((it) -> List.of(it.games(), it.mean() > 1_500)));
+            case "store.readOf" -> player.store().read(number(a), "hall.notes", b);
+            case "boards.has" -> boards.list().thenApply((it) -> each(it, LeaderboardSeason::board).contains(a));
+            case "boards.top" -> boards.top(GAME, 1).thenApply((it) -> each(it.entries(), LeaderboardEntry::rank));
+            case "boards.friends" ->
+                boards.amongFriends(GAME, 9).thenApply((it) -> each(it.entries(), LeaderboardEntry::name));
+            case "boards.guild" ->
+                boards.inGuild(GAME, 9).thenApply((it) -> each(it.entries(), LeaderboardEntry::name));
+            default -> ofFriends(verb, a, b);
+        };
+    }
+
+    private Object ofFriends(final String verb, final String a, final String b)
+    {
+        return switch (verb)
+        {
+            case "friends.listen" -> done(() -> player.friends().listen(this));
+            case "friends.incoming" -> incoming;
+            case "friends.decline" -> player.friends().decline(number(a)).thenApply(FriendList::incoming);
+            case "friends.remove" -> player.friends().remove(number(a)).thenApply(FriendList::friends);
+            case "friends.block" -> player.friends().block(number(a)).thenApply(FriendList::blocked);
+            case "friends.unblock" -> player.friends().unblock(number(a)).thenApply(FriendList::blocked);
+            case "profiles.name" ->
+                player.profiles().byIds(List.of(number(a))).thenApply((it) -> it.get(number(a)).name());
+            case "chat.join" -> player.chat().join(ChatChannel.named(a), (it) -> texts.add(it.text()));
+            case "chat.leave" -> done(() -> player.chat().leave(ChatChannel.named(a)));
+            case "chat.send" -> player.chat().send(ChatChannel.named(a), b);
+            case "chat.heard" -> List.copyOf(texts);
+            case "chat.markRead" -> player.chat().markRead(ChatChannel.INBOX, number(a));
+            case "chat.mark" ->
+                player.chat().history(ChatChannel.INBOX, PlayerChat.NEWEST, 1).thenApply(ChatPage::readMark);
+            default -> ofParty(verb, a, b);
+        };
+    }
+
+    private Object ofParty(final String verb, final String a, final String b)
+    {
+        final PlayerParty party = player.party();
+        return switch (verb)
+        {
+            case "party.inviteAccount" -> owner.reply(party.inviteAccount(number(a)));
+            case "party.inviteName" -> owner.reply(party.inviteByName(a));
+            case "party.withdraw" -> owner.reply(party.withdraw(number(a)));
+            case "party.decline" -> owner.reply(party.decline(number(a)));
+            case "party.open" -> owner.reply(party.setOpen(a.equals("true")));
+            case "party.code" -> party.current().map(Party::code);
+            case "party.join" -> owner.reply(party.joinByCode(a));
+            case "party.ready" -> owner.reply(party.setReady(a.equals("true")));
+            case "party.members" ->
+                party.current().map((own) -> each(own.members(), (it) -> it.name() + " " + it.isReady()));
+            case "party.share" -> owner.reply(party.share(a.getBytes(StandardCharsets.UTF_8)));
+            case "party.shared" -> party.current().map((it) -> StandardCharsets.UTF_8.decode(it.shared().duplicate()));
+            case "party.kick" -> owner.reply(party.kick(number(a)));
+            case "party.leave" -> owner.reply(party.leave());
+            case "party.joinOrCreate" -> owner.seat(party.rooms().joinOrCreate(GAME));
+            case "party.joinId" -> owner.seat(party.rooms().join(number(a)));
+            case "party.joinCode" -> owner.seat(party.rooms().joinByCode(a));
+            case "party.joinAny" ->
+                owner.seat(party.rooms().join(RoomQuery.of(GAME).number("id", number(a), number(a))));
+            case "party.prepare" ->
+                done(() -> party.prepareTicket(new PlayerAttributes().number("skill", number(a)), this));
+            case "party.cancel" -> owner.reply(party.cancelTicket());
+            default -> ofGuild(verb, a, b);
+        };
+    }
+
+    private Object ofGuild(final String verb, final String a, final String b)
+    {
+        final PlayerGuild guild = player.guild();
+        return switch (verb)
+        {
+            case "guild.listen" -> done(() -> guild.listen(this));
+            case "guild.changed" -> action;
+            case "guild.rename" -> guild.rename(a);
+            case "guild.describe" -> guild.describe(a, GuildAdmission.OPEN);
+            case "guild.shown" -> guild.roster(number(a), "").thenApply(GuildRoster::guild)
+                .thenApply((it) -> List.of(it.name(), it.description(), it.admission()));
+            case "guild.ranks" -> guild.roster(number(a), "").thenApply((it) -> each(it.ranks(), GuildRank::name));
+            case "guild.defineRank" -> guild.defineRank((int)number(a), b, Set.of(GuildPermission.WITHDRAW));
+            case "guild.removeRank" -> guild.removeRank((int)number(a));
+            case "guild.setRank" -> guild.setRank(number(a), (int)number(b));
+            case "guild.rank" -> guild.membership().map(Membership::rank);
+            case "guild.rights" -> guild.membership().map((it) -> it.permissions().stream().sorted().toList());
+            case "guild.kick" -> guild.kick(number(a), b);
+            case "guild.uninvite" -> guild.withdrawInvitation(number(a));
+            case "guild.decline" -> guild.declineInvitation(number(a));
+            case "guild.apply" -> guild.apply(number(a));
+            case "guild.retract" -> guild.withdrawApplication(number(a));
+            case "guild.admit" -> guild.acceptApplication(number(a));
+            case "guild.reject" -> guild.rejectApplication(number(a));
+            case "guild.passLead" -> guild.passLead(number(a));
+            case "guild.leave" -> guild.leave();
+            case "guild.withdraw" -> guild.withdraw("coins", number(a));
+            case "guild.invitations" -> guild.invitations().thenApply((it) -> each(it, GuildOffer::guildId));
+            case "guild.applications" -> guild.applications().thenApply((it) -> each(it, GuildOffer::guildId));
+            case "guild.invitees" -> guild.invitees().thenApply((it) -> each(it, GuildOffer::accountId));
+            case "guild.applicants" -> guild.applicants().thenApply((it) -> each(it, GuildOffer::accountId));
+            case "guild.audit" -> guild.audit("").thenApply((page) -> page.items().stream().findFirst()
+                .map((it) -> List.of(it.action(), it.accountId(), it.text())));
+            case "guild.documents" -> guild.documents().thenApply((it) -> each(it, ListedDocument::name));
+            case "guild.delete" -> guild.delete(a, number(b));
+            default -> throw new IllegalStateException("no verb " + verb);
+        };
+    }
+
+    private static long number(final String text)
+    {
+        return Long.parseLong(text);
+    }
+
+    private static <T> List<Object> each(final List<T> items, final Function<T, Object> part)
+    {
+        return items.stream().map(part).toList();
+    }
+
+    @Override
+    public void onChanged(final GuildChange change)
+    {
+        action = change.action();
+    }
+
+    @Override
+    public void onListChanged(final FriendList list)
+    {
+        incoming = list.incoming();
+    }
+
+    @Override
+    public void onProposed(final int answerWithinMs)
+    {
+        isProposed = true;
+    }
+}
