@@ -14,6 +14,7 @@ namespace Muster.Driver
         private ChatReader _named = null!;
         private List<long>? _incoming;
         private GuildAction? _action;
+        private int? _invitations;
         private bool _isProposed;
 
         private async Task<object?> RunOnFacetAsync(string verb, string a, string b)
@@ -54,7 +55,8 @@ namespace Muster.Driver
                     Having(await friends.ChangeAsync(FriendAction.Block, Number(a)), FriendRelation.Blocked),
                 "friends.unblock" =>
                     Having(await friends.ChangeAsync(FriendAction.Unblock, Number(a)), FriendRelation.Blocked),
-                "profiles.name" => (await _client.Profiles.ReadAsync(Number(a))).Select(it => it.Name),
+                "profiles.name" => (await _client.Profiles.ReadAsync(Enumerable.Range(0, (int)Number(b) + 1)
+                    .Select(i => Number(a) - Number(b) + i).ToArray())).Select(it => it.Name),
                 "chat.join" => await JoinNamedAsync(a),
                 "chat.leave" => Done(_named.Dispose),
                 "chat.send" => await _client.Chat.SendAsync(Channel.Named(a), b),
@@ -62,6 +64,8 @@ namespace Muster.Driver
                 "chat.markRead" => await DoneAsync(_client.Chat.MarkReadAsync(Channel.Inbox, Number(a))),
                 "chat.mark" => (await _client.Chat.HistoryAsync(Channel.Inbox)).Seen,
 
+                "party.listen" => Done(() => party.InvitationsChanged += () => _invitations = party.Invitations.Count),
+                "party.invitations" => _invitations,
                 "party.inviteAccount" => await DoneAsync(party.InviteAccountAsync(Number(a))),
                 "party.inviteName" => await DoneAsync(party.InviteAsync(a)),
                 "party.withdraw" => await DoneAsync(party.WithdrawAsync(Number(a))),

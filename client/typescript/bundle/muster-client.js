@@ -309,7 +309,7 @@ let{who:e,secret:t}=this.#t;this.#n?.({who:e,secret:t}),this.#n=void 0}onLoss(e)
 "LOGGED_OUT"||e.startsWith("ACCOUNT_")?this.#i({key:void 0}):e==="OWNER_DELETED"&&this.onLogout()}dropToken(e,t){
 return this.call?.kind!=="TOKEN"||!Tt.includes(e)?!1:(this.#i({token:void 0}),!("stored"in this.#e)&&
 e!=="OWNER_DELETED"&&(this.#s===void 0||t>=(this.#t.tokenExpiresMs??0)))}#i(e){Object.assign(this.#t,
-e),this.#n?.(this.#t)}};var $=class{constructor(e){this.session=e}session;get id(){return this.session.login.accountId}describe(){
+e),this.#n?.(this.#t)}};var Ot=200,$=class{constructor(e){this.session=e}session;get id(){return this.session.login.accountId}describe(){
 return this.#t("DescribeAccount",{})}async confirm(e){await this.session.call("ConfirmCredential",await H(
 e),"CredentialConfirmed")}async rename(e){return this.#e(await this.#t("RenameAccount",{name:e}))}async link(e){
 let{kind:t,name:n,subject:s,secret:r}=await H(e),o=n===this.session.login.name?void 0:n;return this.#e(
@@ -320,10 +320,11 @@ re",{})}async delete(){await this.#n("OWNER_DELETED","DeleteAccount",{}),this.se
 return this.session.login.onRenamed(e.name),e}#t(e,t){let n=()=>this.session.call(e,t,"AccountDescri\
 bed");return n().catch(async s=>{let{device:r}=this.session.login;if(s.code!=="CREDENTIAL_REQUIRED"||
 !r)throw s;return await this.confirm(r),n()})}async#n(e,t,n){await this.#t(t,n).catch(s=>{if(s.code!==
-e)throw s})}},X=class{constructor(e){this.session=e}session;async read(e){let t=e.map(n=>({accountId:n}));
-return(await this.session.call("ReadProfiles",{accounts:t},"ProfilesRead")).profiles}async find(e){return(await this.
-session.call("FindProfile",{name:e},"ProfilesRead")).profiles[0]}};var h=class{#e=new Map;on(e,t){let n=this.#e.get(e)??new Set;return this.#e.set(e,n.add(t)),()=>n.delete(
-t)}emit(e,...t){for(let n of[...this.#e.get(e)??[]])try{n(...t)}catch(s){setTimeout(()=>{throw s})}}};var Be=50,Ot=Number.MAX_SAFE_INTEGER,Mt=256,je=1e3,Ct=["STORE_AWAY","NO_WORLD_NODE","CALL_TIMED_OUT",
+e)throw s})}},X=class{constructor(e){this.session=e}session;async read(e){let t=e.map(s=>({accountId:s})),
+n=[];for(;t.length>0;){let s=t.splice(0,Ot);n.push(...(await this.session.call("ReadProfiles",{accounts:s},
+"ProfilesRead")).profiles)}return n}async find(e){return(await this.session.call("FindProfile",{name:e},
+"ProfilesRead")).profiles[0]}};var h=class{#e=new Map;on(e,t){let n=this.#e.get(e)??new Set;return this.#e.set(e,n.add(t)),()=>n.delete(
+t)}emit(e,...t){for(let n of[...this.#e.get(e)??[]])try{n(...t)}catch(s){setTimeout(()=>{throw s})}}};var Be=50,Mt=Number.MAX_SAFE_INTEGER,Ct=256,je=1e3,_t=["STORE_AWAY","NO_WORLD_NODE","CALL_TIMED_OUT",
 "CALLS_TOO_MANY"];function J(i){return typeof i=="string"?{kind:i}:"name"in i?{kind:"NAMED",name:i.name}:
 "guild"in i?{kind:"GUILD",key:i.guild}:"party"in i?{kind:"PARTY",key:i.party}:{kind:"INSTANCE",key:i.
 room}}var Me=class extends h{constructor(t,n,s){super();this.session=t;this.channel=n;let r=o=>a=>a.
@@ -333,10 +334,10 @@ o)))),t.on("Welcome",()=>this.#a()),t.on("connection",(o,a)=>o==="closed"&&a&&th
 this.#t.splice(0).forEach(t=>t())}async start(){await this.#l();let{last:t,seen:n}=await this.#m(0);
 return this.#n=this.channel==="INBOX"||this.channel==="NOTIFICATIONS"?n:t,this.#s=Math.max(this.#s,t),
 this.#r=!1,this.#c(0),this}#a(){this.#i=!1,this.#d()}#u(t,n,s){this.#s=Math.max(this.#s,t),s&&this.#e.
-size<Mt&&this.#e.set(t,n),this.#d()}async#d(){if(!(this.#o||this.#t.length===0)&&([...this.#e.keys()].
+size<Ct&&this.#e.set(t,n),this.#d()}async#d(){if(!(this.#o||this.#t.length===0)&&([...this.#e.keys()].
 sort((t,n)=>t-n).forEach(t=>{t<=this.#n+1&&(this.#g(t,this.#e.get(t)),this.#e.delete(t))}),!this.#i||
 this.#r||this.#s>this.#n)){this.#o=!0;try{this.#c(await(this.#i?this.#h():this.#l())?0:je)}catch(t){
-Ct.includes(t.code)?this.#c(je):this.#p(t)}}}#c(t){setTimeout(()=>{this.#o=!1,this.#d()},t)}async#l(){
+_t.includes(t.code)?this.#c(je):this.#p(t)}}}#c(t){setTimeout(()=>{this.#o=!1,this.#d()},t)}async#l(){
 return this.channelId=(await this.session.call("FollowChat",J(this.channel),"ChatFollowed")).channelId,
 this.#i=this.#r=!0}async#h(){let t=this.#s,{last:n,missed:s,entries:r,reached:o}=await this.#m(Be);return this.#r=
 !1,this.#s=Math.max(this.#s,n),s>0&&this.emit("missed",s),r.forEach(a=>this.#g(a.number,a)),this.#n=
@@ -348,26 +349,26 @@ session=e}session;#e=new Set;#t=BigInt(O());#n=Promise.resolve();#s=Promise.reso
 then(()=>{let n=new Me(this.session,e,()=>this.#i(n));return this.#e.add(n),n.start().catch(s=>{throw n.
 leave(),s})});return this.#s=t.catch(()=>{}),t}send(e,t){let s={..."account"in e?{kind:"INBOX",key:e.
 account}:J(e),text:t,messageId:String(++this.#t)},r=this.#n.then(()=>this.session.call("SendChat",s,
-"ChatStored"));return this.#n=r.catch(()=>{}),r.then(({number:o})=>o)}async history(e,t=Ot,n=Be){let{
+"ChatStored"));return this.#n=r.catch(()=>{}),r.then(({number:o})=>o)}async history(e,t=Mt,n=Be){let{
 entries:s,channelId:r,reached:o,hasMore:a,last:d,seen:u}=await this.session.call("ReadChat",{...J(e),
 number:t,messagesMax:n},"ChatRead");return{messages:s.filter(({kind:l})=>l!=="REMOVAL").map(l=>({...l,
 channelId:r})),reached:o,hasMore:a,last:d,seen:u}}async markRead(e,t){await this.session.call("MarkC\
 hatRead",{kind:e,number:t},"ChatStored")}async report({channelId:e,number:t},n){return(await this.session.
 call("ReportMessage",{channelId:e,number:t,reason:n},"MessageReported")).reportId}#i(e){this.#e.delete(
 e),this.#s=this.#s.then(()=>{let{channelId:t}=e;return!t||[...this.#e].some(s=>s.channelId===t)||this.
-session.call("UnfollowChat",{channelId:t},"ChatFollowed")}).catch(()=>{})}};var _t=256,Lt=8,vt=12,Dt=1e3,wt=["RATE_LIMITED","AUTH_BUSY","MASTER_UNAVAILABLE","POSITION_NOT_REACH\
-ED","QUERIES_FULL"];function k({code:i,untilMs:e}){return wt.includes(i)||i==="NO_WORLD_NODE"&&!!e}var z=class{constructor(e){
-this.transmit=e}transmit;#e=[];#t=0;nextId(){return++this.#t}add(e,t,n){if(this.#e.length===_t)throw new m(
+session.call("UnfollowChat",{channelId:t},"ChatFollowed")}).catch(()=>{})}};var Lt=256,vt=8,Dt=12,wt=1e3,kt=["RATE_LIMITED","AUTH_BUSY","MASTER_UNAVAILABLE","POSITION_NOT_REACH\
+ED","QUERIES_FULL"];function k({code:i,untilMs:e}){return kt.includes(i)||i==="NO_WORLD_NODE"&&!!e}var z=class{constructor(e){
+this.transmit=e}transmit;#e=[];#t=0;nextId(){return++this.#t}add(e,t,n){if(this.#e.length===Lt)throw new m(
 "CALLS_TOO_MANY");let s=new g;return this.#e.push({id:this.nextId(),name:e,parts:t,isWrite:n,attempts:0,
 dueMs:0,reply:s}),this.send(),s.promise}send(){let e=this.#e.find(({isWrite:n})=>n),t=performance.now();
-for(let n of this.#e.filter(s=>!s.isWrite||s===e).slice(0,Lt)){let s={callId:n.id,queryId:n.id,attempt:n.
-attempts&127};n.dueMs>t||(!n.isWrite&&n.attempts===vt?this.#n(n).reject(new m("CALL_TIMED_OUT")):n.parts.
-every(r=>this.transmit(n.name,{...r,...s}))&&(n.dueMs=t+Dt*Math.min(3,1+(n.attempts++>>1))))}}onReply(e,t){
+for(let n of this.#e.filter(s=>!s.isWrite||s===e).slice(0,vt)){let s={callId:n.id,queryId:n.id,attempt:n.
+attempts&127};n.dueMs>t||(!n.isWrite&&n.attempts===Dt?this.#n(n).reject(new m("CALL_TIMED_OUT")):n.parts.
+every(r=>this.transmit(n.name,{...r,...s}))&&(n.dueMs=t+wt*Math.min(3,1+(n.attempts++>>1))))}}onReply(e,t){
 let n=this.#e.find(s=>s.id===e);n&&t.message!=="Refused"&&t.message!=="CallRefused"?this.#n(n).resolve(
 t):n&&(t.message==="Refused"||t.message==="CallRefused")&&!k(t)&&!(n.isWrite&&t.code==="NO_WORLD_NOD\
 E")&&this.#n(n).reject(new m(t.code,"detail"in t?t.detail:t.sentence)),this.send()}onWelcome(){this.#e.
 forEach(e=>e.dueMs=0)}onClosed(e){this.#e.splice(0).forEach(({reply:t})=>t.reject(e))}#n(e){return this.#e=
-this.#e.filter(t=>t!==e),e.reply}};var kt=100;function M(i){return typeof i=="string"?i:i.name}function _e({attributes:i={},tags:e=[]}){
+this.#e.filter(t=>t!==e),e.reply}};var Pt=100;function M(i){return typeof i=="string"?i:i.name}function _e({attributes:i={},tags:e=[]}){
 return[...Object.entries(i).map(([t,n])=>{let[s,r]=Array.isArray(n)?n.map(String):[String(n),String(
 n)];return typeof n=="string"?{field:t,test:"EQUAL",low:String(T(n))}:{field:t,test:"RANGE",low:s,high:r}}),
 ...e.map(t=>({field:t,test:"TAGGED"}))]}function Ve({room:i}){let e=R(i),{seatsTaken:t,seatsMax:n,spectators:s,
@@ -385,8 +386,8 @@ emit("error",new m(e.code,e.sentence)))}},Z=class{constructor(e,t){this.session=
 let t=this.#e(e),n=[];for(let s=!0;s&&n.length<t.roomsMax;){let r={roomsMax:t.roomsMax-n.length,afterInstanceId:n.
 at(-1)?.id},o=await this.session.call("FindRooms",{...t,...r},"RoomsFound");n.push(...o.rooms.map(Ve)),
 s=o.hasMore&&o.rooms.length>0}return n}watch(e={}){return new Ce(this.session,this.#e(e))}#e(e){let{
-includesFull:t,roomsMax:n=kt}=e;return{gameType:this.gameType,includesFull:t,roomsMax:n,conditions:_e(
-e)}}};var Pt=4,Ut=["INSTANCE_LOCKED","INSTANCE_ENDED","INSTANCE_FULL"];function Le(i){let e=i.replace(/[\s-]/g,
+includesFull:t,roomsMax:n=Pt}=e;return{gameType:this.gameType,includesFull:t,roomsMax:n,conditions:_e(
+e)}}};var Ut=4,qt=["INSTANCE_LOCKED","INSTANCE_ENDED","INSTANCE_FULL"];function Le(i){let e=i.replace(/[\s-]/g,
 "").toLowerCase();if(!/^[a-z0-9]{6}$/.test(e))throw new m("CODE_UNKNOWN","A code has six letters and\
  digits");return e}var P=class{constructor(e,t){this.ask=e;this.isForParty=t}ask;isForParty;joinOrCreate(e,t={}){
 return Ye(()=>this.ask(e,"CreateRoom",{...this.#e(e,t),joinsExisting:!0}))}async create(e,t={}){return this.
@@ -395,8 +396,8 @@ isForParty})}#e(e,t){let n=Object.entries(t.attributes??{}).map(([s,r])=>typeof 
 kind:"KEYWORD",value:String(T(r))}:{name:s,kind:"INTEGER",value:String(r)});return{...t,gameType:M(e),
 attributes:n,isForParty:this.isForParty}}},ee=class extends P{joinAny(e,t={}){return Ye(()=>this.ask(
 e,"JoinRoomByFilter",{gameType:M(e),conditions:_e(t),joinData:t.joinData}))}};function ve(i){return{
-..."id"in i?{instanceId:i.id}:{code:Le(i.code)},joinData:i.joinData}}async function Ye(i){for(let e=Pt-
-1;;e--)try{return await i()}catch(t){if(e===0||!Ut.includes(t.code))throw t}}function De({relations:i}){let e=t=>i.filter(n=>n.relation===t).map(({accountId:n})=>n);return{friends:e(
+..."id"in i?{instanceId:i.id}:{code:Le(i.code)},joinData:i.joinData}}async function Ye(i){for(let e=Ut-
+1;;e--)try{return await i()}catch(t){if(e===0||!qt.includes(t.code))throw t}}function De({relations:i}){let e=t=>i.filter(n=>n.relation===t).map(({accountId:n})=>n);return{friends:e(
 "FRIEND"),incoming:e("INCOMING"),outgoing:e("OUTGOING"),blocked:e("BLOCKED")}}var te=class extends h{presences=new Map;#e;#t;constructor(e){
 super(),this.#e=e,e.on("Welcome",()=>this.#t&&this.list().catch(()=>{})),e.on("FriendsListed",t=>this.#s(
 De(t))),e.on("PresenceChanged",t=>{let n=JSON.stringify(t)!==JSON.stringify(this.presences.get(t.accountId));
@@ -406,7 +407,7 @@ call("ListFriends",{},"FriendsListed"))}request(e){return this.#n("REQUEST",e)}a
 "BLOCK",e)}unblock(e){return this.#n("UNBLOCK",e)}async setStatus(e){await this.#e.request("SetStatu\
 s",{status:e})}async#n(e,t){return De(await this.#e.write("ChangeFriend",[{action:e,accountId:t}],"F\
 riendsListed"))}#s(e){[...this.presences.keys()].filter(t=>t!==this.#e.login.accountId&&!e.friends.includes(
-t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var qt=0,C=-1,ne=4096,xt=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
+t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var xt=0,C=-1,ne=4096,Gt=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
 async function ke(i){try{for(let e=new Uint8Array(0),t=0;;){let n=await i(e.length);if(e=e.length>0&&
 n.version!==t?new Uint8Array(0):Re([e,n.part]),t=n.version,e.length>=n.totalBytes)return{version:t,bytes:e,
 text:f(e)}}}catch(e){if(e instanceof m&&e.code==="DOCUMENT_UNKNOWN")return;throw e}}async function Pe(i){
@@ -414,7 +415,7 @@ let e=[];for(let t=!0;t;){let n=await i(e.at(-1)?.name);e.push(...n.documents),t
 var se=class{constructor(e){this.session=e}session;async balances(){return we(await this.session.call(
 "ReadBalances",{},"BalancesRead"))}watchBalances(e){let t=new h,n=!1,s=!1,r=0,o=async()=>{for(n=!0;n&&
 !s&&this.session.login.accountId;s=!1)[n,s,r]=[!1,!0,0],await this.balances().then(d=>t.emit("read",
-d),()=>r=xt)},a=[t.on("read",e),this.session.on("BalancesChanged",o),this.session.on("Welcome",o),this.
+d),()=>r=Gt)},a=[t.on("read",e),this.session.on("BalancesChanged",o),this.session.on("Welcome",o),this.
 session.on("second",()=>--r===0&&o())];return o(),()=>a.forEach(d=>d())}read(e,t,n){return ke(s=>this.
 session.call("ReadDocument",{collection:e,name:t,owner:n,start:s},"DocumentRead"))}list(e){return Pe(
 t=>this.session.call("ListDocuments",{collection:e,afterName:t},"DocumentsListed"))}async write(e,t,n,s=C){
@@ -422,8 +423,8 @@ let r=b(n),o=Array.from({length:Math.max(1,Math.ceil(r.length/ne))},(a,d)=>({col
 totalBytes:r.length,start:d*ne,part:r.slice(d*ne,(d+1)*ne)}));return(await this.session.write("Write\
 Document",o,"DocumentWritten")).version}async delete(e,t,n=C){await this.session.write("DeleteDocume\
 nt",[{collection:e,name:t,expectedVersion:n}],"DocumentWritten")}async rating(e,t){let n=await this.
-read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,Gt=32,Ft=6e4,Kt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
-"WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>Kt.filter((e,t)=>i>>t&1);function Wt(i){return[...i.replace(/[\u200C\u200D]/g,
+read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,Ft=32,Kt=6e4,Wt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
+"WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>Wt.filter((e,t)=>i>>t&1);function jt(i){return[...i.replace(/[\u200C\u200D]/g,
 "")].map(e=>e==="\u0131"?e:e.toLowerCase().toUpperCase().toLowerCase()).join("").normalize("NFKC")}var ie=class extends h{membership;#e;#t=new Map;constructor(e){
 super(),this.#e=e,e.on("GuildMembership",({guildId:t,rank:n,permissions:s})=>this.emit("membership",
 this.membership=t==="0"?void 0:{guildId:t,rank:n,permissions:$e(s)})),e.on("GuildChanged",t=>this.emit(
@@ -442,7 +443,7 @@ Y",{guildId:e})}withdrawApplication(e){return this.#s("WITHDRAW_APPLICATION",{gu
 return this.#s(t?"ACCEPT_APPLICATION":"REJECT_APPLICATION",{accountId:e})}passLead(e){return this.#s(
 "PASS_LEAD",{accountId:e})}leave(){return this.#s("LEAVE",{})}disband(){return this.#s("DISBAND",{})}deposit(e,t){
 return this.#r("DEPOSIT",e,t)}withdraw(e,t){return this.#r("WITHDRAW",e,t)}async search(e,t="0 0"){let[
-n,s]=t.split(" "),r=f(b(Wt(e)).subarray(0,Gt)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
+n,s]=t.split(" "),r=f(b(jt(e)).subarray(0,Ft)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
 s",{prefix:r,afterKey:n,afterGuildId:s,guildsMax:He},"GuildsFound"),a=o.afterGuildId==="0"?void 0:`${o.
 afterKey} ${o.afterGuildId}`;return{items:o.guilds,next:a}}async roster(e,t="0"){let n=await this.#e.
 call("FindGuildRoster",{guildId:e??this.#n,afterNumber:Number(t),membersMax:He},"GuildRosterFound"),
@@ -460,16 +461,16 @@ D_REQUIRED");return this.membership.guildId}async#s(e,t){await this.#e.request("
 guildId??this.#n,action:e})}async#i(e){let t={...e,guildId:this.#n};return(await this.#e.write("Writ\
 eGuildDocument",[t],"DocumentWritten")).version}async#r(e,t,n){let s=this.#o(await this.#e.request("\
 TransferGuildAsset",{guildId:this.#n,action:e,asset:t,amount:n})),r=setTimeout(()=>s.reject(new m("C\
-ALL_TIMED_OUT")),Ft);await s.promise.finally(()=>{clearTimeout(r),this.#t.forEach((o,a)=>o===s&&this.#t.
+ALL_TIMED_OUT")),Kt);await s.promise.finally(()=>{clearTimeout(r),this.#t.forEach((o,a)=>o===s&&this.#t.
 delete(a))})}#o({guildId:e,revision:t}){let n=this.#t.get(`${e} ${t}`)??new g;return this.#t.set(`${e}\
  ${t}`,n),n}};var re=class{constructor(e){this.session=e}session;async list(){return(await this.session.call("List\
 Leaderboards",{},"LeaderboardsListed")).boards}async read(e,t={}){let{view:n="TOP",entriesMax:s=20}=t,
 r=await this.session.call("ReadLeaderboard",{...t,board:e,view:n,entriesMax:s},"LeaderboardRead");return{
-...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var jt=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function Xe(i){let e=[];for(let t of i){
-let[n,s]=[Bt(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
-s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function Bt(i){
-let e=i===i.toLowerCase();return!jt.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
-0:2)}var Vt=896;function U(i){let e=Je(i,!1);return e.length<=Vt?e:Je(i,!0)}function Je({attributes:i={},
+...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var Bt=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function Xe(i){let e=[];for(let t of i){
+let[n,s]=[Vt(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
+s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function Vt(i){
+let e=i===i.toLowerCase();return!Bt.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
+0:2)}var Yt=896;function U(i){let e=Je(i,!1);return e.length<=Yt?e:Je(i,!0)}function Je({attributes:i={},
 latencies:e={},blocked:t=[],joinData:n},s){let r=d=>(s?Xe(d):d).map(u=>({text:u})),o=d=>Object.entries(
 d).map(([u,c])=>({text:u,number:c})),a=Object.entries(i).map(([d,u])=>typeof u=="string"?{name:d,kind:"\
 STRING",values:[{text:u}]}:typeof u=="number"?{name:d,kind:"NUMBER",values:[{number:u}]}:Array.isArray(
@@ -498,8 +499,8 @@ isCancelled?this.#e.send("CancelTicket",e.values):e&&!e.isConfirmed?this.#e.send
 e?.answer!==void 0&&this.#e.send("AnswerMatch",{matchId:e.proposedMatchId,isAccepted:e.answer})}};var ae=class extends h{constructor(t,n,s){super();this.tickets=s;this.#e=t,this.rooms=new ee(n,!0),t.
 on("Welcome",({eventSeq:r})=>this.#s=r),t.on("PartyMembersNamed",({members:r})=>this.#t=r),t.on("Par\
 tyChanged",r=>this.#o(r)),t.on("PartyInvitationsChanged",r=>this.emit("invitations",this.invitations=
-r.invitations)),t.on("userGone",()=>{this.invitations=[],this.current&&this.emit("change",this.current=
-void 0,{change:"GONE",userId:"0",refusal:"NONE"})})}tickets;current;invitations=[];rooms;#e;#t=[];#n=U(
+r.invitations)),t.on("userGone",()=>{this.invitations.length>0&&this.emit("invitations",this.invitations=
+[]),this.current&&this.emit("change",this.current=void 0,{change:"GONE",userId:"0",refusal:"NONE"})})}tickets;current;invitations=[];rooms;#e;#t=[];#n=U(
 {});#s=0;#i="0";async create(t={}){await this.#e.request("CreateParty",t)}async invite(t){await this.#e.
 request("InviteToParty",t)}async accept(t){await this.#e.request("AnswerPartyInvitation",{partyId:t,
 isAccepted:!0})}async decline(t){await this.#e.request("AnswerPartyInvitation",{partyId:t,isAccepted:!1})}async joinByCode(t){
@@ -525,12 +526,12 @@ if(!e||e.kind!==i.kind)return`${t} is ${e?.kind??"missing"} in the game, but ${i
 t`;let n=i.names.find(s=>!e.names.includes(s));return n?`${t} has no constant ${n} in the game`:i.element?
 de(i.element,e.element,t):[...i.members].map(([s,{shape:r}])=>de(r,e.members.get(s)?.shape,`${t}.${s}`)).
 find(Boolean)}var S=new DataView(new ArrayBuffer(8));function _(i,e,t,n){let{kind:s,element:r}=i;if(n?.value!==void 0&&
-Yt(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
+Ht(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
 value;return Array.from({length:e[t]},(d,u)=>_(r,e,ce(i,t,u),o(a?.[u])))}if(r){let a=n?.value,d=Array.
 from({length:i.max},(u,c)=>ce(i,t,c)).filter(u=>e[u-1]);return new Map(d.map(u=>[e[u-1]-1,_(r,e,u,o(
 n?.slots[u-1]===e[u-1]?a?.get(e[u-1]-1):void 0))]))}if(s==="record"){let a=n?.value;return Object.fromEntries(
-[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return Ht(i,e,t)}function Yt(i,e,t,n){
-for(;t<n&&i[t]===e[t];)t++;return t===n}function Ht({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
+[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return $t(i,e,t)}function Ht(i,e,t,n){
+for(;t<n&&i[t]===e[t];)t++;return t===n}function $t({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
 S.setInt32(4,t[n+1]??0,!0),i){case"bool":return t[n]!==0;case"float":return S.getFloat32(0,!0);case"\
 long":return S.getBigInt64(0,!0);case"double":return S.getFloat64(0,!0);case"enum":return e[t[n]];case"\
 text":return f(Uint8Array.from({length:t[n]},(s,r)=>t[n+1+(r>>2)]>>8*r));default:return t[n]}}function me(i,e,t,n,s){
@@ -542,22 +543,22 @@ t,ce(i,n,p),s))}else if(r==="text"){let c=b(String(e??""));u(c.length<=d,`at mos
 c.length,c.forEach((l,p)=>t[n+1+(p>>2)]|=l<<8*p)}else if(r==="enum"||r==="bool")t[n]=e===void 0?0:r===
 "bool"?+!!e:i.names.indexOf(`${e}`),u(t[n]>=0,i.names.join(" or "));else{let c=e??Math.max(a,Math.min(
 0,d));u(r==="long"||(r==="double"?Number.isFinite(c):c>=a&&c<=d&&(r==="float"||Number.isInteger(c))),
-`${r} ${a} to ${d}`),$t(r,c,t,n)}}function $t(i,e,t,n){switch(i){case"long":S.setBigInt64(0,BigInt(e),
+`${r} ${a} to ${d}`),Xt(r,c,t,n)}}function Xt(i,e,t,n){switch(i){case"long":S.setBigInt64(0,BigInt(e),
 !0);break;case"double":S.setFloat64(0,e,!0);break;case"float":S.setFloat32(0,e,!0);break;default:S.setInt32(
-0,e,!0)}t[n]=S.getInt32(0,!0),(i==="long"||i==="double")&&(t[n+1]=S.getInt32(4,!0))}var Qe=63,ze=32,Xt=245,Jt=0,Qt=1,zt=2,qe=128,Zt=127,x=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){
+0,e,!0)}t[n]=S.getInt32(0,!0),(i==="long"||i==="double")&&(t[n+1]=S.getInt32(4,!0))}var Qe=63,ze=32,Jt=245,Qt=0,zt=1,Zt=2,qe=128,en=127,x=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){
 let e=0;for(let t=0,n=128;n>=128;t+=7)n=this.bytes[this.at++]??0,e|=(n&127)<<t;return e}runs(e){for(let t=0;this.
 at<this.bytes.length;){t+=this.varint();for(let n=this.bytes[this.at++];n>0;n--){let s=this.varint();
 e[t++]=s>>>1^-(s&1)}}return e}};function q(i){return i>>>7?[i&127|128,...q(i>>>7)]:[i]}var le=class{constructor(e){
 this.listener=e}listener;shape;state;tick=0;#e=new Int32Array(0);#t=0;#n=!1;#s={tick:0,base:0,count:0,
 parts:[]};#i=[];get isAckDue(){return this.#n||this.tick!==this.#t}onState(e,t){return e===Qe&&!this.
 shape?(this.shape=ue(f(t)),this.listener.onShape(this.shape),this.#o(),this.#i.splice(0).forEach(n=>this.
-onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Xt)return!1;if(!this.
-shape)this.#i.push(e);else if(n===Jt)this.#r(new x(e,2));else if(n===Qt)this.listener.onEvent("Input\
-Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-zt];this.
+onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Jt)return!1;if(!this.
+shape)this.#i.push(e);else if(n===Qt)this.#r(new x(e,2));else if(n===zt)this.listener.onEvent("Input\
+Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-Zt];this.
 listener.onEvent(s,_(r,new x(e,2).runs(new Int32Array(r.slots)),0))}return!0}input(e,t,n=0){let s=[...this.
 shape?.inputs.members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(`\
 the game has no input ${e}`);let o=[r,...q(this.tick),...q(n)];if(e!==void 0){let{shape:a}=s[r-1][1],
-d=new Int32Array(a.slots);me(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===Zt)&&
+d=new Int32Array(a.slots);me(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===en)&&
 (c=o.push(...q(p-u),0)-1),o[c]++,o.push(...q(l<<1^l>>31)),u=p+1)})}return this.#t=this.tick,this.#n=
 !1,Uint8Array.from(o)}#r(e){let t=e.bytes[e.at++],n=e.varint(),s=n-e.varint();n<=this.tick||n<this.#s.
 tick||((n!==this.#s.tick||s!==this.#s.base)&&(this.#s={tick:n,base:s,count:0,parts:[]}),this.#s.parts[t&
@@ -569,7 +570,7 @@ this.state,e)}};var he=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#
 this.#t=s>this.#t||this.#t-s>64?s:this.#t+(s-this.#t)*.02,this.#e=[...this.#e.slice(-63),{tick:e,state:t}]}tickAt(e){
 return e*this.ticksPerMs+this.#t}valueAt(e,t){let n=this.#e.findIndex(u=>u.tick>e),s=this.#e.at(n),r=n>
 0?this.#e[n-1]:s;if(!r||!s)return;let[o,a]=[t(r.state),t(s.state)],d=Math.min(s.tick-r.tick,3);return o===
-void 0||a===void 0||d===0?a??o:a-(a-o)*Math.min(1,(s.tick-e)/d)}};var Ze=4096,en=250,xe=class extends h{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
+void 0||a===void 0||d===0?a??o:a-(a-o)*Math.min(1,(s.tick-e)/d)}};var Ze=4096,tn=250,xe=class extends h{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
 let n=b(t).slice();if(n.length>Ze)throw new RangeError(`an input has at most ${Ze} bytes, not ${n.length}`);
 return this.seat.add(n)}},pe=class extends h{raw;closed;delayMs=0;#e;#t;#n=new g;#s=new le({onShape:()=>this.#l(),
 onState:(e,t)=>this.#h(e,t),onEvent:(e,t)=>this.#p(e,t)});#i;#r;#o=1/0;#a=0;#u=[];#d=[];constructor(e,t){
@@ -597,9 +598,9 @@ tate",e,t)}#m(e){let{payload:t,tick:n}=e;this.#u?(this.#u=this.#u.filter(s=>!("k
 s.key===e.key)),this.#u.push(e)):e.message==="Output"?(!this.#i||!this.#s.onEvent(t))&&this.#f(()=>this.
 raw.emit("event",t,n)):(!this.#i||!this.#s.onState(e.key,t))&&(this.raw.states.set(e.key,t),this.#f(
 ()=>this.raw.emit("state",e.key,t,n)))}#g(){this.#s.isAckDue&&!this.isSpectator&&performance.now()-this.#a>=
-en&&this.#t.inputs.length===0&&(this.#a=performance.now(),this.#t.add(this.#s.input()))}#p(e,...t){this.#f(
+tn&&this.#t.inputs.length===0&&(this.#a=performance.now(),this.#t.add(this.#s.input()))}#p(e,...t){this.#f(
 ()=>this.emit(e,...t))}#f(e){this.#d?this.#d.push(e):e()}#I(){setTimeout(()=>{let e=this.#d;this.#d=
-void 0,e?.forEach(t=>t())})}};var et=1e4,tn=3,tt=50,nn=2e3,sn=8,rn=1e3,ge=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=et;#u=[];constructor(e,t,n){
+void 0,e?.forEach(t=>t())})}};var et=1e4,nn=3,tt=50,sn=2e3,rn=8,on=1e3,ge=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=et;#u=[];constructor(e,t,n){
 this.nodes=e.map(s=>({nodeId:0,url:s})),this.#n=e[Math.floor(Math.random()*e.length)],this.#t=t,this.#e=
 n}get serverMs(){let e=[...this.#u].sort((t,n)=>t.roundTripMs-n.roundTripMs)[0];return e?performance.
 now()+e.offsetMs:Date.now()}connect(){let e=!1,t=()=>this.#e.onLoss(e?"NONE":"CONNECTION_FAILED",e?"\
@@ -609,7 +610,7 @@ CheckIn",{sdkVersion:1})),this.#e.onOpen()},onmessage:n=>this.#d(R(new Uint8Arra
 onclose:t}),this.#m(et)}enter(e){this.#s?.readyState===this.#t.OPEN&&this.#s.send(e)}send(e,t){this.
 isAttached&&this.enter(I(e,t))}reconnect(e){let t=this.nodes.filter(({url:o})=>o!==this.#n),n=t.find(
 ({nodeId:o})=>o===this.#i?.nodeId)??t[Math.floor(Math.random()*t.length)],s=this.isAttached?e==="NOD\
-E_STOPPING"?rn:tt:Math.min(nn,tt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
+E_STOPPING"?on:tt:Math.min(sn,tt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
 (1+Math.random())/2);this.#n=n&&(e!=="NONE"||!this.isAttached)?n.url:this.#n,this.#i=void 0,this.close(),
 this.#r=setTimeout(()=>this.connect(),r)}close(){if(clearTimeout(this.#r),clearInterval(this.#o),this.#s){
 let e=()=>{};Object.assign(this.#s,{onopen:null,onmessage:null,onerror:e,onclose:null}).close()}this.#s=
@@ -619,39 +620,39 @@ e&&this.#e.onMessage(e)}#c({nodes:e,webSocketUrls:t}){let n=r=>/^wss:/i.test(r),
 webSocketPort:a})=>({nodeId:r,url:t.find(d=>d.nodeId===r)?.url??`ws://${o.includes(":")?`[${o}]`:o}:${a}\
 /`})).filter(({url:r})=>n(r)||!n(this.#n));this.nodes=s.length>0?s:this.nodes}#l({heartbeatMs:e}){let t=()=>this.
 send("PlayerHeartbeat",{clientNs:Math.ceil(performance.now()*1e3)});this.isAttached=!0,this.failures=
-0,this.#a=tn*e,this.#o=setInterval(t,e/2),t()}#h({clientNs:e,serverMs:t}){if(e>0){let n=this.roundTripMs=
+0,this.#a=nn*e,this.#o=setInterval(t,e/2),t()}#h({clientNs:e,serverMs:t}){if(e>0){let n=this.roundTripMs=
 Math.max(0,performance.now()-e/1e3),s=(t||Date.now())+n/2-performance.now();this.#u=[...this.#u.slice(
-1-sn),{roundTripMs:n,offsetMs:s}]}}#m(e){this.#a=e,clearTimeout(this.#r),this.#r=setTimeout(()=>this.#e.
-onLoss("NONE",`${this.#n} has sent nothing for ${e} ms`),e)}};var on=8,an=["MASTER_UNAVAILABLE","REQUEST_PENDING","REQUESTS_TOO_MANY"],fe=class{constructor(e){this.
+1-rn),{roundTripMs:n,offsetMs:s}]}}#m(e){this.#a=e,clearTimeout(this.#r),this.#r=setTimeout(()=>this.#e.
+onLoss("NONE",`${this.#n} has sent nothing for ${e} ms`),e)}};var an=8,dn=["MASTER_UNAVAILABLE","REQUEST_PENDING","REQUESTS_TOO_MANY"],fe=class{constructor(e){this.
 transmit=e}transmit;#e=[];#t=0;get isAllSent(){return this.#e.every(({isSent:e})=>e)}add(e,t){let n=new g;
 return this.#e.push({name:e,values:t,requestSeq:0,isSent:!1,reply:n}),this.send(),n.promise}send(){for(let e of this.#e.
-slice(0,on).filter(({isSent:t})=>!t)){let t=e.requestSeq||this.#t+1;if(!this.transmit(e.name,{...e.values,
+slice(0,an).filter(({isSent:t})=>!t)){let t=e.requestSeq||this.#t+1;if(!this.transmit(e.name,{...e.values,
 requestSeq:t}))return;this.#t=Math.max(this.#t,t),Object.assign(e,{requestSeq:t,isSent:!0})}}onWelcome(e){
 this.#t=Math.max(this.#t,e),this.#e.forEach(t=>t.isSent=t.requestSeq>0&&t.requestSeq<=e)}onReply(e){
-let t=this.#e.find(({requestSeq:n})=>n>0&&n===e.requestSeq);t&&e.message==="Refused"&&!e.eventSeq&&an.
+let t=this.#e.find(({requestSeq:n})=>n>0&&n===e.requestSeq);t&&e.message==="Refused"&&!e.eventSeq&&dn.
 includes(e.code)?t.isSent=!1:t&&(this.#e=this.#e.filter(n=>n!==t),e.message==="Refused"?t.reply.reject(
 new m(e.code,e.sentence)):t.reply.resolve(e),this.send())}onResync(e){let t=({requestSeq:s})=>s>0&&s<=
 e,n=new m("REPLY_LOST","The request was applied, but its reply is lost");this.#e.filter(t).forEach(({
 reply:s})=>s.reject(n)),this.#e=this.#e.filter(s=>!t(s))}onUserGone(e){this.#t=0,this.#e.splice(0).forEach(
-({reply:t})=>t.reject(e))}};var dn=254,un=256,cn=100,mn=100,ln=1e3,Ie=class extends h{instanceId;gameType;index;seatsMax;code;inputs=[];inputSeq=0;isLeaving=!1;#e;#t;#n=0;#s=0;#i=0;#r=!1;#o=0;#a=0;#u=-1/0;constructor(e,t){
+({reply:t})=>t.reject(e))}};var un=254,cn=256,mn=100,ln=100,hn=1e3,Ie=class extends h{instanceId;gameType;index;seatsMax;code;inputs=[];inputSeq=0;isLeaving=!1;#e;#t;#n=0;#s=0;#i=0;#r=!1;#o=0;#a=0;#u=-1/0;constructor(e,t){
 super(),this.#e=e,this.#t=t.message==="SeatGranted",this.instanceId=t.instanceId,this.gameType=t.gameType,
 this.index=t.seat,this.seatsMax=t.seatsMax,this.code="code"in t?t.code:""}get isSpectator(){return this.
-index===dn}add(e,t){return this.isSpectator||this.isLeaving||this.inputs.length===un?!1:(this.#a=this.
+index===un}add(e,t){return this.isSpectator||this.isLeaving||this.inputs.length===cn?!1:(this.#a=this.
 inputs.length===0?performance.now():this.#a,this.inputs.push({inputSeq:++this.inputSeq,payload:e,note:t}),
 this.flush(),!0)}flush(){if(!this.#t)return this.inputs.length===0;for(let{inputSeq:e,payload:t}of this.
 inputs.filter(n=>n.inputSeq>this.#i))this.#e.send("Input",{...this.#l(),ackedOutputSeq:this.#n,inputSeq:e,
 payload:t});return this.#i=this.inputSeq,!0}onWelcome(){this.#i=0,this.#u=-1/0}poll(){this.inputs.length>
-0&&performance.now()-Math.max(this.#a,this.#u)>ln&&this.#c(),this.emit("poll"),this.#r&&performance.
-now()-this.#o>=cn&&this.#e.send("OutputAck",{...this.#l(),outputSeq:this.#n})}onPacket(e){if(e.message===
+0&&performance.now()-Math.max(this.#a,this.#u)>hn&&this.#c(),this.emit("poll"),this.#r&&performance.
+now()-this.#o>=mn&&this.#e.send("OutputAck",{...this.#l(),outputSeq:this.#n})}onPacket(e){if(e.message===
 "Attached"&&!this.#t&&this.#d(e),!this.#t)return;let t=this.inputs.filter(({inputSeq:n})=>n>e.ackedInputSeq);
 if(this.#a=t.length<this.inputs.length?performance.now():this.#a,this.inputs=t,this.#r=!0,e.message===
 "Output"&&e.outputSeq===this.#n+1)this.#n++,this.emit("output",e);else if(e.message==="State"){let n=e.
 stateSeq>this.#s&&e.previousStateSeq<=this.#s;this.#s=n?e.stateSeq:this.#s,this.emit("state",e)}else
-e.message==="Attached"&&performance.now()-this.#u>=mn&&this.#c();this.poll()}#d({ackedInputSeq:e,ackedOutputSeq:t,
+e.message==="Attached"&&performance.now()-this.#u>=ln&&this.#c();this.poll()}#d({ackedInputSeq:e,ackedOutputSeq:t,
 ackedStateSeq:n,code:s}){this.#t=!0,this.code=s,this.inputSeq+=e,this.inputs.forEach(r=>r.inputSeq+=
 e),this.#n=t,this.#s=n}#c(){this.#i=0,this.#u=performance.now(),this.flush()}#l(){return this.#r=!1,
-this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var hn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
-pn=4,st=100,gn=1e3/st,fn=1e4,Ee=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
+this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var pn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
+gn=4,st=100,fn=1e3/st,In=1e4,Ee=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
 new ge(t,n,{onOpen:()=>{this.#l()},onMessage:r=>this.#g(r),onLoss:(r,o)=>this.#E(r,o)}),this.connection.
 connect(),this.#s=setInterval(()=>this.#m(),st)}login;state="reconnecting";userId="0";seat;connection;welcomed=new g;ended=new g;#e=O();#t=new fe(
 (t,n)=>this.#h(t,n));#n=new z((t,n)=>this.#h(t,n));#s;#i=0;#r=0;#o=0;#a=0;#u=!0;#d;get eventSeq(){return Math.
@@ -660,7 +661,7 @@ add(t,n)}async call(t,n,s){return this.#c(t,[n]),nt(s,await this.#n.add(t,[n],!1
 if(this.#c(t,n),!this.login.accountId)throw new m("ACCOUNT_REQUIRED");let r={writer:this.#e,number:++this.#i};
 return nt(s,await this.#n.add(t,n.map(o=>({...o,...r})),!0))}nextId(){return this.#n.nextId()}interrupt(){
 this.connection.isAttached&&this.#E("NONE","The connection was interrupted")}logout(){this.login.onLogout(),
-this.#d??={isSent:!1,untilMs:performance.now()+fn},this.seat&&(this.seat.isLeaving=!0),this.#m()}end(t,n){
+this.#d??={isSent:!1,untilMs:performance.now()+In},this.seat&&(this.seat.isLeaving=!0),this.#m()}end(t,n){
 if(this.state!=="closed"){let s=new m(t,n);this.state="closed",clearInterval(this.#s),this.connection.
 close(),this.#n.onClosed(s),this.#y(s),this.welcomed.reject(s),this.ended.resolve(s),this.emit("conn\
 ection","closed",s)}}#c(t,n){if(this.state==="closed"||this.#d)throw new m("NOT_LOGGED_IN");n.forEach(
@@ -669,7 +670,7 @@ nextId());t===this.connection.failures&&!this.connection.isAttached&&this.connec
 this.welcomed.reject(n),this.#E(this.userId==="0"?"LOGGED_OUT":"CONNECTION_FAILED",String(n))}}#h(t,n){
 let s=t==="Logout"||t==="Leave"&&this.seat?.isLeaving?this.seat:void 0;return!this.connection.isAttached||
 s?.flush()===!1?!1:(this.connection.send(t,s?{...n,inputSeq:s.inputSeq}:n),!0)}#m(){if(this.seat?.poll(),
-this.#t.send(),this.#n.send(),++this.#r%gn===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+
+this.#t.send(),this.#n.send(),++this.#r%fn===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+
 1&127,this.connection.enter(I("LoginAccount",t))),this.emit("second")}this.#d&&performance.now()>this.#d.
 untilMs?this.end("LOGGED_OUT","No session node has confirmed the logout"):this.#d&&!this.#d.isSent&&
 this.#t.isAllSent&&(this.#d.isSent=this.#h("Logout",{}))}#g(t){if("eventSeq"in t&&t.eventSeq>0&&t.message!==
@@ -695,10 +696,10 @@ this.emit("userGone",t)}#A({requestSeq:t,eventSeq:n}){this.#t.onResync(t),n>this
 interrupt())}#N(t){t.callId!==this.login.call?.callId||k(t)||t.code==="ACCOUNTS_AWAY"&&this.userId!==
 "0"||(this.login.dropToken(t.code,Math.max(Date.now(),this.connection.serverMs))?this.#l():this.end(
 t.code,t.detail))}#E(t,n){let{connection:s}=this;this.login.onLoss(t);let r=t==="KICKED"&&this.userId===
-"0"&&s.failures===0;hn.test(t)&&!r||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=pn*s.
+"0"&&s.failures===0;pn.test(t)&&!r||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=gn*s.
 nodes.length?this.end(t==="NONE"?"CONNECTION_FAILED":t,n):(s.reconnect(t),this.state==="online"&&(this.
 state="reconnecting",this.emit("connection","reconnecting",new m(t,n))))}};function nt(i,e){if(e.message!==
-i)throw new m("FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function In(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
+i)throw new m("FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function En(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
 t?"connect needs an address":"this runtime needs the option WebSocket");let n=new Ee([i].flat(),t,new Y(
 e.auth,e.storage,e.storageKey??"muster")),s=new be(n);return await n.welcomed.promise,s}var be=class extends P{account;profiles;store;tickets;party;guild;friends;chat;leaderboards;closed;#e;#t=new h;#n;constructor(e){
 let t={},n=async(s,r,o)=>(await e.request(r,o),it(e,t.latest,s));super(n,!1),this.#e=e,this.#n=t,this.
@@ -717,4 +718,4 @@ addEventListener("abort",a),await o.finally(()=>{d(),s?.removeEventListener("abo
 this.#n.latest,e)}interrupt(){this.#e.interrupt()}close(){this.#e.end("NOT_LOGGED_IN","The applicati\
 on has closed the client")}async logout(){this.#e.logout(),await this.closed}};async function it(i,e,t){
 if(!e)throw new m("NOT_SEATED");return e.as(t).catch(async n=>{throw n.code==="TYPES_MISMATCH"&&i.state!==
-"closed"&&await e.leave(),n})}export{qt as ABSENT,C as ANY_VERSION,be as Client,m as Refusal,In as connect};
+"closed"&&await e.leave(),n})}export{xt as ABSENT,C as ANY_VERSION,be as Client,m as Refusal,En as connect};

@@ -4,6 +4,8 @@ import { proofOf, type Credential } from './login.js';
 import type { Code, Refusal } from './refusal.js';
 import type { Session } from './session.js';
 
+const PROFILES_PER_CALL = 200;
+
 export type AccountDescription = Omit<Messages['AccountDescribed'], 'callId'>;
 export type Profile = Messages['ProfilesRead']['profiles'][0];
 
@@ -92,8 +94,13 @@ export class Profiles {
 
     /** Leaves out the accounts that do not exist. */
     async read(accountIds: string[]): Promise<Profile[]> {
-        const accounts = accountIds.map(accountId => ({ accountId }));
-        return (await this.session.call('ReadProfiles', { accounts }, 'ProfilesRead')).profiles;
+        const rest = accountIds.map(accountId => ({ accountId }));
+        const profiles: Profile[] = [];
+        while (rest.length > 0) {
+            const accounts = rest.splice(0, PROFILES_PER_CALL);
+            profiles.push(...(await this.session.call('ReadProfiles', { accounts }, 'ProfilesRead')).profiles);
+        }
+        return profiles;
     }
 
     async find(name: string): Promise<Profile | undefined> {

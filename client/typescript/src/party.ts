@@ -53,7 +53,9 @@ export class Party extends Emitter<{
         session.on('PartyChanged', change => this.#onChanged(change));
         session.on('PartyInvitationsChanged', it => this.emit('invitations', this.invitations = it.invitations));
         session.on('userGone', () => {
-            this.invitations = [];
+            if (this.invitations.length > 0) {
+                this.emit('invitations', this.invitations = []);
+            }
             if (this.current) {
                 this.emit('change', this.current = undefined, { change: 'GONE', userId: '0', refusal: 'NONE' });
             }

@@ -29,7 +29,8 @@ export function facetVerbs(client, take) {
         'friends.remove': async a => (await friends.remove(a)).friends,
         'friends.block': async a => (await friends.block(a)).blocked,
         'friends.unblock': async a => (await friends.unblock(a)).blocked,
-        'profiles.name': async a => (await client.profiles.read([a])).map(it => it.name),
+        'profiles.name': async (a, b) => (await client.profiles.read(
+            Array.from({ length: Number(b) + 1 }, (_, i) => String(a - b + i)))).map(it => it.name),
         'chat.join': async a =>
             void (seen.reader = await chat.join({ name: a })).on('message', it => seen.texts.push(it.text)),
         'chat.leave': () => seen.reader.leave(),
@@ -38,6 +39,8 @@ export function facetVerbs(client, take) {
         'chat.markRead': a => chat.markRead('INBOX', Number(a)),
         'chat.mark': async () => (await chat.history('INBOX')).seen,
 
+        'party.listen': () => void party.on('invitations', it => seen.invitations = it.length),
+        'party.invitations': () => seen.invitations,
         'party.inviteAccount': a => party.invite({ accountId: a }),
         'party.inviteName': a => party.invite({ name: a }),
         'party.withdraw': a => party.withdraw(a),

@@ -96,16 +96,24 @@ namespace Muster
     /// <summary>The public names of accounts.</summary>
     public sealed class Profiles
     {
+        private const int ProfilesPerCall = 200;
+
         private readonly Session _session;
 
         internal Profiles(Session session) => _session = session;
 
         /// <summary>Leaves out the accounts that do not exist.</summary>
-        public async Task<IReadOnlyList<ProfilesReadProfilesEntry>> ReadAsync(params long[] accountIds) =>
-            (await _session.CallAsync<ProfilesRead>(new ReadProfiles
+        public async Task<IReadOnlyList<ProfilesReadProfilesEntry>> ReadAsync(params long[] accountIds)
+        {
+            var ids = accountIds.Select(id => new ReadProfilesAccountsEntry { AccountId = id }).ToList();
+            var profiles = new List<ProfilesReadProfilesEntry>();
+            for (int start = 0; start < ids.Count; start += ProfilesPerCall)
             {
-                Accounts = accountIds.Select(id => new ReadProfilesAccountsEntry { AccountId = id }).ToList(),
-            })).Profiles;
+                var call = new ReadProfiles { Accounts = ids.Skip(start).Take(ProfilesPerCall).ToList() };
+                profiles.AddRange((await _session.CallAsync<ProfilesRead>(call)).Profiles);
+            }
+            return profiles;
+        }
 
         public async Task<ProfilesReadProfilesEntry?> FindAsync(string name) =>
             (await _session.CallAsync<ProfilesRead>(new FindProfile { Name = name })).Profiles.FirstOrDefault();

@@ -22,7 +22,10 @@ namespace Muster
             session.Received += Receive;
             session.UserGone += _ =>
             {
-                Invitations = Array.Empty<PartyInvitationsChangedInvitationsEntry>();
+                if (Invitations.Count > 0)
+                {
+                    Receive(new PartyInvitationsChanged());
+                }
                 if (Current != null)
                 {
                     OnChanged(new PartyChanged { Change = PartyChange.Gone });

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 import static io.muster.failover.sdk.JavaPlayer.GAME;
 import static io.muster.failover.sdk.JavaPlayer.done;
@@ -94,7 +95,8 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
             case "friends.block" -> player.friends().block(number(a)).thenApply(FriendList::blocked);
             case "friends.unblock" -> player.friends().unblock(number(a)).thenApply(FriendList::blocked);
             case "profiles.name" ->
-                player.profiles().byIds(List.of(number(a))).thenApply((it) -> it.get(number(a)).name());
+                player.profiles().byIds(LongStream.rangeClosed(number(a) - number(b), number(a)).boxed().toList())
+                .thenApply((it) -> it.get(number(a)).name());
             case "chat.join" -> player.chat().join(ChatChannel.named(a), (it) -> texts.add(it.text()));
             case "chat.leave" -> done(() -> player.chat().leave(ChatChannel.named(a)));
             case "chat.send" -> player.chat().send(ChatChannel.named(a), b);
