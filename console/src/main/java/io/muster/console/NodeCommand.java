@@ -5,6 +5,8 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.local.ForegroundProcess;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
+import io.muster.node.NodeProgram;
+import org.agrona.SystemUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -12,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -94,8 +97,24 @@ public final class NodeCommand implements MusterCommand
         {
             arguments.add("--print-settings");
         }
-        final List<String> command = JvmCommandLine.node(kind, jvmFlags);
+        final List<String> command = JvmCommandLine.node(kind, flags());
         command.addAll(arguments);
         return ForegroundProcess.run(command);
+    }
+
+    /**
+     * A JVM without flags has as much direct memory as heap, a quarter of the machine's memory. On a small machine that
+     * is less than a master needs for the limits of a new cluster.
+     */
+    private List<String> flags()
+    {
+        if (kind != ProcessKind.MASTER || !jvmFlags.isEmpty() || ManagementFactory.getRuntimeMXBean()
+            .getInputArguments().stream().anyMatch((it) -> it.startsWith("-XX:MaxDirectMemorySize")))
+        {
+            return jvmFlags;
+        }
+        final String flag = NodeProgram.memoryFlag(kind.word());
+        return SystemUtil.parseSize(flag, flag.split("=")[1]) > Runtime.getRuntime().maxMemory() ?
+            List.of(flag) : jvmFlags;
     }
 }

@@ -58,8 +58,8 @@ class FullTablesIT
     @Test
     void shouldHoldTheLimitsOfANewClusterInMemoryThatGrowsWithTheRecords()
     {
+        assertEquals(bytesOf(new Engine(EngineSettings.DEFAULT)), bytesOf(log.engine()), "without records");
         start();
-        assertTrue(bytesOf(log.engine()) < 1 << 20, bytesOf(log.engine()) + " bytes without records");
 
         IntStream.rangeClosed(1, LIMITS.usersMax()).forEach(this::addAccount);
 

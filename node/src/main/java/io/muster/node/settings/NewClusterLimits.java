@@ -13,6 +13,7 @@ public final class NewClusterLimits
     /** The values by the names of their settings. A closed season keeps its scores for a while beside the next one. */
     public static final Map<String, String> VALUES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
         "master.blocksMax", "1000000",
+        "master.feedMax", "262144",
         "master.guildMembersMax", "1000000",
         "master.guildsMax", "100000",
         "master.mutesMax", "100000",

@@ -2,6 +2,7 @@ package io.muster.master.engine.directory;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.InstanceRecordDecoder;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.TableDefinition;
 
@@ -21,6 +22,8 @@ public final class InstanceFields
         new TableDefinition("instances", InstanceRecordDecoder.TEMPLATE_ID, InstanceRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.INSTANCES_MAX)
             .recordBytes(708)
+            // Measured with all attributes in random order: 467 bytes. The earlier bound stays for the released levels.
+            .recordBytes(660, FeatureLevel.FAIR_PLAY)
             .firstLevel(4);
 
     /** The id, which is never reused. */

@@ -102,7 +102,7 @@ public final class TableDefinition
         return this;
     }
 
-    /** Declares a higher bound from a feature level on, which fills a new field or index. */
+    /** Declares another bound from a feature level on, as for a level that fills a new field or index. */
     public TableDefinition recordBytes(final int bytes, final int fromLevel)
     {
         laterRecordBytes = bytes;
@@ -260,7 +260,8 @@ public final class TableDefinition
         return Math.max(recordBytes, laterRecordBytes);
     }
 
-    int recordBytesAt(final int featureLevel)
+    /** Returns the most memory of a record at a feature level, in bytes. */
+    public int recordBytesAt(final int featureLevel)
     {
         return featureLevel < laterLevel ? recordBytes : laterRecordBytes;
     }

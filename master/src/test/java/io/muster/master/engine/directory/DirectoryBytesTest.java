@@ -4,6 +4,7 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.mailbox.Mailboxes;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -82,7 +83,7 @@ class DirectoryBytesTest
     {
         if (count >= COUNT_MAX / 2 && count % 1_000 == 0)
         {
-            assertTrue(table.bytes() / count <= table.definition().recordBytes(),
+            assertTrue(table.bytes() / count <= table.definition().recordBytesAt(FeatureLevel.NEWEST),
                 count + " take " + table.bytes() + " bytes");
         }
     }
