@@ -60,6 +60,7 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
         final PlayerLeaderboards boards = player.leaderboards();
         return switch (verb)
         {
+            case "account.isCreated" -> player.account().isCreated();
             case "rooms.joinOrCreate" -> owner.seat(player.rooms().joinOrCreate(GAME));
             case "rooms.spectate" -> owner.seat(player.rooms().spectateByCode(a, new byte[0]));
             case "rooms.travel" -> owner.seat(player.areas().travelTo(number(a)));
@@ -75,6 +76,8 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
                 .thenApply((found) -> found.map((it) -> List.of(it.games(), it.mean() > 1_500)));
             case "store.readOf" -> player.store().read(number(a), "hall.notes", b);
             case "boards.has" -> boards.list().thenApply((it) -> each(it, LeaderboardSeason::board).contains(a));
+            case "boards.around" ->
+                boards.aroundMe(GAME, 1).thenApply((it) -> each(it.entries(), LeaderboardEntry::name));
             case "boards.top" -> boards.top(GAME, 1).thenApply((it) -> each(it.entries(), LeaderboardEntry::rank));
             case "boards.friends" ->
                 boards.amongFriends(GAME, 9).thenApply((it) -> each(it.entries(), LeaderboardEntry::name));
