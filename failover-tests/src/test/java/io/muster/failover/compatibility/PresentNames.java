@@ -10,6 +10,8 @@ import io.muster.node.Node;
 import io.muster.node.NodeProgram;
 import io.muster.node.log.LogFormat;
 import io.muster.node.settings.Settings;
+import io.muster.world.stream.EventType;
+import io.muster.world.web.ReadApiServer;
 import org.agrona.CloseHelper;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Collects the names that this build offers to operators. It starts one node of each kind in this process and reads
@@ -42,6 +45,7 @@ final class PresentNames
 
     private static final Pattern METRIC = Pattern.compile("(?m)^# TYPE (\\S+)");
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SCHEMA = "/content/application~1json/schema";
     private static final int MASTER_STATUS_PORT = 7;
     private static final int FIRST_STATUS_PORT = 20;
 
@@ -57,6 +61,12 @@ final class PresentNames
         final PresentNames present = new PresentNames();
         present.addCommand("muster", Muster.commandLine(true));
         present.addAdmin();
+        try (InputStream in = ReadApiServer.class.getResourceAsStream("openapi.json"))
+        {
+            present.addApi("read-api", JSON.readTree(in));
+        }
+        Stream.of(EventType.values())
+            .forEach((event) -> event.fields().forEach((field) -> present.names.add("event " + event.type(), field)));
         final List<Node> nodes = new ArrayList<>();
         final Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         try (PortBlock ports = PortBlock.claim())
@@ -95,20 +105,43 @@ final class PresentNames
         settings.toString().lines().forEach((line) -> names.add("setting admin", line.split(" ")[0]));
         try (InputStream in = AdminCommand.class.getResourceAsStream("openapi.yaml"))
         {
-            final JsonNode api = JSON.valueToTree(new Yaml().<Object>load(in));
-            api.path("paths").properties().forEach((path) -> path.getValue().properties().forEach((method) ->
-                addAdminRoute(api, method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue())));
+            addApi("admin", JSON.valueToTree(new Yaml().<Object>load(in)));
         }
     }
 
-    /** Adds a route with the parameters and the fields of the body that a caller may send. */
-    private void addAdminRoute(final JsonNode api, final String method, final String path, final JsonNode operation)
+    private void addApi(final String owner, final JsonNode api)
     {
-        final String subject = "parameter admin " + method + " " + path;
-        names.add("route admin " + method, path);
+        api.path("paths").properties().forEach((path) -> path.getValue().properties().forEach((method) ->
+            addRoute(api, owner + " " + method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue())));
+        api.at("/components/schemas").properties().forEach((schema) ->
+            addFields("schema " + owner + " " + schema.getKey(), "", schema.getValue()));
+    }
+
+    /** Adds a route with the parameters and the fields of the body that a caller may send, and with its reply. */
+    private void addRoute(final JsonNode api, final String ownerAndMethod, final String path, final JsonNode operation)
+    {
+        final String subject = "parameter " + ownerAndMethod + " " + path;
+        names.add("route " + ownerAndMethod, path);
         operation.path("parameters").forEach((it) -> names.add(subject, resolve(api, it).path("name").asText()));
-        resolve(api, resolve(api, operation.path("requestBody")).at("/content/application~1json/schema"))
+        resolve(api, resolve(api, operation.path("requestBody")).at(SCHEMA))
             .path("properties").fieldNames().forEachRemaining((field) -> names.add(subject, field));
+        addFields("reply " + ownerAndMethod + " " + path, "", resolve(api, operation.at("/responses/200")).at(SCHEMA));
+    }
+
+    /** Adds the paths of a schema's fields, each with its type and its listed values. */
+    private void addFields(final String subject, final String path, final JsonNode schema)
+    {
+        final JsonNode type = schema.has("$ref") ? schema.get("$ref") : schema.path("type");
+        Stream.of(Stream.of(type), type.valueStream(), schema.path("enum").valueStream()).flatMap((it) -> it)
+            .filter(JsonNode::isTextual)
+            .forEach((it) -> names.add(subject, path + "=" + it.asText().replaceAll(".*/| ", "")));
+        schema.path("properties").properties()
+            .forEach((field) -> addFields(subject, path + "." + field.getKey(), field.getValue()));
+        Stream.of("allOf", "oneOf").forEach((it) -> schema.path(it).forEach((part) -> addFields(subject, path, part)));
+        if (schema.has("items"))
+        {
+            addFields(subject, path + "[]", schema.get("items"));
+        }
     }
 
     private static JsonNode resolve(final JsonNode api, final JsonNode node)

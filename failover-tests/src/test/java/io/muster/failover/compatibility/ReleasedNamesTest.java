@@ -23,8 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Every command, flag, setting, route and metric of a release still exists. A list is never changed: if this test
- * fails, bring the name back as a deprecated alias. {@code -Dfreeze=RELEASE} writes the list of a new release.
+ * Every command, flag, setting, route, event and metric of a release still exists. A list is never changed: if this
+ * test fails, bring the name back as a deprecated alias. {@code -Dfreeze=RELEASE} writes the list of a new release.
  */
 class ReleasedNamesTest
 {

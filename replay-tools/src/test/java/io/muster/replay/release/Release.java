@@ -36,9 +36,16 @@ final class Release
     /** Unpacks the files of a release into a directory. */
     Release(final String commit, final Path dir) throws IOException
     {
+        this(commit, dir, List.of("stored.zip", "expected.zip"));
+    }
+
+    Release(final String commit, final Path dir, final List<String> archives) throws IOException
+    {
         this.dir = dir;
-        unpack("/releases/" + commit + "/stored.zip");
-        unpack("/releases/" + commit + "/expected.zip");
+        for (final String archive : archives)
+        {
+            unpack("/releases/" + commit + "/" + archive);
+        }
     }
 
     private void unpack(final String resource) throws IOException
@@ -78,7 +85,8 @@ final class Release
     /** Runs a recorded command with this build, and returns the JSON values that it prints. */
     List<JsonNode> actual(final String command) throws IOException
     {
-        return values(run(Files.readAllLines(path("expected/" + command + ".args")).toArray(String[]::new)));
+        return values(run(Files.readAllLines(path("expected/" + command + ".args")).toArray(String[]::new))
+            .replace(dir + "/", ""));
     }
 
     /** Runs a command, which must succeed, and returns its output. Arguments may name unpacked directories. */
@@ -110,7 +118,7 @@ final class Release
         assertContains(place, MAPPER.createArrayNode().addAll(expected), MAPPER.createArrayNode().addAll(actual));
     }
 
-    private static void assertContains(final String place, final JsonNode expected, final JsonNode actual)
+    static void assertContains(final String place, final JsonNode expected, final JsonNode actual)
     {
         if (expected.isObject())
         {
