@@ -21,10 +21,20 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.table.Table;
 import io.muster.master.settings.EngineSettingsParser;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntBiFunction;
@@ -48,15 +58,15 @@ class FullTablesIT
     private static final List<Long> BOARDS = List.of(Keyword.of("wins"), Keyword.of("laps"));
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final TestLog log = new TestLog(LIMITS);
     private final int[] requestSeqs = new int[LIMITS.usersMax() + 1];
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[256]);
+    private TestLog log = new TestLog(LIMITS);
     private TestNode session;
     private TestNode game;
     private TestNode world;
 
     @Test
-    void shouldHoldTheLimitsOfANewClusterInMemoryThatGrowsWithTheRecords()
+    void shouldHoldTheLimitsOfANewCluster(@TempDir final Path folder) throws IOException
     {
         assertEquals(bytesOf(new Engine(EngineSettings.DEFAULT)), bytesOf(log.engine()), "without records");
         start();
@@ -69,10 +79,37 @@ class FullTablesIT
         final long declared =
             tablesOf(log.engine()).mapToLong((it) -> (long)it.slab().count() * it.definition().recordBytes()).sum();
         assertTrue(bytesOf(log.engine()) <= declared, bytesOf(log.engine()) + " of " + declared + " bytes");
+        assertEquals(log.engine().digest(), restart(folder.resolve("snapshot")).digest());
+    }
+
+    /** Drops the engine before it restores the snapshot, so that the memory of one master is enough. */
+    private Engine restart(final Path file) throws IOException
+    {
+        final IntArrayList lengths = new IntArrayList();
+        final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
+        try (PrintStream out = new PrintStream(new BufferedOutputStream(Files.newOutputStream(file))))
+        {
+            log.engine().writeSnapshot((buffer, offset, length) ->
+            {
+                record.putBytes(0, buffer, offset, length);
+                out.write(record.byteArray(), 0, length);
+                lengths.addInt(length);
+            });
+        }
+        log = null;
+        session = null;
+        game = null;
+        world = null;
         final Engine restored = new Engine(LIMITS);
-        log.engine().writeSnapshot(restored::restore);
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file)))
+        {
+            for (final int length : lengths)
+            {
+                restored.restore(record, 0, in.readNBytes(record.byteArray(), 0, length));
+            }
+        }
         restored.finishRestore();
-        assertEquals(log.engine().digest(), restored.digest());
+        return restored;
     }
 
     private void start()
