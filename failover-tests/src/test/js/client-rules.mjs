@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
 import { keywordOf, wordOf } from '../../../../client/src/main/js/keyword.mjs';
+import { Login } from '../../../../client/src/main/js/login.mjs';
 import { Schema } from '../../../../client/src/main/js/sbe.mjs';
 import { ObservedPlayer } from './observed-player.mjs';
 
@@ -80,6 +81,33 @@ test('reads a message of an earlier version, which ends before the new data', ()
     bytes[6] = 4;
     const { reason, text } = schema.decode(bytes);
     assert.deepEqual([reason, text], ['LEFT', '']);
+});
+
+test('shows the secret of a device, whatever the identity contains', () =>
+{
+    let first;
+    new Login({ ...STORED, accountId: '9', token: btoa('token') }, new Uint8Array(16))
+        .enter({ enter: (name, values) => first = [name, values.kind] }, 0n, 1n);
+    assert.deepEqual(first, ['LoginAccount', 'DEVICE']);
+});
+
+test('marks each return as automatic, and forgets the token at a logout', async () =>
+{
+    const node = (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome({ loginId: 4n });
+    const entries = [node.sent.find(sent => sent.message === 'Resume')];
+    ada.player.interrupt(0);
+    for (const code of ['USER_UNKNOWN', 'USER_MOVED'])
+    {
+        const next = await nextSocket();
+        next.onopen();
+        entries.push(next.sent.at(-1));
+        next.reply('Refused', { code });
+    }
+
+    assert.deepEqual(entries.map(entry => entry.isReturn ?? entry.loginId), ['FALSE', 'TRUE', 4n]);
+    assert.equal(ada.player.state, 'closed');
+    await ada.player.logout();
+    assert.deepEqual(ada.player.identity, { name: 'Ada', clientId: '7' });
 });
 
 test('keeps a restored seat when events of an earlier seat in the same instance arrive again', async () =>

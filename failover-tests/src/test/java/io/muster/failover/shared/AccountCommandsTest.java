@@ -97,6 +97,8 @@ class AccountCommandsTest
         assertEquals(List.of("NAME", "Climbers", "7", "9", "spam"), Stream.of("/account/credentials/0/kind",
             "/guild/name", "/scores/0/value", "/scores/1/value", "/mutes/0/reason")
             .map((it) -> export.at(it).asText()).toList());
+        operator.run("account ban Hedera --reason spam --yes");
+        assertMatches(".*\"value\" : 9,.*", operator.run("account export Hedera"));
         operator.run("account delete Hedera --confirm " + export.at("/account/id"));
         api.post("/v1/leaderboards/walls/delete", JsonNodeFactory.instance.objectNode(), "delete-walls");
     }

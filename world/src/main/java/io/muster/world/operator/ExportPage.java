@@ -8,12 +8,13 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.world.account.AccountExport;
 import io.muster.world.account.AccountOperations;
+import io.muster.world.account.AccountState;
 import io.muster.world.chat.Chat;
+import io.muster.world.debt.Debts;
 import io.muster.world.guild.GuildOperations;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.Leaderboard;
 import io.muster.world.leaderboard.LeaderboardReader;
-import io.muster.world.leaderboard.ScoreEntry;
 import io.muster.world.link.FoundRecords;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.RecordSearch;
@@ -23,7 +24,6 @@ import io.muster.world.store.Store;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -39,6 +39,7 @@ public record ExportPage(
     GuildOperations guilds,
     LeaderboardReader leaderboards,
     ReportQueue reports,
+    Debts debts,
     Store store)
 {
     private static final int PAGE_REPORTS = 1_000;
@@ -63,6 +64,11 @@ public record ExportPage(
         records("statuses", "id", id).forEach((it) -> json.set("status", it.path("status")));
         final ArrayNode scores = json.putArray("scores");
         await(leaderboards.list()).forEach((board) -> addScores(id, board, scores));
+        if (json.at("/account/state").asText().equals(AccountState.BANNED.name()))
+        {
+            addWithheldScores(id, scores);
+        }
+        json.set("owed", await(debts.list(id, 0, Integer.MAX_VALUE)).path("items"));
         addReports(id, json.putArray("reportsMade"), json.putArray("reportsReceived"));
         return json;
     }
@@ -111,11 +117,19 @@ public record ExportPage(
     {
         final int first = await(leaderboards.seasons(board.name())).stream().mapToInt(ClosedSeason::season).min()
             .orElse(1);
-        final List<CompletableFuture<Optional<ScoreEntry>>> entries = IntStream.rangeClosed(first, board.season())
-            .mapToObj((season) -> leaderboards.entryOf(board.name(), season, id)).toList();
-        IntStream.range(0, entries.size()).forEach((i) -> await(entries.get(i)).ifPresent((entry) ->
-            scores.addObject().put("board", board.name()).put("season", first + i).put("rank", entry.rank())
+        IntStream.rangeClosed(first, board.season()).forEach((season) ->
+            await(leaderboards.entryOf(board.name(), season, id)).ifPresent((entry) ->
+            scores.addObject().put("board", board.name()).put("season", season).put("rank", entry.rank())
             .put("value", entry.value()).put("subValue", entry.subValue()).put("timeMs", entry.timeMs())));
+    }
+
+    /** The entries of a banned account have the rank 0, so only a search of the whole table finds them. */
+    private void addWithheldScores(final long id, final ArrayNode scores)
+    {
+        records("scores", "account", id).stream().filter((it) -> it.path("rank").asInt() == 0)
+            .forEach((it) -> scores.addObject().put("board", it.path("board").asText())
+            .put("season", it.path("season").asInt()).put("rank", 0).put("value", it.path("value").asLong())
+            .put("subValue", it.path("sub-value").asInt()).put("timeMs", it.path("time-ms").asLong()));
     }
 
     /** The reported player must not learn who has reported it, also not from the reporter's words. */
