@@ -79,8 +79,7 @@ final class AccountGuard
 
     private boolean isConfirmed(final Player player)
     {
-        return player.login.confirmedAccountId == player.accountId &&
-            clock.nanoTime() - player.login.confirmedNs < CONFIRMED_NS;
+        return player.login.isConfirmed && clock.nanoTime() - player.login.confirmedNs < CONFIRMED_NS;
     }
 
     private CheckedName newNameOf(final DirectBuffer buffer, final int offset)

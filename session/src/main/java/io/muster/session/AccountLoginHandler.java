@@ -112,7 +112,7 @@ final class AccountLoginHandler
             player.login.keyEpoch = packet.keyEpoch();
             if (!player.login.hasSentToken)
             {
-                player.login.onConfirmed(packet.accountId(), clock.nanoTime());
+                player.login.onConfirmed(clock.nanoTime());
             }
             logins.enterByName(player, packet.accountId(), 0, new CheckedName(
                 NONE, new String(name, StandardCharsets.UTF_8), "", packet.nameKeyHigh(), packet.nameKeyLow()));

@@ -238,6 +238,7 @@ final class LoginHandler implements Feature
         player.become(CONNECTED);
         player.isEnterSent = false;
         player.login.callId = 0;
+        player.login.isConfirmed = false; // The next attempt may bring the key of another account.
         player.deadlineNs = clock.nanoTime() + settings.loginMaxNs;
         publisher.loginRefused(player, code, sentence);
     }

@@ -38,7 +38,8 @@ final class EarlierCauses
      */
     static boolean isUnknown(final Player player, final DirectBuffer buffer, final int offset)
     {
-        return MusterFrames.FRAMES.sinceVersion(FrameSchema.templateId(buffer, offset)) >
+        return player.schemaVersion < MessageHeaderEncoder.SCHEMA_VERSION &&
+            MusterFrames.FRAMES.sinceVersion(FrameSchema.templateId(buffer, offset)) >
             Math.max(player.schemaVersion, Causes.SINCE_VERSION - 1);
     }
 

@@ -13,8 +13,8 @@ public final class LoginProgress
     public long returnsTo;
     /** True once the connection has sent a token. A reply does not name the kind of credential that it accepts. */
     public boolean hasSentToken;
-    /** The account of which the connection has shown a credential, or 0. */
-    public long confirmedAccountId;
+    /** True if the connection has shown a credential of its account. */
+    public boolean isConfirmed;
     /** The time at which that credential was accepted. */
     public long confirmedNs;
     /** True while UserEnter must wait for the check of a visitor's name. */
@@ -27,9 +27,9 @@ public final class LoginProgress
     public long checkEpoch;
 
     /** A world node has accepted a credential other than a token. */
-    public void onConfirmed(final long accountId, final long nowNs)
+    public void onConfirmed(final long nowNs)
     {
-        confirmedAccountId = accountId;
+        isConfirmed = true;
         confirmedNs = nowNs;
     }
 
@@ -40,7 +40,7 @@ public final class LoginProgress
         keyEpoch = 0;
         returnsTo = 0;
         hasSentToken = false;
-        confirmedAccountId = 0;
+        isConfirmed = false;
         isNameUnchecked = false;
         checks = 0;
     }

@@ -87,7 +87,7 @@ public final class CallForwarder
         {
             if (FrameSchema.templateId(reply, 0) == CredentialConfirmedDecoder.TEMPLATE_ID)
             {
-                player.login.onConfirmed(player.accountId, clock.nanoTime());
+                player.login.onConfirmed(clock.nanoTime());
             }
             publisher.callReply(player, reply);
         }
