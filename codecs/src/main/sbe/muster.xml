@@ -2760,7 +2760,7 @@
         <field name="timeMs" id="5" type="int64"/>
         <field name="instanceId" id="6" type="int64"/>
         <field name="tick" id="7" type="int32"/>
-        <field name="ranking" id="8" type="int16" description="The slot of the SeasonRecord plus 1"/>
+        <field name="ranking" id="8" type="int16" description="The slot of the SeasonRecord plus 1, and plus 256 while a ban withholds the entry"/>
     </sbe:message>
     <sbe:message name="LeaderboardKeyRecord" id="683" semanticType="master>master" sinceVersion="5" description="The key of a command that was applied lately">
         <field name="recordId" id="1" type="int64"/>
@@ -3931,7 +3931,7 @@
         <field name="accountId" id="3" type="int64"/>
         <field name="senderId" id="4" type="int64"/>
         <field name="expiresS" id="5" type="int32" description="The time at which the record is removed, in seconds"/>
-        <field name="kind" id="6" type="GuildAction" description="INVITE or APPLY"/>
+        <field name="kind" id="6" type="GuildAction" description="INVITE or APPLY; or KICK for an account that may not apply"/>
     </sbe:message>
 
     <!-- Chat. The messages of players are calls, which the session node checks before it passes them on -->

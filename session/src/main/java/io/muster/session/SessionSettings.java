@@ -48,7 +48,7 @@ public final class SessionSettings
         playerQueriesMax = settings.count(
             "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
         chatRate = settings.count("session.chatRate", 1, 1, 1_000,
-            "chat messages a second for a connection; bursts may have five times as many");
+            "chat messages a second for a player; bursts may have five times as many");
         visitorChat = settings.flag("session.visitorChat", true,
             "visitors may send chat messages; only accounts can be muted");
         lists = new ListSettings(settings);

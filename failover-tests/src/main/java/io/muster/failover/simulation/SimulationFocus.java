@@ -12,6 +12,7 @@ import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.party.PartyFeature;
 import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.sanction.SanctionFeature;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 
@@ -101,7 +102,7 @@ public enum SimulationFocus
     {
         return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store),
             new LeaderboardFeature(store), new GuildFeature(store), new DeviceFeature(),
-            new ChatFeature(store, true)) : Stream.of(feature);
+            new ChatFeature(store, true), new SanctionFeature(store)) : Stream.of(feature);
     }
 
     /** Returns the option of {@code simulate} with a space before it, or nothing. */

@@ -10,6 +10,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.account.AccountNode.Revoked;
 import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.Write;
 import org.junit.jupiter.api.AfterEach;
@@ -404,6 +405,71 @@ abstract class AccountContract
         assertEquals(0, expect(ACCOUNT_BANNED, world.password("Ada", PASSWORD)).untilMs());
         operator.unban(ada.accountId()).join();
         expect(NONE, world.password("Ada", PASSWORD));
+    }
+
+    @Test
+    void shouldTellTheMasterAndTheProfileOfABanAndOfItsLifting()
+    {
+        final long id = expect(NONE, world.signUp("Ada")).accountId();
+        final Profiles profiles = node.accounts.messages().profiles();
+        operator.ban(id, "cheating", 0).join();
+        node.revocation();
+        operator.setPassword(id, NEW_PASSWORD).join();
+        node.revocation();
+        assertEquals(Set.of(id), profiles.bannedAmong(List.of(id)).join());
+
+        operator.unban(id).join();
+        node.revocation();
+        assertEquals(List.of(List.of(id, Long.MAX_VALUE), List.of(id, Long.MAX_VALUE), List.of(id, 0L)), node.bans);
+        assertEquals(Set.of(), profiles.bannedAmong(List.of(id)).join());
+    }
+
+    @Test
+    void shouldRestateEachBanInForceOnceFromLevelSixOn()
+    {
+        world.sql((sql) ->
+        {
+            for (long id = 1; id <= BanScan.BANS_MAX + 2; id++)
+            {
+                sql.update("INSERT INTO accounts (id, name, password, created_ms, created_call, ban_until_ms) " +
+                    "VALUES (?, '', '', 0, 0, ?)", id, id == 1 ? world.nowMs.get() : Long.MAX_VALUE);
+            }
+
+            return null;
+        });
+        assertEquals(List.of(), node.sweep().bans);
+
+        node.finalizeUpgrade();
+        assertEquals(LongStream.rangeClosed(2, BanScan.BANS_MAX + 2).boxed().toList(),
+            node.sweep().sweep().sweep().bans.stream().map((it) -> it.get(0)).toList());
+    }
+
+    @Test
+    void shouldHoldTheCredentialsOfABannedAccountAfterItsDeletionUntilTheBanEnds()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, EMAIL, "ada@example.org", PASSWORD));
+        final long endMs = world.nowMs.get() + 60_000;
+        operator.ban(ada.accountId(), "cheating", endMs).join();
+        assertEquals(List.of(), operator.delete(ada.accountId()).join().credentials());
+
+        assertEquals(endMs, expect(ACCOUNT_BANNED, world.device("phone", "Eve")).untilMs());
+        expect(ACCOUNT_BANNED, world.link(expect(NONE, world.signUp("Eve")), EMAIL, "ada@example.org", PASSWORD));
+        assertFalse(world.dump().contains("example.org"));
+        world.nowMs.set(endMs);
+        expect(NONE, world.device("phone", "Ada"));
+    }
+
+    @Test
+    void shouldFreeHeldCredentialsAtAnUnban()
+    {
+        final long id = expect(NONE, world.device("phone", "Ada")).accountId();
+        operator.ban(id, "cheating", 0).join();
+        operator.delete(id).join();
+        expect(ACCOUNT_BANNED, world.device("phone", "Ada"));
+
+        operator.unban(id).join();
+        expect(NONE, world.device("phone", "Ada"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameUserDecoder;
+import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SlotsChangedEncoder;
 import io.muster.codecs.UserRenamedEncoder;
@@ -68,6 +69,8 @@ final class AccountNode implements WorldBackend, EventIntake
     final Queue<Revoked> revocations = new ArrayDeque<>();
     final Queue<RenameUserDecoder> renames = new ArrayDeque<>();
     final List<String> events = new CopyOnWriteArrayList<>();
+    /** The account and the end of the ban of each RevokeAccount and RestateBan. */
+    final List<List<Long>> bans = new ArrayList<>();
     final Accounts accounts;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -269,7 +272,15 @@ final class AccountNode implements WorldBackend, EventIntake
             copy.putBytes(0, buffer, offset, length);
             return renames.add(new RenameUserDecoder().wrapAndApplyHeader(copy, 0, header));
         }
+        if (FrameSchema.templateId(buffer, offset) == RestateBanDecoder.TEMPLATE_ID)
+        {
+            final RestateBanDecoder ban = new RestateBanDecoder().wrapAndApplyHeader(buffer, offset, header);
+
+            return isLinked && bans.add(List.of(ban.accountId(), ban.untilMs()));
+        }
+
         final RevokeAccountDecoder command = new RevokeAccountDecoder().wrapAndApplyHeader(buffer, offset, header);
+        bans.add(List.of(command.accountId(), command.banUntilMs()));
         return isLinked &&
             revocations.add(new Revoked(command.commandId(), command.accountId(), command.keyEpoch(), command.code()));
     }

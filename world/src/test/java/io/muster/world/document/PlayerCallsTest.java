@@ -26,7 +26,7 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
-import io.muster.world.profile.Profiles;
+import io.muster.world.profile.BannedProfiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
 import io.muster.world.store.MemoryStore;
@@ -39,8 +39,10 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -62,8 +64,11 @@ class PlayerCallsTest implements WorldBackend
     private final MemoryStore store = new MemoryStore(() -> 1);
     private final Outbox outbox = new Outbox(() -> { });
     private final DeclaredCollections collections = new DeclaredCollections();
-    private final PlayerReads reads = new PlayerReads(store, outbox, collections, Profiles.NONE);
+    private final Set<Long> banned = new HashSet<>();
+    private final PlayerReads reads = new PlayerReads(store, outbox, collections, new BannedProfiles(banned));
     private final PlayerWrites writes = new PlayerWrites(store, outbox, collections);
+
+    private long mutedUntilMs;
 
     @BeforeEach
     void declare()
@@ -98,6 +103,31 @@ class PlayerCallsTest implements WorldBackend
         assertNull(reply());
         write(2, "notes", 1, 2, 1, "b");
         assertEquals(1, writtenVersion());
+    }
+
+    @Test
+    void shouldLetAMutedPlayerWriteOnlyPrivateDocuments()
+    {
+        mutedUntilMs = Long.MAX_VALUE;
+        write(ADA, "profile", 1, 4, 0, "rude");
+        assertEquals(RefusalCode.MUTED, refusal());
+
+        write(ADA, "notes", 2, 4, 0, "rude");
+        assertEquals(1, writtenVersion());
+    }
+
+    @Test
+    void shouldHideThePublicDocumentsOfAnAccountWhileItIsBanned()
+    {
+        write(ADA, "profile", 1, 4, 0, "rude");
+        assertEquals(1, writtenVersion());
+        banned.add(ADA);
+        read(BOB, ADA, "profile", 0);
+        assertEquals(RefusalCode.DOCUMENT_UNKNOWN, refusal());
+
+        banned.clear();
+        read(BOB, ADA, "profile", 0);
+        assertEquals(4, part().totalBytes());
     }
 
     @Test
@@ -245,9 +275,9 @@ class PlayerCallsTest implements WorldBackend
         return new DocumentsListedDecoder().wrapAndApplyHeader(reply(), 0, header);
     }
 
-    private static Caller caller(final long accountId)
+    private Caller caller(final long accountId)
     {
-        return new Caller(3, 1, 1, accountId, 0, 0, 0);
+        return new Caller(3, 1, 1, accountId, 0, 0, 0, 0, 0, mutedUntilMs, 0);
     }
 
     private DocumentReadDecoder part()

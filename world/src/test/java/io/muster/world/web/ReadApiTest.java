@@ -7,6 +7,8 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.codecs.world.Writers;
 import io.muster.node.error.CodedException;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -15,7 +17,9 @@ import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.profile.Profile;
 import io.muster.world.profile.Profiles;
+import io.muster.world.store.Change;
 import io.muster.world.store.MemoryStore;
+import io.muster.world.store.Write;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +43,7 @@ class ReadApiTest implements Profiles
 {
     private static final long SECOND_NS = 1_000_000_000L;
 
+    private final MemoryStore store = new MemoryStore(() -> 0);
     private final DeclaredCollections collections = new DeclaredCollections();
     private final Map<Long, Profile> accounts = new HashMap<>(Map.of(7L, new Profile(7, "<b>\"ada", 1)));
 
@@ -85,6 +90,20 @@ class ReadApiTest implements Profiles
     }
 
     @Test
+    void shouldHideTheDocumentsOfABannedAccountAndKeepItsProfile()
+    {
+        store.write(new Write(7, Writers.ofOperator(1), 1, 0, 0, false,
+            List.of(Change.put(Keyword.of("ratings"), "duel", StoreLimits.ABSENT, new byte[1])))).join();
+        final String profile = textOf(get("/v1/profiles/7"));
+        assertEquals(200, get("/v1/profiles/7/documents/ratings/duel").status());
+
+        accounts.put(7L, new Profile(7, accounts.get(7L).name(), 1, true));
+        nowNs += SECOND_NS;
+        assertProblem(404, "M1022", get("/v1/profiles/7/documents/ratings/duel"));
+        assertEquals(profile, textOf(get("/v1/profiles/7")));
+    }
+
+    @Test
     void shouldLimitEachAddressByItself()
     {
         api = apiWith(Map.of("readApi.addressRate", "1", "readApi.addressBurst", "2"));
@@ -126,7 +145,7 @@ class ReadApiTest implements Profiles
     private ReadApi apiWith(final Map<String, String> settings)
     {
         final ReadSources sources =
-            new ReadSources(this, new MemoryStore(() -> 0), collections, new Outbox(Thread::yield).queries());
+            new ReadSources(this, store, collections, new Outbox(Thread::yield).queries());
         return new ReadApi(new ReadApiSettings(Settings.of(null, settings)), sources, () -> true, new Counters());
     }
 

@@ -147,7 +147,7 @@ public final class LeaderboardFeature implements SimulatedFeature
             settle();
             return;
         }
-        lostScores = scoreOnce.check(seasons);
+        lostScores = scoreOnce.check(seasons, store.bans().accounts());
         SeasonClosedOnce.check(seasons, store.rows());
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -41,8 +42,13 @@ final class ScoreOnce
         return scores.get(scores.size() - 1).value;
     }
 
-    /** Checks the sums over all seasons. @return the number of lost scores. */
-    int check(final List<ScorePage> seasons)
+    /**
+     * Checks the sums over all seasons.
+     *
+     * @param banned accounts that lose the seasons which end during their bans.
+     * @return the number of lost scores.
+     */
+    int check(final List<ScorePage> seasons, final Set<Long> banned)
     {
         final Map<Long, Long> sums = new TreeMap<>();
         seasons.forEach((page) -> page.entries().forEach((it) -> sums.merge(it.accountId(), it.value(), Long::sum)));
@@ -51,7 +57,10 @@ final class ScoreOnce
         {
             if ((sums.getOrDefault(score.accountId, 0L) & score.value) == 0)
             {
-                lost.add(score);
+                if (!banned.contains(score.accountId))
+                {
+                    lost.add(score);
+                }
             }
             else
             {

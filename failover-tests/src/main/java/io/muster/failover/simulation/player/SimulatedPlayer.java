@@ -282,7 +282,7 @@ public final class SimulatedPlayer implements ConnectionListener
         onDisconnected();
         switch (code)
         {
-            case LOGGED_OUT, KICKED, USER_UNKNOWN -> forget();
+            case LOGGED_OUT, KICKED, USER_UNKNOWN, ACCOUNT_BANNED, ACCOUNT_LOGGED_OUT -> forget();
             case NAME_TAKEN, USERS_FULL -> isRejected = true;
             default ->
             {

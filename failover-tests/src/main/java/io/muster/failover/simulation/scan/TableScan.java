@@ -1,19 +1,25 @@
 package io.muster.failover.simulation.scan;
 
-import io.muster.codecs.Keyword;
 import io.muster.master.engine.Engine;
+import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.Column;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the numbers of one table of an engine, without a query. */
 public final class TableScan
 {
+    private final Map<String, Field> fields = new HashMap<>();
     private final Table table;
 
     public TableScan(final Engine engine, final String name)
@@ -27,7 +33,29 @@ public final class TableScan
     public long get(final long id, final String field)
     {
         final int slot = table.find(id);
-        return slot == Slab.NONE ? 0 : table.slab().get(slot, table.definition().find(Keyword.of(field)).field());
+        return slot == Slab.NONE ? 0 : table.slab().get(slot, fields.computeIfAbsent(field, this::fieldOf));
+    }
+
+    private Field fieldOf(final String name)
+    {
+        return table.definition().columns().stream().map(Column::field).filter((it) -> it.name().equals(name))
+            .findFirst().orElseThrow();
+    }
+
+    /** Returns a computed number of the record with an id. The number must not be negative. */
+    public long computed(final long id, final String column)
+    {
+        final UnsafeBuffer cell = new UnsafeBuffer(new byte[Long.BYTES]);
+        table.computed().stream().filter((it) -> it.name().equals(column)).findFirst().orElseThrow()
+            .writer().write(cell, 0, table.find(id), 0);
+
+        return cell.getLong(0, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of records that still fit. */
+    public int room()
+    {
+        return table.slab().recordsMax() - table.slab().count();
     }
 
     /** Returns the ids of all records, in the order of their slots. */

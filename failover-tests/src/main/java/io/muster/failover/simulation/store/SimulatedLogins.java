@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Logins without a database: the subject of a credential is the id of its account, and every name is free. */
-record SimulatedLogins(Outbox outbox) implements AccountMessages, Profiles
+record SimulatedLogins(Outbox outbox, SimulatedBans bans) implements AccountMessages, Profiles
 {
     @Override
     public Profiles profiles()
@@ -51,9 +51,11 @@ record SimulatedLogins(Outbox outbox) implements AccountMessages, Profiles
         final long keyLow = packet.nameKeyLow();
         final String name = packet.name();
         final long accountId = Long.parseLong(packet.subject());
+        final int keyEpoch = bans.keyEpoch(accountId);
+        final RefusalCode code = bans.refuses(accountId) ? RefusalCode.ACCOUNT_BANNED : RefusalCode.NONE;
         outbox.send(packet.nodeId(), (into, header) -> new AuthenticatedEncoder().wrapAndApplyHeader(into, 0, header)
             .connectionId(connectionId).callId(callId).accountId(accountId).nameKeyHigh(keyHigh).nameKeyLow(keyLow)
-            .tokenExpiresMs(0).untilMs(0).keyEpoch(0).code(RefusalCode.NONE).isCreated(BooleanType.FALSE).name(name)
+            .tokenExpiresMs(0).untilMs(0).keyEpoch(keyEpoch).code(code).isCreated(BooleanType.FALSE).name(name)
             .putToken(new byte[0], 0, 0).detail("").limit());
     }
 

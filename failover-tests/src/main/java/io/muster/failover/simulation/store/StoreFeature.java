@@ -12,6 +12,7 @@ import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
 import io.muster.game.Stage;
 import io.muster.world.WorldFeatures;
+import io.muster.world.link.Outbox;
 import io.muster.world.store.MemoryStore;
 
 import java.util.ArrayList;
@@ -41,10 +42,12 @@ public final class StoreFeature implements SimulatedFeature
     /** The chance of a write for each seat and tick. */
     int writePercent;
 
+    private final SimulatedBans bans = new SimulatedBans();
     private final List<AccountFacet> players = new ArrayList<>();
     private SimulatedStream stream;
     private SeededRandom random;
     private WorldFeatures latestWorld;
+    private Outbox latestOutbox;
     private int typesCreated;
     private boolean isHealed;
 
@@ -77,8 +80,8 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
-                (outbox) -> started(new WorldFeatures(
-                    outbox, store, new SimulatedLogins(outbox), stream.newPublisher(outbox), (warning) -> {}))));
+                (outbox) -> started(outbox, new WorldFeatures(
+                    outbox, store, new SimulatedLogins(outbox, bans), stream.newPublisher(outbox), (warning) -> {}))));
         }
         worldNodes.forEach(world::add);
         world.players().addFacet((player) ->
@@ -168,8 +171,9 @@ public final class StoreFeature implements SimulatedFeature
         stream.settle(SETTLE_MAX_MS);
     }
 
-    private WorldFeatures started(final WorldFeatures features)
+    private WorldFeatures started(final Outbox outbox, final WorldFeatures features)
     {
+        latestOutbox = outbox;
         latestWorld = features;
         return features;
     }
@@ -178,6 +182,17 @@ public final class StoreFeature implements SimulatedFeature
     public WorldFeatures latestWorld()
     {
         return latestWorld;
+    }
+
+    /** Sends a command through the world node that has started last. The command is lost if that node is down. */
+    public void command(final Outbox.Encoding command)
+    {
+        latestOutbox.command(command);
+    }
+
+    public SimulatedBans bans()
+    {
+        return bans;
     }
 
     /** Makes the game of the accounts declare a leaderboard, and run an action in each tick. */
