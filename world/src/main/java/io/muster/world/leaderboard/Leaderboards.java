@@ -15,6 +15,6 @@ public record Leaderboards(
         final LeaderboardReader reader = new LeaderboardReader(outbox.queries(), store, profiles);
         final LeaderboardReader ofOperators = new LeaderboardReader(outbox.queries(), store, profiles, true);
         return new Leaderboards(ofOperators, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(outbox),
-            new SeasonKeeper(store, outbox, debts));
+            new SeasonKeeper(store, outbox, debts, profiles));
     }
 }

@@ -12,6 +12,7 @@ import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.Writers;
 import io.muster.world.debt.Debts;
 import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 
 import java.util.List;
@@ -33,6 +34,7 @@ public final class SeasonKeeper
     private final ParkedScores parked;
     private final Debts debts;
     private final Outbox outbox;
+    private final Profiles profiles;
 
     /** @param merged null if the master has all scores. */
     private record ClosingSeason(
@@ -51,13 +53,14 @@ public final class SeasonKeeper
         }
     }
 
-    public SeasonKeeper(final Store store, final Outbox outbox, final Debts debts)
+    public SeasonKeeper(final Store store, final Outbox outbox, final Debts debts, final Profiles profiles)
     {
         ranks = new RankQueries(outbox.queries());
         archive = new SeasonArchive(store);
         parked = new ParkedScores(store, outbox);
         this.outbox = outbox;
         this.debts = debts;
+        this.profiles = profiles;
     }
 
     public ParkedScores parked()
@@ -145,14 +148,18 @@ public final class SeasonKeeper
                 .thenApply((ignored) -> ScoreCursor.after(cursor.season(), entries.get(entries.size() - 1))));
     }
 
-    /** A season is a writer with one write for each account. */
+    /**
+     * A season is a writer with one write for each account. A banned account still has a rank if the master did not
+     * know of the ban at the end of the season.
+     */
     private CompletableFuture<Void> reward(final ClosingSeason season, final ScoreEntry entry)
     {
         final String reason = Keyword.text(season.board) + " season " + season.closed.season() + " #" + entry.rank();
         final Map<String, Long> grants = season.rewards.ofRank(entry.rank());
         final long writer = Writers.ofOperator(Owners.ofBoard(season.archiveId, season.closed.season()));
         return grants.isEmpty() ? CompletableFuture.completedFuture(null) :
-            debts.pay(entry.accountId(), writer, grants, reason);
+            profiles.bannedAmong(List.of(entry.accountId())).thenCompose((banned) -> banned.isEmpty() ?
+                debts.pay(entry.accountId(), writer, grants, reason) : CompletableFuture.completedFuture(null));
     }
 
     private void release(final long seasonId)

@@ -18,6 +18,7 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.world.debt.Debts;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
+import io.muster.world.profile.BannedProfiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.store.RepeatedWrites;
@@ -27,7 +28,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -46,7 +49,8 @@ class SeasonKeeperTest implements WorldBackend
     private final Outbox outbox = new Outbox(() -> {});
     private final List<String> warnings = new ArrayList<>();
     private final Debts debts = new Debts(store, warnings::add);
-    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, debts);
+    private final Set<Long> banned = new HashSet<>();
+    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, debts, new BannedProfiles(banned));
     private final List<Long> released = new ArrayList<>();
     private int total;
 
@@ -83,6 +87,16 @@ class SeasonKeeperTest implements WorldBackend
         assertEquals(List.of(SEASON_ID, SEASON_ID), released);
         assertEquals(List.of(1L, 2L, 3L), accountsBehind(0));
         assertEquals(0, coinsOf(4));
+    }
+
+    @Test
+    void shouldPayNoRewardToAnAccountThatIsBannedBeforeThePayment()
+    {
+        banned.add(1L);
+        close(2);
+
+        assertEquals(List.of(SEASON_ID), released);
+        assertEquals(List.of(0L, 10L), List.of(coinsOf(1), coinsOf(2)));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.muster.codecs.ChangeGuildEncoder;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.CreatePartyEncoder;
+import io.muster.codecs.DefineAreaEncoder;
 import io.muster.codecs.DefineGuildRankEncoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.DescribeGuildEncoder;
@@ -17,6 +18,7 @@ import io.muster.codecs.GuildOverruledDecoder;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.InviteToPartyEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.LeaderboardChange;
 import io.muster.codecs.LeaderboardView;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -273,6 +275,17 @@ final class Community
     RefusalCode travelToFirstRoom(final long id)
     {
         return request(id, new TravelEncoder().wrapAndApplyHeader(blank(), 0, header).instanceId(1)
+            .putJoinData(new byte[0], 0, 0).limit());
+    }
+
+    RefusalCode enterTown(final long id)
+    {
+        final DefineAreaEncoder town = new DefineAreaEncoder().wrapAndApplyHeader(blank(), 0, header)
+            .area(Keyword.of("town")).gameType("arena").capacity((short)4).layersMax(1).policy(LayerPolicy.FILL);
+        town.attributesCount(0);
+        log.apply(frame, town.limit());
+
+        return request(id, new TravelEncoder().wrapAndApplyHeader(blank(), 0, header).area(Keyword.of("town"))
             .putJoinData(new byte[0], 0, 0).limit());
     }
 

@@ -9,6 +9,7 @@ import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -91,6 +92,19 @@ class KeptOutTest
         assertEquals(RefusalCode.INSTANCE_LOCKED, community.enterFirstRoom(2, true));
         assertEquals(RefusalCode.INSTANCE_LOCKED, community.travelToFirstRoom(2));
         assertEquals(RefusalCode.NONE, community.enterFirstRoom(3, false));
+    }
+
+    @Test
+    void shouldOpenAnAreaToBlockedAndMutedPlayersAndFreeTheSeatsOfRemovedOnes()
+    {
+        community.block(1, 2);
+        community.mute(2, 0);
+        LongStream.rangeClosed(1, 4).forEach((id) -> assertEquals(RefusalCode.NONE, community.enterTown(id)));
+
+        community.delete(1);
+        community.ban(3, Community.FOR_EVER);
+        community.log.remove(OperationKind.KICK, 4, "");
+        assertEquals(List.of("1"), community.rows("instances", "seats-taken"));
     }
 
     @Test
