@@ -745,7 +745,7 @@ paths:
         All amounts are applied or none, and once for each Idempotency-Key, whichever token sends it. The number of an
         order is a good key.
       x-role: operator
-      parameters: &accountChange
+      parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -775,7 +775,9 @@ paths:
       operationId: banAccount
       summary: Logs an account out, and refuses its logins. The player is shown the reason and the end.
       x-role: operator
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody:
         required: true
         content:
@@ -797,7 +799,9 @@ paths:
       operationId: unbanAccount
       summary: Ends a ban.
       x-role: operator
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody: &reason
         required: true
         content:
@@ -817,7 +821,9 @@ paths:
       operationId: logOutAccount
       summary: Logs an account out everywhere, and revokes its tokens.
       x-role: operator
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
         "200": {$ref: "#/components/responses/Record"}
@@ -827,7 +833,9 @@ paths:
       operationId: resetPassword
       summary: Gives an account a random password, and logs it out everywhere. Only this reply contains the password.
       x-role: admin
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody:
         required: true
         content:
@@ -848,7 +856,9 @@ paths:
       operationId: renameAccount
       summary: Gives an account another name. The player stays logged in.
       x-role: operator
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody:
         required: true
         content:
@@ -870,7 +880,9 @@ paths:
       operationId: unlinkCredential
       summary: Removes a credential other than the last one, and logs the account out everywhere.
       x-role: admin
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody:
         required: true
         content:
@@ -892,7 +904,9 @@ paths:
       operationId: exportAccount
       summary: Returns all data of an account, and records that in the audit. Credentials are not masked.
       x-role: admin
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
         "200": {$ref: "#/components/responses/Record"}
@@ -902,7 +916,9 @@ paths:
       operationId: deleteAccount
       summary: Deletes an account with its credentials, documents, balances and ledger, for good.
       x-role: admin
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
         "200": {$ref: "#/components/responses/Record"}
@@ -1495,7 +1511,9 @@ paths:
       operationId: retryParkedOwner
       summary: Sends the refused write of a parked owner again.
       x-role: operator
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
         "200": {$ref: "#/components/responses/Record"}
@@ -1505,7 +1523,9 @@ paths:
       operationId: skipParkedWrite
       summary: Drops the refused write of a parked owner, so that its later writes continue.
       x-role: admin
-      parameters: *accountChange
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
         "200": {$ref: "#/components/responses/Record"}
