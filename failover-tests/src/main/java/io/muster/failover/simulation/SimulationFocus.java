@@ -1,6 +1,7 @@
 package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.area.AreaFeature;
+import io.muster.failover.simulation.asset.AssetFeature;
 import io.muster.failover.simulation.chat.ChatFeature;
 import io.muster.failover.simulation.device.DeviceFeature;
 import io.muster.failover.simulation.fault.SimulationShape;
@@ -101,7 +102,7 @@ public enum SimulationFocus
     private static Stream<SimulatedFeature> withSocial(final SimulatedFeature feature)
     {
         return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store),
-            new LeaderboardFeature(store), new GuildFeature(store), new DeviceFeature(),
+            new LeaderboardFeature(store), new GuildFeature(store), new DeviceFeature(), new AssetFeature(store),
             new ChatFeature(store, true), new SanctionFeature(store)) : Stream.of(feature);
     }
 

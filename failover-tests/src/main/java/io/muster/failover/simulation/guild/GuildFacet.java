@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A player that founds, joins, changes and leaves a few guilds, and moves gems. */
-final class GuildFacet implements PlayerFacet
+public final class GuildFacet implements PlayerFacet
 {
     private static final int NAMES = 12;
     private static final List<GuildAction> ACTIONS_OUTSIDE = List.of(GuildAction.CREATE, GuildAction.APPLY,
@@ -73,7 +73,7 @@ final class GuildFacet implements PlayerFacet
         }
     }
 
-    void found(final String name, final GuildAdmission admission)
+    public void found(final String name, final GuildAdmission admission)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         player.request((requestSeq) -> new UnsafeBuffer(buffer, 0, new NameGuildEncoder()
@@ -84,14 +84,24 @@ final class GuildFacet implements PlayerFacet
     void transfer(final GuildAction action, final long amount)
     {
         feature.fund(accountId);
+        transfer(action, GuildFeature.GEMS, amount);
+    }
+
+    public long guildId()
+    {
+        return guildId;
+    }
+
+    public void transfer(final GuildAction action, final String asset, final long amount)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final long id = guildId;
         player.request((requestSeq) -> new UnsafeBuffer(buffer, 0, new TransferGuildAssetEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-            .requestSeq(requestSeq).guildId(id).amount(amount).action(action).asset(GuildFeature.GEMS).limit()));
+            .requestSeq(requestSeq).guildId(id).amount(amount).action(action).asset(asset).limit()));
     }
 
-    void change(final long id, final GuildAction action, final long otherId, final int rank)
+    public void change(final long id, final GuildAction action, final long otherId, final int rank)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         player.request((requestSeq) -> new UnsafeBuffer(buffer, 0, new ChangeGuildEncoder()

@@ -18,7 +18,7 @@ import java.util.Set;
 public final class GuildFeature implements SimulatedFeature
 {
     /** The asset that players move. No game grants or spends it. */
-    static final String GEMS = "guild-gems";
+    public static final String GEMS = "guild-gems";
     static final long GEMS_OF_ACCOUNT = 100;
 
     private static final long SETTLE_MAX_MS = 60_000;
@@ -38,7 +38,7 @@ public final class GuildFeature implements SimulatedFeature
     @Override
     public List<String> invariantNames()
     {
-        return List.of("OneGuildLeader", "GuildAssetsKept");
+        return List.of("OneGuildLeader");
     }
 
     @Override
@@ -68,10 +68,10 @@ public final class GuildFeature implements SimulatedFeature
     @Override
     public void settle()
     {
-        world.await("GuildAssetsKept", SETTLE_MAX_MS, leaders::isFeedEmpty,
+        world.await("AssetsConserved", SETTLE_MAX_MS, leaders::isFeedEmpty,
             "the feed still has entries, " + SETTLE_MAX_MS + " ms after the last fault");
         final long gems = store.rows().owners().stream().mapToLong(this::gemsOf).sum();
-        InvariantViolation.check(gems == funded.size() * GEMS_OF_ACCOUNT, "GuildAssetsKept",
+        InvariantViolation.check(gems == funded.size() * GEMS_OF_ACCOUNT, "AssetsConserved",
             funded.size() + " accounts have got " + GEMS_OF_ACCOUNT + " gems each, and all owners have " + gems);
     }
 

@@ -10,6 +10,7 @@ import io.muster.failover.simulation.event.EventFieldsReader;
 import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.scan.TableScan;
 import io.muster.master.engine.Engine;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import org.agrona.DirectBuffer;
@@ -36,6 +37,9 @@ final class ForeignMessages implements EventObserver
 {
     /** The takeovers among the messages that were added, and that the model has yet to follow. */
     final Deque<Takeover> takeovers = new ArrayDeque<>();
+
+    /** The engine's result of the last entry with a payload. */
+    ApplyResult result;
 
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
@@ -118,7 +122,7 @@ final class ForeignMessages implements EventObserver
         }
         else
         {
-            engine.apply(timestampMs, position, payload, 0, payload.capacity());
+            result = engine.apply(timestampMs, position, payload, 0, payload.capacity());
         }
     }
 

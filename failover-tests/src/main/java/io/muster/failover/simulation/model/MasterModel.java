@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeSettingsDecoder;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
@@ -129,6 +130,10 @@ public final class MasterModel
         {
             return raise(entry, payload.getShort(MessageHeaderDecoder.ENCODED_LENGTH));
         }
+        if (FrameSchema.templateId(payload, 0) == ChangeSettingsDecoder.TEMPLATE_ID)
+        {
+            return becomeStrict(entry);
+        }
         if (FrameSchema.templateId(payload, 0) == DefineAreaDecoder.TEMPLATE_ID)
         {
             final ApplyResult outcome =
@@ -163,6 +168,18 @@ public final class MasterModel
         }
         enter(entry);
         featureLevel = level;
+        batches.finishEntry();
+        return ApplyResult.APPLIED;
+    }
+
+    /** A simulation changes no other setting. Its repeats of the message may be stale, as the engine decides. */
+    private ApplyResult becomeStrict(final EntryTime entry)
+    {
+        if (foreign.result == ApplyResult.SETTINGS_STALE)
+        {
+            return ApplyResult.SETTINGS_STALE;
+        }
+        enter(entry);
         batches.finishEntry();
         return ApplyResult.APPLIED;
     }

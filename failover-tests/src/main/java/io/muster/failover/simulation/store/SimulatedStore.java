@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.LedgerEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListOutcome;
@@ -60,8 +61,13 @@ final class SimulatedStore implements Store
         return call(WriteOutcome.UNKNOWN, () ->
         {
             final WriteOutcome outcome = rows.write(write).join();
-            // Releases and the ratings of match nodes are not writes of games.
-            final boolean isOfGame = write.fence() != 0 && !write.changes().isEmpty();
+            if (outcome.code() == RefusalCode.SAVE_PENDING)
+            {
+                noStaleSave.onLoad(write.owner(), 0, outcome.code(), world.nowMs());
+            }
+            // Releases, the ratings of match nodes and the writes of other games are not those of the vault.
+            final boolean isOfGame = write.fence() != 0 && write.changes().stream()
+                .anyMatch((it) -> it.name().equals(VaultGame.COINS) || it.name().equals(VaultGame.DOCUMENT));
             if (isOfGame && outcome.result() != WriteResult.UNKNOWN && outcome.code() != RefusalCode.STORE_REJECTED)
             {
                 check(write, outcome);
@@ -122,7 +128,8 @@ final class SimulatedStore implements Store
     @Override
     public CompletableFuture<List<LedgerEntry>> ledger(final long owner, final long beforeEntry, final int entriesMax)
     {
-        return rows.ledger(owner, beforeEntry, entriesMax);
+        return call(CompletableFuture.<List<LedgerEntry>>failedFuture(new ReadRefusal(RefusalCode.STORE_AWAY)),
+            () -> rows.ledger(owner, beforeEntry, entriesMax)).thenCompose((page) -> page);
     }
 
     @Override
