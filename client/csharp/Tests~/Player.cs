@@ -24,6 +24,7 @@ namespace Muster.Driver
         private readonly List<string> _events = new();
         private readonly List<string> _changes = new();
         private readonly List<ChatReadEntriesEntry> _heard = new();
+        private readonly List<IReadOnlyDictionary<string, long>> _purses = new();
         private readonly string _url;
         private readonly string? _certificate;
         private ClientOptions _options = null!;
@@ -103,6 +104,8 @@ namespace Muster.Driver
                 (id, _) => _changes.Add($"{id}"), (id, _) => _changes.Add($"-{id}"))),
 
             "coins" => (await _client.Store.BalancesAsync()).GetValueOrDefault("coins"),
+            "watchPurse" => _client.Store.WatchBalances(_purses.Add),
+            "purse" => _purses.LastOrDefault()?.GetValueOrDefault(a),
             "score" => (await _client.Leaderboards.ReadAsync("tavern", LeaderboardView.Around)).Entries
                 .Find(it => it.AccountId == _client.Account.Id)?.Value,
             "rankIn" =>

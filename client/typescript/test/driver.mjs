@@ -39,6 +39,7 @@ class Player {
     #events = [];
     #changes = [];
     #heard = [];
+    #purse;
 
     constructor(url) {
         this.#url = url;
@@ -117,6 +118,8 @@ class Player {
     }
 
     coins = async () => (await this.#client.store.balances()).get('coins');
+    watchPurse = () => void this.#client.store.watchBalances(balances => this.#purse = balances);
+    purse = asset => this.#purse && (this.#purse.get(asset) ?? 0);
     score = async () => (await this.#client.leaderboards.read('tavern', { view: 'AROUND' })).entries
         .filter(it => it.accountId === this.account()).map(it => it.value);
     #around = async (board, season, entriesMax) =>

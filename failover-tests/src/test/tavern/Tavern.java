@@ -1,5 +1,6 @@
 package games.tavern;
 
+import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.Leaderboard;
 import io.muster.game.LeaveReason;
@@ -59,6 +60,17 @@ public final class Tavern extends TypedGame<Tavern.Hall>
     static List<Leaderboard> leaderboards()
     {
         return List.of(Leaderboard.sum("tavern"));
+    }
+
+    static List<String> tradableAssets()
+    {
+        return List.of("boots");
+    }
+
+    @Override
+    public void balanceChanged(final int seat, final BalanceChange change)
+    {
+        state.guests.get(seat).x += change.asset().equals("boots") ? (int)change.delta() : 0;
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,33 @@ class PlayerStoreTest
 
         assertEquals(Map.of("coins", 5L), fixture.resultOf(balances));
         assertEquals(List.of(0, 1, 2), calls.stream().map(FakeWorld.FakeCall::attempt).toList());
+    }
+
+    @Test
+    void shouldReadWatchedBalancesAgainAfterAnOutageAndAfterALostConnection()
+    {
+        final List<Map<String, Long>> seen = new ArrayList<>();
+        store.watchBalances(seen::add);
+        fixture.call(1).refuse(RefusalCode.STORE_AWAY, 0);
+        fixture.idle(3);
+        replyWithCoins(2, 5);
+        fixture.await(() -> seen.size() == 1);
+
+        fixture.first.cutAll();
+        replyWithCoins(3, 6);
+
+        fixture.await(() -> seen.size() == 2);
+        assertEquals(List.of(Map.of("coins", 5L), Map.of("coins", 6L)), seen);
+    }
+
+    private void replyWithCoins(final int call, final long coins)
+    {
+        fixture.call(call).reply((buffer, header) ->
+        {
+            final BalancesReadEncoder reply = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
+            reply.balancesCount(1).next().amount(coins).asset("coins");
+            return reply.limit();
+        });
     }
 
     @Test

@@ -76,6 +76,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     private Mirror mirror = new Mirror();
     private CompletableFuture<Object> firstState = new CompletableFuture<>();
     private SeatReason closed;
+    private Map<String, Long> purse;
     private Object ticket;
     private long tickets;
     private boolean wasDisconnected;
@@ -189,6 +190,8 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         return switch (verb)
         {
             case "coins" -> player.store().balances().thenApply((it) -> it.get("coins"));
+            case "watchPurse" -> done(() -> player.store().watchBalances((balances) -> purse = balances));
+            case "purse" -> purse == null ? "" : purse.getOrDefault(a, 0L);
             case "score" -> player.leaderboards().own(GAME).thenApply((it) -> it.map(LeaderboardEntry::value));
             case "rankIn" -> player.leaderboards().own(a, Integer.parseInt(b)).thenApply((it) -> it.get().rank());
             case "neighboursIn" ->

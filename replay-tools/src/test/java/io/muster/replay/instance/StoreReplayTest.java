@@ -6,6 +6,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.game.Account;
 import io.muster.game.AttributeSchema;
+import io.muster.game.BalanceChange;
 import io.muster.game.Change;
 import io.muster.game.Document;
 import io.muster.game.DocumentCollection;
@@ -79,6 +80,21 @@ class StoreReplayTest
             "tick 2: outcome of write 1: stored, balances {coins=1}",
             "tick 2: outcome of write 2: ACCOUNT_REQUIRED"),
             lines.stream().limit(5).map((line) -> line.replaceAll("checksum \\w+", "checksum")).toList());
+    }
+
+    @Test
+    void shouldReplayAChangeFromOutside()
+    {
+        try (LiveGame live = new LiveGame("1m", true))
+        {
+            live.join(1, account(7, 1, 10));
+            live.runner.queueChange(1, new BalanceChange("gems", -2, 500, "für dich"));
+            live.ticks(2);
+        }
+        final List<String> lines = new ArrayList<>();
+
+        assertNull(replay(1, "x").onStoreStep(lines::add).run().difference());
+        assertEquals("tick 1: balanceChanged of seat 1: gems by -2 to 500 (für dich)", lines.get(1));
     }
 
     @Test
@@ -232,6 +248,12 @@ class StoreReplayTest
                 stage.write(player, Change.grant("coins", amount, "pay"),
                     Change.store("saves", "last", "a".repeat(300) + type.lastLetter));
             });
+        }
+
+        @Override
+        public void balanceChanged(final int seat, final BalanceChange change)
+        {
+            sum += change.balance();
         }
 
         @Override

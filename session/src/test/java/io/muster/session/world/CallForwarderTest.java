@@ -1,17 +1,22 @@
 package io.muster.session.world;
 
+import io.muster.codecs.BalancesChangedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.session.RawPlayer;
+import io.muster.session.ReceivedMessage;
 import io.muster.session.ScriptedWorld;
 import io.muster.session.SessionFixture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 import static io.muster.session.ScriptedWorld.documentWritten;
 import static io.muster.session.ScriptedWorld.readBalances;
@@ -47,6 +52,21 @@ class CallForwarderTest
         assertEquals(ScriptedWorld.KEY_EPOCH, call.keyEpoch());
         assertArrayEquals(readBalances(8, 0), forwarded);
         assertArrayEquals(documentWritten(8), fixture.await(player::receive).bytes());
+    }
+
+    @Test
+    void shouldTellACallerToReadItsBalancesAfterTheLossOfAWorldNode()
+    {
+        world.slots(41, 42);
+        world.logIn(player, 500);
+        player.sendMessage(readBalances(8, 0));
+        awaitCall();
+
+        world.slots(42);
+
+        final List<ReceivedMessage> notices = new ArrayList<>();
+        fixture.awaitInTime(() -> Optional.ofNullable(player.receive()).map(notices::add).isPresent());
+        assertEquals(BalancesChangedDecoder.TEMPLATE_ID, notices.get(0).templateId());
     }
 
     @Test

@@ -511,6 +511,55 @@ abstract class StoreContract
         checks.forEach(Runnable::run);
     }
 
+    @Test
+    void shouldDebitASeatedPlayerOnlyIfItsOwnSeatWatches()
+    {
+        write(Change.add("coins", 5, ""));
+        store.write(writeOf(Writers.ofWatchingSeats(), 10)).join();
+        load(10);
+        assertEquals(RefusalCode.NONE, debit(1, new SeatGuard(11, true, 0)).code());
+
+        writeAsSeat(10, true);
+        load(20);
+        assertEquals(RefusalCode.ASSETS_IN_PLAY, debit(2, new SeatGuard(21, true, 0)).code());
+        assertEquals(RefusalCode.ASSETS_IN_PLAY, debit(3, new SeatGuard(19, false, 0)).code());
+        assertEquals(Map.of("coins", 3L), write(Change.add("coins", -1, "operator")).balances());
+
+        writeAsSeat(20, true);
+        assertEquals(RefusalCode.ASSETS_IN_PLAY, debit(3, new SeatGuard(19, false, 0)).code(), "a repeat");
+    }
+
+    @Test
+    void shouldLetADebitWaitForTheLastWritesOfASeatThatHasEnded()
+    {
+        write(Change.add("coins", 1, ""));
+        load(10);
+        final SeatGuard guard = new SeatGuard(11, false, nowMs.get() + 1);
+        assertEquals(WriteResult.UNKNOWN, debit(1, guard).result());
+
+        writeAsSeat(10, true, Change.add("coins", -1, "lost in the game"));
+
+        assertEquals(RefusalCode.BALANCE_TOO_LOW, debit(1, guard).code());
+    }
+
+    @Test
+    void shouldDebitOnceASilentHolderIsGivenUp()
+    {
+        write(Change.add("coins", 1, ""));
+        load(10);
+        final WriteOutcome early = debit(1, new SeatGuard(11, false, 0));
+        nowMs.addAndGet(HOLDER_LOST_AFTER_MS);
+
+        assertEquals(List.of(WriteResult.REFUSED, RefusalCode.SAVE_PENDING), List.of(early.result(), early.code()));
+        assertEquals(WriteResult.STORED, debit(2, new SeatGuard(12, false, 0)).result());
+    }
+
+    private WriteOutcome debit(final long transfer, final SeatGuard guard)
+    {
+        return otherNode.write(new Write(
+            owner, Writers.ofWorld(transfer), 1, 0, 0, false, List.of(Change.add("coins", -1, "")), guard)).join();
+    }
+
     static Change put(final String name, final long expectedVersion, final String text)
     {
         return Change.put(SAVES, name, expectedVersion, text.getBytes(StandardCharsets.UTF_8));
