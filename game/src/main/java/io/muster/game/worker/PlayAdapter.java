@@ -82,7 +82,10 @@ final class PlayAdapter implements MessageHandler
     private void reject(final int nodeId, final long instanceId, final DirectBuffer buffer, final int index)
     {
         final RefusalCode code = instances.refusalFor(instanceId);
-        switch (code == RefusalCode.NONE ? 0 : header.templateId())
+        // After a restart of this node a standby may continue the instance, and still lack the player's last inputs.
+        final boolean isUnsure =
+            code == RefusalCode.INSTANCE_UNKNOWN && header.templateId() == FlushSeatDecoder.TEMPLATE_ID;
+        switch (code == RefusalCode.NONE || isUnsure ? 0 : header.templateId())
         {
             case AttachSeatDecoder.TEMPLATE_ID -> players.seatRefused(
                 attachSeat.wrapAndApplyHeader(buffer, index, header).nodeId(), instanceId, attachSeat.userId(),

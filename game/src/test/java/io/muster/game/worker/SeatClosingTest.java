@@ -47,11 +47,19 @@ class SeatClosingTest
         fixture.work();
         fixture.vacate(GAME, ANN);
         fixture.flush(GAME, ANN, 1, SeatReason.LEFT);
-        fixture.flush(99, ANN, 1, SeatReason.LEFT);
         fixture.work();
-        assertPackets("1 flushed", "1 flushed", "1 flushed");
+        assertPackets("1 flushed", "1 flushed");
         assertCalls("input 0 e1", "leave 0 LEFT");
         assertCommands();
+    }
+
+    @Test
+    void shouldNotConfirmTheLastInputsOfAnInstanceThatAStandbyMayContinue()
+    {
+        fixture.flush(99, ANN, 1, SeatReason.LEFT);
+        fixture.work();
+
+        assertPackets();
     }
 
     @Test
