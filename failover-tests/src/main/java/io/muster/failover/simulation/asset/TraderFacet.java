@@ -25,6 +25,9 @@ final class TraderFacet implements PlayerFacet
     private final SimulatedPlayer player;
     private final AssetFeature feature;
 
+    /** Draws the transfers that the player makes from its next seat; or null. */
+    private SeededRandom nextSeat;
+
     TraderFacet(final SimulatedPlayer player, final AssetFeature feature)
     {
         this.player = player;
@@ -38,13 +41,30 @@ final class TraderFacet implements PlayerFacet
     @Override
     public void act(final SeededRandom random)
     {
+        if (player.instanceId() != 0)
+        {
+            player.leave();
+        }
+        trade(random);
+        player.create(GameTypes.bytesOf(random.perMille(600) ? MarketGame.NAME : StallGame.NAME));
+        nextSeat = random;
+    }
+
+    private void trade(final SeededRandom random)
+    {
         player.facet(GuildFacet.class).filter((guild) -> guild.guildId() != 0).ifPresent((guild) -> guild.transfer(
             random.perMille(700) ? GuildAction.DEPOSIT : GuildAction.WITHDRAW,
             feature.isStrict() ? STRICT_ASSETS.get(random.below(STRICT_ASSETS.size())) : AssetFeature.ORE,
             1 + random.below(5)));
-        if (player.instanceId() == 0)
+    }
+
+    @Override
+    public void poll()
+    {
+        if (nextSeat != null && player.instanceId() != 0)
         {
-            player.create(GameTypes.bytesOf(random.perMille(600) ? MarketGame.NAME : StallGame.NAME));
+            trade(nextSeat);
+            nextSeat = nextSeat.perMille(500) ? nextSeat : null;
         }
     }
 
