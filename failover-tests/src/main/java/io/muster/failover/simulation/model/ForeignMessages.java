@@ -12,6 +12,7 @@ import io.muster.failover.simulation.scan.TableScan;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.event.EventObserver;
+import io.muster.master.engine.friend.MissingBlocks;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -45,12 +46,14 @@ final class ForeignMessages implements EventObserver
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Map<Long, Long> codes = new HashMap<>();
     private final Map<Long, Set<List<Long>>> blocksByCommand = new HashMap<>();
+    private final Map<Long, List<List<Long>>> filtersByCommand = new HashMap<>();
     private final MasterModel model;
     private final List<SeatOffer> offers = new ArrayList<>();
     private final List<EventObserver> observers = new ArrayList<>();
     private final Engine engine;
     private final TableScan seatGroups;
     private final TableScan blocks;
+    private final TableScan blockFilters;
 
     private long commandsBefore;
     private boolean isAdding;
@@ -95,6 +98,7 @@ final class ForeignMessages implements EventObserver
         engine = new Engine(model.settings, 0, SimulatedCluster.NEXT_LEVEL);
         engine.observe(this);
         blocks = new TableScan(engine, "blocks");
+        blockFilters = new TableScan(engine, "block-gaps");
         seatGroups = new TableScan(engine, "seat-groups");
     }
 
@@ -114,6 +118,7 @@ final class ForeignMessages implements EventObserver
         outputs.clear();
         codes.clear();
         blocksByCommand.clear();
+        filtersByCommand.clear();
         offers.clear();
         commandsBefore = engine.commandsApplied();
         if (payload == null)
@@ -170,13 +175,17 @@ final class ForeignMessages implements EventObserver
     {
         blocksByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
             (command) -> Set.copyOf(blocks.rows("account", "blocked")));
+        filtersByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
+            (command) -> blockFilters.rows("id", "filter"));
     }
 
     /** True if one user's account had blocked another's at the present request for a seat. */
     boolean hasBlocked(final ModelUser user, final ModelUser other)
     {
         return blocksByCommand.getOrDefault(model.commands, Set.of())
-            .contains(List.of(user.accountId, other.accountId));
+            .contains(List.of(user.accountId, other.accountId)) ||
+            other.accountId != 0 && filtersByCommand.getOrDefault(model.commands, List.of()).stream()
+            .anyMatch((row) -> row.get(0) == user.accountId && MissingBlocks.matches(row.get(1), other.accountId));
     }
 
     /** Returns the random code of a room that the present entry has created, or 0. */

@@ -15,7 +15,7 @@ import io.muster.master.engine.table.TableDefinition;
  * that blocks are missing, and always has room. A Bloom filter narrows down whom they may concern. A user with the bit
  * and without a filter may have blocked any account.
  */
-final class MissingBlocks
+public final class MissingBlocks
 {
     /** Further accounts get no filter. */
     private static final int FILTERS_MAX = 4_096;
@@ -52,7 +52,13 @@ final class MissingBlocks
     boolean isInFilter(final long accountId, final long blockedId)
     {
         final int slot = blockedId == 0 || blockedId == accountId ? Slab.NONE : table.find(accountId);
-        return slot != Slab.NONE && (~table.slab().get(slot, FILTER) & bitsOf(blockedId)) == 0;
+        return slot != Slab.NONE && matches(table.slab().get(slot, FILTER), blockedId);
+    }
+
+    /** True if the field {@code filter} of a record may contain an account. */
+    public static boolean matches(final long filter, final long blockedId)
+    {
+        return (~filter & bitsOf(blockedId)) == 0;
     }
 
     private static long bitsOf(final long blockedId)
