@@ -144,6 +144,32 @@ class MessageTrimmerTest
             new UnsafeBuffer(converted, converted.capacity() - attributes.capacity(), attributes.capacity())));
     }
 
+    @Test
+    void shouldLeaveTheTicketOfAnOfferAsItIs()
+    {
+        final DirectBuffer ticket = new PlayerAttributes().number("skill", 7).encode();
+        final int length = new OfferSeatEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .name("").putJoinData(new byte[0], 0, 0).putTicket(ticket, 0, ticket.capacity()).limit();
+
+        final UnsafeBuffer converted = trimmed(copy(length), 5);
+
+        assertEquals(5, new MessageHeaderDecoder().wrap(converted, 0).version());
+        assertEquals(0, ticket.compareTo(
+            new UnsafeBuffer(converted, converted.capacity() - ticket.capacity(), ticket.capacity())));
+    }
+
+    /** The earlier build refuses such a request, so a repaired one would give the replicas different results. */
+    @Test
+    void shouldNotRepairTheLengthOfAnEmptyGroup()
+    {
+        final SubmitPartyTicketEncoder request =
+            new SubmitPartyTicketEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        request.queuesCount(0);
+        buffer.putShort(HEADER + SubmitPartyTicketEncoder.BLOCK_LENGTH, (short)1, LITTLE_ENDIAN);
+
+        assertEquals(copy(request.limit()), trimmed(copy(request.limit()), 5));
+    }
+
     /** The next build may append fields, groups and data to any message. */
     @Test
     void shouldDropThePartsOfAnUnknownVersionAndKeepMalformedMessages()

@@ -71,12 +71,15 @@ final class TrimsSource
         block.data().forEach((data) -> since(data.sinceVersion(), trim(data)));
     }
 
-    /** Only an enclosed message is converted. The master of every build stores the attributes of players unread. */
+    /**
+     * Only an enclosed message is converted. The master of every build stores the attributes of players unread, and
+     * passes them to game nodes as a ticket.
+     */
     private static String trim(final Data data)
     {
         final String method = switch (data.content())
         {
-            case MESSAGE -> data.name().equals("attributes") ? "data" : "nested";
+            case MESSAGE -> data.name().matches("attributes|ticket") ? "data" : "nested";
             case CREDENTIAL -> "credential";
             case SECRET -> "secret";
             default -> "data";

@@ -137,7 +137,7 @@ public final class MessageTrimmer
     /** Copies the dimensions of a group. @return the number of its entries. */
     int group(final int known)
     {
-        if (isMalformed || end - from < GROUP_BYTES)
+        if (isMalformed || end - from < GROUP_BYTES || isWrongLength(entryLength(), known))
         {
             isMalformed = true;
             return 0;
@@ -151,12 +151,17 @@ public final class MessageTrimmer
     /** Copies the fixed fields of an entry, without those that the version of the result does not have. */
     void entry(final int length, final int known)
     {
-        isMalformed |= length > end - from || (isLater ? length < known : length != known);
+        isMalformed |= length > end - from || isWrongLength(length, known);
         if (!isMalformed)
         {
             copy(known);
             from += length - known;
         }
+    }
+
+    private boolean isWrongLength(final int length, final int known)
+    {
+        return isLater ? length < known : length != known;
     }
 
     /** Copies data and its length. */

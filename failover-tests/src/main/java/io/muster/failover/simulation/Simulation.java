@@ -82,6 +82,13 @@ public final class Simulation
         return new Simulation(focus, seed, plan, 0);
     }
 
+    /** Lets this build's nodes and players run at an earlier feature level, as during an upgrade. */
+    public Simulation atLevel(final int level)
+    {
+        world.cluster().beginAt(level);
+        return this;
+    }
+
     /**
      * Runs the simulation to its end.
      *

@@ -17,6 +17,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** Directories with the command {@code muster} of a release, or of the present sources. */
 public final class MusterBuilds
 {
+    /** The release whose processes work together with those of this build. */
+    public static final String LAST_RELEASE = "25af58f2";
+
     private static final int BUILD_S = 600;
 
     private MusterBuilds()

@@ -273,9 +273,16 @@ public final class Engine
         final long timestampMs, final long position, final DirectBuffer buffer, final int offset, final int length)
     {
         final FeatureLevel level = directories.settings().level();
-        return level.isOlder() ?
-            applyConverted(timestampMs, position, level.entry(), 0, level.convertEntry(buffer, offset, length)) :
-            applyConverted(timestampMs, position, buffer, offset, length);
+        if (!level.isOlder())
+        {
+            return applyConverted(timestampMs, position, buffer, offset, length);
+        }
+        final int converted = level.convertEntry(buffer, offset, length);
+        // An area's record has the bytes of its definition, with the version of their sender. The earlier build
+        // converts nothing, so this build must store the same bytes. A later field of DefineArea needs a condition.
+        return templateIdOf(level.entry(), 0, converted) == DefineAreaDecoder.TEMPLATE_ID ?
+            on(timestampMs, position, defineArea.wrapAndApplyHeader(buffer, offset, header)) :
+            applyConverted(timestampMs, position, level.entry(), 0, converted);
     }
 
     private ApplyResult applyConverted(

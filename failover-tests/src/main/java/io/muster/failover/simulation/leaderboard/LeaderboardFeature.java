@@ -15,6 +15,7 @@ import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.LeaderboardReader;
@@ -131,6 +132,10 @@ public final class LeaderboardFeature implements SimulatedFeature
     @Override
     public void settle()
     {
+        if (world.checker().model().featureLevel() < FeatureLevel.FAIR_PLAY)
+        {
+            return; // Like the release, the master then drops the scores that its table cannot take.
+        }
         fullAccounts.forEach((accountId) -> addTrophies(accountId, 2, -StoreLimits.BALANCE_MAX));
         world.await(ScoreOnce.NAME, SETTLE_MAX_MS, this::closeIfParked, "a season with parked scores stays open");
         final int running = read((reader) -> reader.board(BOARD)).season();

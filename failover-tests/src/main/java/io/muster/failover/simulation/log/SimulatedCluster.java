@@ -49,6 +49,7 @@ public final class SimulatedCluster
     private final List<SimulatedMember> members = new ArrayList<>();
     private final Map<Integer, NodeEndpoint> nodes = new TreeMap<>();
     private final long[] clockOffsetsMs = new long[MEMBERS];
+    private final DirectBuffer firstEntry = raiseFeatureLevel(FeatureLevel.NEWEST);
 
     /** @param observer receives everything that invariants check. */
     public SimulatedCluster(
@@ -66,8 +67,7 @@ public final class SimulatedCluster
         this.random = random;
         this.observer = observer;
         // A new cluster begins at the newest level, so that the features of this build are in force.
-        final LogEntry head =
-            LogEntry.begin().next(0, EPOCH_MS, LogEntry.LogEntryKind.BATCH, raiseFeatureLevel(FeatureLevel.NEWEST));
+        final LogEntry head = LogEntry.begin().next(0, EPOCH_MS, LogEntry.LogEntryKind.BATCH, firstEntry);
         for (int id = 0; id < MEMBERS; id++)
         {
             clockOffsetsMs[id] = random.between(-300, 300);
@@ -83,6 +83,12 @@ public final class SimulatedCluster
         new RaiseFeatureLevelEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder()).featureLevel(level);
 
         return command;
+    }
+
+    /** Lets the log begin at an earlier feature level, as during an upgrade. Call this before {@link #start}. */
+    public void beginAt(final int level)
+    {
+        firstEntry.wrap(raiseFeatureLevel(level));
     }
 
     /** Starts all members. */

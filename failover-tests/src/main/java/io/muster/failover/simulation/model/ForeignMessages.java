@@ -14,6 +14,7 @@ import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.friend.MissingBlocks;
 import io.muster.master.engine.mailbox.MailboxMessage;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -154,6 +155,10 @@ final class ForeignMessages implements EventObserver
         {
             copy = new UnsafeBuffer(new byte[length]);
             copy.putBytes(0, event, 0, length);
+            if (model.featureLevel < FeatureLevel.NEWEST)
+            {
+                copy.wrap(copy, 0, FeatureLevel.trimmerOf(model.featureLevel).trim(event, 0, length, copy, 0));
+            }
         }
         outputs.add(new NodeOutput(engine.commandsApplied() - commandsBefore, nodeId, copy));
     }

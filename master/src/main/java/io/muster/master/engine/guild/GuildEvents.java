@@ -25,6 +25,7 @@ import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -55,6 +56,7 @@ final class GuildEvents
     private final OutboxWriter outboxes;
     private final PlayerMessages players;
     private final Feed feed;
+    private final FeatureLevel level;
     private final LogClock clock;
     /** The guild of the change in the store. */
     private long owner;
@@ -73,6 +75,7 @@ final class GuildEvents
         outboxes = events.outboxes();
         players = events.players();
         this.feed = feed;
+        level = directories.settings().level();
         this.clock = clock;
     }
 
@@ -196,7 +199,8 @@ final class GuildEvents
         if (user != UserDirectory.NONE)
         {
             transferEnded.wrapAndApplyHeader(players.buffer(), 0, players.header())
-                .guildId(result.guildId()).revision(result.revision()).code(result.code());
+                .guildId(result.guildId()).revision(result.revision())
+                .code(level.has(result.code()) ? result.code() : RefusalCode.SBE_UNKNOWN);
             players.notify(user, MailboxMessage.ORDERED, GuildTransferEndedEncoder.eventSeqEncodingOffset(),
                 transferEnded.limit());
         }

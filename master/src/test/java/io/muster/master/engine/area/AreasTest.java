@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The users 1 to 6 enter areas of the game arena. A restored replica follows each test from its middle. */
 class AreasTest
@@ -59,6 +60,20 @@ class AreasTest
         assertEquals(List.of(1L, 1L, 2L, 2L, 0L), enter("town", 1, 2, 3, 4, 5));
         assertEquals(List.of("Refused 5 request 1 event 1 AREA_FULL"), told());
         assertEquals(List.of("1 area=town players=2 node=2", "2 area=town players=2 node=2"), rows("layers"));
+    }
+
+    /** Release 25af58f2 does so, and both builds must have the same digest during an upgrade. */
+    @Test
+    void shouldStoreADefinitionWithTheVersionOfItsSender()
+    {
+        define("hall", "arena", 2, 0, 1, LayerPolicy.FILL);
+        final String sent = buffer.getStringWithoutLengthAscii(0, DefineAreaEncoder.BLOCK_LENGTH);
+        final StringBuilder snapshot = new StringBuilder();
+
+        log.engine().writeSnapshot((record, at, length) ->
+            snapshot.append(record.getStringWithoutLengthAscii(at, length)));
+
+        assertTrue(snapshot.toString().contains(sent));
     }
 
     @ParameterizedTest
