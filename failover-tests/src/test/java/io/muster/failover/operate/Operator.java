@@ -86,7 +86,7 @@ public record Operator(Path folder)
             Stream.of(games).map((jar) -> " --games " + folder.relativize(jar)).collect(Collectors.joining()));
     }
 
-    private static String upCommand(final PortBlock ports, final List<String> settings)
+    static String upCommand(final PortBlock ports, final List<String> settings)
     {
         return "up --first-port " + ports.port(0) + " --set " + String.join(" --set ", settings);
     }
@@ -191,12 +191,12 @@ public record Operator(Path folder)
         return expect(0, command).out();
     }
 
-    /** Runs a command that must succeed with the {@code muster} of another build. */
-    void runWith(final Path muster, final String command)
+    /** Runs a command that must succeed with the {@code muster} of another build. Returns the output. */
+    String runWith(final Path muster, final String command)
     {
         final List<String> words = Stream.concat(Stream.of(muster.toString()), Stream.of(command.split(" "))).toList();
         final MusterProcess run = MusterProcess.start(folder, words).awaitEnd(COMMAND_S);
-        require(0, command, new CommandOutput(run.exitStatus(), run.out(), run.err()));
+        return require(0, command, new CommandOutput(run.exitStatus(), run.out(), run.err())).out();
     }
 
     /** Runs a command that must fail with an error that begins with a text. Returns the error. */

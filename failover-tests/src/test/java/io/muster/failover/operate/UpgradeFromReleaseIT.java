@@ -34,7 +34,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("upgrades")
 class UpgradeFromReleaseIT
 {
-    private static final String RELEASE = "85d26fa";
     private static final String LEASE = "47s";
     private static final int MATCHED_PLAYERS = 8;
 
@@ -58,10 +57,38 @@ class UpgradeFromReleaseIT
     }
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES) // May build the release, and starts two clusters.
-    void shouldRollFromTheReleaseToThisBuildWhilePlayersPlay() throws IOException
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // May build the release.
+    void shouldRollFromTheLastReleaseAndFinalizeWhilePlayersPlay() throws IOException
     {
-        final Path release = MusterBuilds.released(RELEASE);
+        final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE);
+        operator.runWith(release, Operator.upCommand(ports, Operator.PATIENT));
+        MusterBuilds.installPresent(operator.data().resolve("builds/present"));
+        final HeroAccount hero = new HeroAccount(operator);
+        hero.earnACoin();
+
+        operator.whilePlayersPlay(() ->
+        {
+            operator.runWith(release, "snapshot");
+            operator.run("roll --all --build present" + QUICKLY);
+            hero.earnACoin();
+            operator.run("backup run --to backups");
+            final String end =
+                operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
+            assertTrue(end.contains("feature level " + FeatureLevel.NEWEST), end);
+        });
+
+        hero.earnACoin();
+        assertEquals(3, hero.coins());
+        operator.runWith(release, "bots --profile social --game arena --players 8 --readers 2 --seconds 10 --nodes " +
+            String.join(",", operator.cluster().playerEndpoints()));
+        operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
+    }
+
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES) // May build the release, and starts two clusters.
+    void shouldRollFrom85d26faToThisBuildWhilePlayersPlay() throws IOException
+    {
+        final Path release = MusterBuilds.released("85d26fa");
         operator.runWith(release, "up --first-port " + ports.port(0));
         // That release cannot start with patient timeouts, so on a busy machine its masters may reply too late.
         Await.until(COMMAND_S, () -> "the change of a setting", () -> MusterProcess

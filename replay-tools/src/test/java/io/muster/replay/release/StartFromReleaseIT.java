@@ -83,6 +83,21 @@ class StartFromReleaseIT
         });
     }
 
+    @Test
+    void shouldContinueTheLogOf25af58f2() throws IOException
+    {
+        final Release release = new Release("25af58f2", dir);
+        moveDirectories(release);
+        final List<JsonNode> state = release.expected("state-end");
+
+        startAndCheck(release, (records) ->
+        {
+            assertRows(state.get(3), records, "users", List.of("id", "name"));
+            assertRows(state.get(9), records, "settings", List.of("id", "value"));
+            assertRows(state.get(19), records, "guilds", List.of("id", "name"));
+        });
+    }
+
     /** A restore logs all users out and ends all instances. */
     @Test
     void shouldStartFromTheBackupOf85d26fa() throws IOException
