@@ -56,10 +56,10 @@ final class ClusterOverview
             summary.path("mastersUp").asInt(), summary.path("masters").asInt(),
             summary.path("failureTolerance").asInt(), summary.path("nodes").asLong(),
             summary.path("users").asLong(), summary.path("instances").asLong());
-        FillingTable.ofSummary(summary).forEach((table) -> page.printf("%s%n%n", table.warning()));
+        FillingTable.ofSummary(summary).forEach((table) -> page.printf(Locale.ROOT, "%s%n%n", table.warning()));
         if (summary.has(StrictNotice.FIELD))
         {
-            page.printf("%s%n%n", summary.get(StrictNotice.FIELD).asText());
+            page.printf(Locale.ROOT, "%s%n%n", summary.get(StrictNotice.FIELD).asText());
         }
         new TextTable(cluster.items(ClusterCall.MASTERS).stream().map(ClusterOverview::complete).toList()).print(page);
         final List<ObjectNode> operations = cluster.rows("operations", "", "newest", OPERATIONS);
