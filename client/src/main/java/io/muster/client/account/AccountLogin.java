@@ -132,6 +132,12 @@ public final class AccountLogin
         return attempts != null && attempts.isExhausted();
     }
 
+    /** Returns the message of the next attempt of a new login, and counts the attempt. */
+    public DirectBuffer nextAttempt(final long nowNs)
+    {
+        return nextAttempt(nowNs, 0);
+    }
+
     /** Returns the message of the next attempt, and counts the attempt. @param loginId to continue, or 0. */
     public DirectBuffer nextAttempt(final long nowNs, final long loginId)
     {
