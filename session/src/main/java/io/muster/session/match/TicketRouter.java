@@ -65,7 +65,7 @@ final class TicketRouter
         for (int i = 0; i < ticket.entryCount; i++)
         {
             final QueueRoute route = routes.get(ticket.entries[i].queue);
-            isTimedOut &= route == null || ageMs >= route.timeoutMs;
+            isTimedOut &= route == null || route.timeoutMs <= ageMs;
         }
         return isTimedOut;
     }

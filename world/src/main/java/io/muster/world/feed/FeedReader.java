@@ -40,12 +40,12 @@ public final class FeedReader
     /** Entries whose events the store does not have yet. Further entries with events wait. */
     private static final int EMITTED_MAX = 1_024;
 
-    private final NavigableMap<Long, Step> unfinished = new TreeMap<>();
-    private final Map<Long, Deque<Step>> lanes = new HashMap<>();
-    private final Queue<Step> ended = new ConcurrentLinkedQueue<>();
-    private final Queue<Step> failed = new ArrayDeque<>();
-    private final Queue<Step> emitted = new ArrayDeque<>();
-    private final List<Step> finished = new ArrayList<>();
+    private final NavigableMap<Long, OpenEntry> unfinished = new TreeMap<>();
+    private final Map<Long, Deque<OpenEntry>> lanes = new HashMap<>();
+    private final Queue<OpenEntry> ended = new ConcurrentLinkedQueue<>();
+    private final Queue<OpenEntry> failed = new ArrayDeque<>();
+    private final Queue<OpenEntry> emitted = new ArrayDeque<>();
+    private final List<OpenEntry> finished = new ArrayList<>();
     private final Function<FeedEntry, FeedLane> laneOf;
     private final Function<FeedEntry, CompletableFuture<?>> features;
     private final Supplier<CompletableFuture<?>> eventsStored;
@@ -55,7 +55,7 @@ public final class FeedReader
     private long lastNumber;
 
     /** An entry with its progress. */
-    private static final class Step
+    private static final class OpenEntry
     {
         private final FeedEntry entry;
         private final FeedLane lane;
@@ -64,7 +64,7 @@ public final class FeedReader
         private boolean hasFailed;
         private long repeatNs;
 
-        private Step(final FeedEntry entry, final FeedLane lane, final long recordId)
+        private OpenEntry(final FeedEntry entry, final FeedLane lane, final long recordId)
         {
             this.entry = entry;
             this.lane = lane;
@@ -105,7 +105,7 @@ public final class FeedReader
         final byte[] message = new byte[event.messageLength()];
         event.getMessage(message, 0, message.length);
         final FeedEntry entry = new FeedEntry(lastNumber, event.timeMs(), new UnsafeBuffer(message));
-        final Step step = new Step(entry, laneOf.apply(entry), event.recordId());
+        final OpenEntry step = new OpenEntry(entry, laneOf.apply(entry), event.recordId());
         unfinished.put(lastNumber, step);
         lanes.computeIfAbsent(step.lane.owner(), (owner) -> new ArrayDeque<>()).add(step);
         advance(step.lane.owner());
@@ -136,7 +136,7 @@ public final class FeedReader
         return work;
     }
 
-    private void onEnded(final Step step, final long nowNs)
+    private void onEnded(final OpenEntry step, final long nowNs)
     {
         if (unfinished.get(step.entry.number()) != step)
         {
@@ -168,14 +168,14 @@ public final class FeedReader
     /** Starts the next entry of a lane, unless it must wait. */
     private void advance(final long owner)
     {
-        final Deque<Step> lane = lanes.computeIfPresent(owner, (ignored, steps) -> steps.isEmpty() ? null : steps);
+        final Deque<OpenEntry> lane = lanes.computeIfPresent(owner, (ignored, steps) -> steps.isEmpty() ? null : steps);
         if (lane == null || owner == FeedLane.EVENTS.owner() && emitted.size() >= EMITTED_MAX)
         {
             return;
         }
 
         final Set<Long> stalledPartners = new HashSet<>();
-        for (final Step step : lane)
+        for (final OpenEntry step : lane)
         {
             if (step.hasFailed && step.lane.partner() != 0)
             {
@@ -192,7 +192,7 @@ public final class FeedReader
         }
     }
 
-    private void start(final Step step)
+    private void start(final OpenEntry step)
     {
         step.effect = apply(step.entry);
         step.effect.whenComplete((result, error) ->
@@ -229,7 +229,7 @@ public final class FeedReader
                 new AcknowledgeFeedEncoder().wrapAndApplyHeader(buffer, 0, header).number(doneUpTo).limit());
         }
 
-        for (final Step step : finished)
+        for (final OpenEntry step : finished)
         {
             if (step.entry.number() > doneUpTo && step.recordId > 0)
             {

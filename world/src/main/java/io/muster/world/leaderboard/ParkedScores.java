@@ -37,13 +37,13 @@ public final class ParkedScores
     /** The lanes of a season in the feed: enough to fill an append while the previous append runs. */
     private static final int LANES = 2 * ListEntry.APPENDED_MAX;
 
-    private final Map<Long, Batch> lastBatches = new HashMap<>();
+    private final Map<Long, ScoreBatch> lastBatches = new HashMap<>();
     private final Store store;
     private final SeasonArchive archive;
     private final Outbox outbox;
 
     /** The scores of one append, which takes further scores until it is started. */
-    private record Batch(List<NewEntry> scores, AtomicBoolean isStarted, CompletableFuture<Void> stored)
+    private record ScoreBatch(List<NewEntry> scores, AtomicBoolean isStarted, CompletableFuture<Void> stored)
     {
     }
 
@@ -86,7 +86,7 @@ public final class ParkedScores
             0, score.accountId(), "", score.value(), score.subValue(), score.timeMs(), score.instanceId(),
             score.tick(), score.sequence()))));
         lastBatches.values().removeIf((it) -> it.stored.isDone());
-        final Batch last = lastBatches.get(owner);
+        final ScoreBatch last = lastBatches.get(owner);
         if (last != null && tryAdd(last, added))
         {
             return last.stored;
@@ -96,11 +96,11 @@ public final class ParkedScores
         final AtomicBoolean isStarted = new AtomicBoolean();
         final CompletableFuture<Void> stored = (last == null ? CompletableFuture.completedFuture(null) : last.stored)
             .thenCompose((ignored) -> append(scoresOf(owner), start(scores, isStarted)));
-        lastBatches.put(owner, new Batch(scores, isStarted, stored));
+        lastBatches.put(owner, new ScoreBatch(scores, isStarted, stored));
         return stored;
     }
 
-    private synchronized boolean tryAdd(final Batch batch, final NewEntry score)
+    private synchronized boolean tryAdd(final ScoreBatch batch, final NewEntry score)
     {
         return !batch.isStarted.get() && batch.scores.size() < ListEntry.APPENDED_MAX && batch.scores.add(score);
     }
