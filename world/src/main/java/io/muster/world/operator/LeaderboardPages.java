@@ -86,7 +86,7 @@ public record LeaderboardPages(
         return page.next().isEmpty() ? json : json.put("next", page.next());
     }
 
-    /** What the request does not name stays as it is. */
+    /** Keeps the parts of the definition that the request does not name. */
     private ObjectNode put(final JsonNode given)
     {
         final ObjectNode arguments = await(reader.list()).stream().filter((it) -> it.name().equals(nameOf(given)))

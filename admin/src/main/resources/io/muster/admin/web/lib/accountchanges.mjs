@@ -145,7 +145,7 @@ const rename = asking((id, { newName = '' }) => ({
     checks: [[Boolean(newName.trim()), 'The account gets a name']],
     steps: ['Other players see the new name.', 'The earlier name is free.'],
     keeps: ['Its connection and its seat.'],
-    command: `./muster account rename ${id} ${quoted(newName)}`,
+    command: `./muster account rename id:${id} ${quoted(newName)}`,
     path: `/v1/accounts/${id}/rename`,
     body: { name: newName }
 }));
@@ -158,7 +158,7 @@ const unlink = asking(ids =>
         notice: 'Only the player can link the credential again.',
         steps: ['The credential is removed.', 'The account is logged out everywhere, and loses its seat.'],
         keeps: ['Its other credentials, and all that it owns.'],
-        command: `./muster account unlink ${id} ${credentialId}`,
+        command: `./muster account unlink id:${id} ${credentialId}`,
         path: `/v1/accounts/${id}/unlink`,
         body: { credentialId: Number(credentialId) }
     };
