@@ -47,7 +47,7 @@ public final class GuildFeed
         this.store = store;
         this.outbox = outbox;
         transfers = new Transfers(store, debts, warnings);
-        refunds = new Refunds(store, transfers, new Assets(outbox), warnings);
+        refunds = new Refunds(store, transfers, new Assets(outbox));
     }
 
     static ListKey auditOf(final long guildId)
@@ -112,12 +112,12 @@ public final class GuildFeed
     {
         final long guildId = change.guildId();
         final long leaderId = change.accountId();
-        return change.isStrict() != BooleanType.TRUE ? payOut(guildId, leaderId, Set.of()) :
-            refunds.returnBound(guildId).thenCompose((bound) -> payOut(guildId, leaderId, bound));
+        return change.isStrict() != BooleanType.TRUE ? payOut(guildId, leaderId) :
+            refunds.returnBound(guildId).thenCompose((ignored) -> payOut(guildId, leaderId));
     }
 
-    /** Gives the assets of a guild that has ended to its last leader, except for the bound assets. */
-    private CompletableFuture<Void> payOut(final long guildId, final long leaderId, final Set<String> bound)
+    /** Gives the remaining assets of a guild that has ended to its last leader. */
+    private CompletableFuture<Void> payOut(final long guildId, final long leaderId)
     {
         final long guild = Owners.ofGuild(guildId);
         return store.read(guild, 0, Set.of()).thenCompose((state) ->
@@ -129,8 +129,7 @@ public final class GuildFeed
             {
                 final Transfer transfer = new Transfer(TextHash.of(guildId + " " + balance.getKey()), guild, leaderId,
                     balance.getKey(), balance.getValue(), "end of guild " + guildId);
-                paid = bound.contains(balance.getKey()) ? paid :
-                    paid.thenCompose((ignored) -> transfers.payOut(transfer));
+                paid = paid.thenCompose((ignored) -> transfers.payOut(transfer));
             }
             return CompletableFuture.allOf(paid);
         });

@@ -16,52 +16,33 @@ import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * Returns the <i>bound</i> assets of a guild that has ended, those that are not tradable, to their depositors. They
  * have come in while they could still move, and the last leader would get them from other players otherwise.
  * <p>
  * The amounts follow from the audit trail alone and not from the balances, so a repeat makes the same transfers.
+ * A deposit that is older than the trail has no known depositor, and stays for the last leader.
  */
-record Refunds(Store store, Transfers transfers, Assets assets, Consumer<String> warnings)
+record Refunds(Store store, Transfers transfers, Assets assets)
 {
-    /** Returns the names of the bound assets. The future fails if the call must be repeated. */
-    CompletableFuture<Set<String>> returnBound(final long guildId)
+    /** The future fails if the call must be repeated. */
+    CompletableFuture<Void> returnBound(final long guildId)
     {
-        final Set<String> bound = new HashSet<>();
-        return addDeposits(guildId, 0, new TreeMap<>()).thenCombine(balancesOf(guildId), (deposits, balances) ->
+        return addDeposits(guildId, 0, new TreeMap<>()).thenCompose((deposits) ->
         {
-            balances.keySet().forEach((asset) -> deposits.putIfAbsent(asset, Map.of()));
-            CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+            CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
             for (final String asset : deposits.keySet())
             {
-                done = done.thenCompose((ignored) -> isBound(guildId, asset)).thenCompose((isBound) ->
-                    refund(guildId, asset, isBound && bound.add(asset) ? deposits.get(asset) : Map.of()));
+                done = done.thenCompose((ignored) -> isBound(guildId, asset))
+                    .thenCompose((isBound) -> refund(guildId, asset, isBound ? deposits.get(asset) : Map.of()));
             }
-            return CompletableFuture.allOf(done);
-        }).thenCompose((done) -> done).thenCompose((ignored) -> balancesOf(guildId)).thenApply((left) ->
-        {
-            left.entrySet().stream().filter((it) -> bound.contains(it.getKey())).forEach((it) -> warnings.accept(
-                "the guild " + guildId + " ends with " + it + ", which is not tradable and could not be returned " +
-                "to a depositor; check the ledgers, and grant what is missing"));
-            return bound;
-        });
-    }
-
-    private CompletableFuture<Map<String, Long>> balancesOf(final long guildId)
-    {
-        return store.read(Owners.ofGuild(guildId), 0, Set.of()).thenApply((state) ->
-        {
-            GuildFeed.failOn(RefusalCode.STORE_AWAY, state.code());
-            return state.balances();
+            return done;
         });
     }
 

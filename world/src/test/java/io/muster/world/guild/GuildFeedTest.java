@@ -1,5 +1,6 @@
 package io.muster.world.guild;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedEncoder;
@@ -66,6 +67,20 @@ class GuildFeedTest
         entries.forEach((it) -> feed.apply(it).join());
         feed.apply(entry(4, GuildAction.DISBAND, 0)).join();
         assertEquals(Map.of("coins", 100L), store.peek(ADA).balances());
+    }
+
+    @Test
+    void shouldGiveTheLastLeaderADepositThatIsOlderThanTheAuditTrail()
+    {
+        give(Owners.ofGuild(GUILD), 100);
+        final FeedEntry end = entry(1, GuildAction.DISBAND, 0);
+        new GuildChangedEncoder().wrap(new UnsafeBuffer(end.message()), MessageHeaderEncoder.ENCODED_LENGTH)
+            .isStrict(BooleanType.TRUE);
+
+        finish(end);
+        finish(end);
+
+        assertEquals(List.of(100L, 0L), coins());
     }
 
     @Test
