@@ -53,7 +53,7 @@ class SanctionsTest
         operator.run("leaderboard score regatta Sven 9");
         operator.run("leaderboard score regatta Saskia 5");
 
-        operator.run("account ban Sven --reason cheating");
+        operator.run("account ban Sven --yes --reason cheating");
         players.await(() -> cheater.state() == PlayerState.CLOSED);
         operator.run("leaderboard close regatta --yes");
         players.await(() -> !operator.awaitApi().get("/v1/leaderboards/regatta/seasons").path("items").isEmpty());
@@ -65,7 +65,7 @@ class SanctionsTest
         assertEquals(List.of(), resultOf(honest.friends().accept(cheaterId)).incoming());
 
         final Player reader = login("Selma", Credential.device(Credential.newDeviceSecret()));
-        operator.run("account ban Saskia --reason mistake");
+        operator.run("account ban Saskia --yes --reason mistake");
         assertEquals(List.of(), closedRanks(reader));
         assertTrue(operator.run("leaderboard top regatta --season 1").contains("Saskia"));
         operator.run("account unban Saskia");
