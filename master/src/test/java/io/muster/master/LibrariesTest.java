@@ -19,7 +19,7 @@ class LibrariesTest
     void shouldListTheLibrariesOfTheProcess()
     {
         final SortedSet<String> resolved = NodeProgram.artifacts(System.getProperty(CLASS_PATH));
-        resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api"));
+        resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api|sbe-tool"));
 
         assertEquals(resolved, NodeProgram.of("master").libraries());
     }

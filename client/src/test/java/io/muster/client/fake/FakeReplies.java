@@ -15,6 +15,7 @@ import io.muster.codecs.SessionHeartbeatEncoder;
 import io.muster.codecs.SessionNodesEncoder;
 import io.muster.codecs.UserDescribedEncoder;
 import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.frame.MessageTrimmer;
 import io.muster.codecs.frame.MusterFrames;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -64,8 +65,9 @@ final class FakeReplies
             .seatsMax((short)0)
             .resumed(resumed ? BooleanType.TRUE : BooleanType.FALSE)
             .putKey(key, 0, Long.BYTES);
-        header.version(servers.version);
-        sendMessage(connection, message.encodedLength());
+        final int length =
+            new MessageTrimmer(MusterFrames.FRAMES, servers.version).trim(buffer, 0, message.limit(), buffer, 0);
+        sendMessage(connection, length - MessageHeaderEncoder.ENCODED_LENGTH);
         for (int i = 0; i < user.events.size(); i++)
         {
             if (user.eventSeqs.get(i) > Math.max(eventSeq, user.ackedEventSeq))
