@@ -27,11 +27,12 @@ record JournalPart(Path capture, int index, long firstTick)
         for (final Path capture : captures)
         {
             final int before = parts.size();
+            final PartStarts starts = new PartStarts();
             try (CaptureReader reader = new CaptureReader(capture, isSalvaged))
             {
                 while (reader.next())
                 {
-                    if (isOf(reader, instanceId) && (parts.size() == before || stepOf(reader).step() == 1))
+                    if (isOf(reader, instanceId) && starts.isAt(reader))
                     {
                         parts.add(new JournalPart(capture, parts.size() - before, stepOf(reader).tick()));
                     }
@@ -45,12 +46,13 @@ record JournalPart(Path capture, int index, long firstTick)
     /** Passes the messages of this part to a handler, until that returns false. */
     void read(final CaptureReader reader, final long instanceId, final Predicate<CaptureReader> handler)
     {
+        final PartStarts starts = new PartStarts();
         int present = -1;
         while (present <= index && reader.next())
         {
             if (isOf(reader, instanceId))
             {
-                present += present < 0 || stepOf(reader).step() == 1 ? 1 : 0;
+                present += starts.isAt(reader) ? 1 : 0;
                 if (present == index && !handler.test(reader))
                 {
                     return;
@@ -70,5 +72,19 @@ record JournalPart(Path capture, int index, long firstTick)
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reader.buffer(), reader.offset());
         return new GameTickedDecoder().wrap(reader.buffer(), reader.offset() + MessageHeaderDecoder.ENCODED_LENGTH,
             header.blockLength(), header.version());
+    }
+
+    /** A standby counts steps that it does not capture. So after a takeover, the first number may be above 1. */
+    private static final class PartStarts
+    {
+        private long lastStep = Long.MAX_VALUE;
+
+        /** True if the next message of the instance begins a part. */
+        boolean isAt(final CaptureReader reader)
+        {
+            final long before = lastStep;
+            lastStep = stepOf(reader).step();
+            return lastStep == 1 || lastStep < before;
+        }
     }
 }
