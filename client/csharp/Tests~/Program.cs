@@ -9,7 +9,7 @@ namespace Muster.Driver
 {
     /// <summary>
     /// Replies to each line of its input with the result of that step of client/scenarios.txt. Its arguments are the
-    /// address of a session node, and for TLS a file with the node's certificate.
+    /// address of a session node, and for TLS a file with the node's certificate. With --api it prints the SDK's API.
     /// </summary>
     internal static class Program
     {
@@ -18,6 +18,11 @@ namespace Muster.Driver
         private static void Main(string[] arguments)
         {
             Console.InputEncoding = Console.OutputEncoding = new UTF8Encoding(false);
+            if (arguments[0] == "--api")
+            {
+                PublicApi.Lines().ToList().ForEach(Console.WriteLine);
+                return;
+            }
             while (Finish(Task.Run(Console.ReadLine)) is string line)
             {
                 Console.WriteLine(Finish(ExecuteAsync(arguments, line.Split(' '))));

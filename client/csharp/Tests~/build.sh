@@ -8,5 +8,18 @@ out="$1"
 mkdir "$out-sdk"
 cp -r "$source"/{Runtime,Tests~,Muster.Client.csproj,Directory.Build.props} "$out-sdk"
 cp "$out"/*.g.cs "$out-sdk/Tests~"
+# The types that a release has generated must still compile. Each release gets a namespace of its own.
+for generated in "$source"/../releases/*/tavern.g.cs
+do
+    release="$(basename "$(dirname "$generated")")"
+    sed "s/^namespace Games/&$release/" "$generated" > "$out-sdk/Tests~/$release.g.cs"
+done
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1 DOTNET_NOLOGO=1
 dotnet build "$out-sdk/Tests~" --disable-build-servers --output "$out"
+
+dotnet "$out/Muster.Driver.dll" --api > "$out/api.txt"
+if grep -vxFf "$out/api.txt" "$source"/../releases/*/csharp.txt
+then
+    echo "a release has promised the lines above: see docs/upgrade.md"
+    exit 1
+fi
