@@ -18,7 +18,9 @@ class FrozenFilesTest
     private static final String CHECKSUMS = """
         706d1193d1b2a092f68e2bd0d15b182043923776db6c2ee6fdfad9ec69893938 022749e/expected.zip
         eb143d70d0ad534f125e4e6026efd787eded8f4691bc1c582e133fad432ca6e0 022749e/stored.zip
+        4d5f10b571906d1f79bccb0d2613dcba1873b24b4af9462d89f889ba192d659c 25af58f2/bans.zip
         01e0702c26302e7d4b99eaaccf4e092e392f56a88631a556d25d6947912f18a1 25af58f2/expected.zip
+        d3eb4682ec2e9586c941f2328ac5b9de660bc48c2860798bc109496383776140 25af58f2/postgresql.zip
         a7f1102de7b765a9633e60710599a1db25aa00340aea0f300d6a98ceac68732b 25af58f2/sqlite.zip
         5ea3fb700ab85ab571ff13a241f788e2aede76bc1934753e0367938035ee0fb1 25af58f2/stored.zip
         9fad4a97d4d2a396787f42889fdd1c4988e2c3e92d4e591b383d606ec596e0b7 85d26fa/expected.zip

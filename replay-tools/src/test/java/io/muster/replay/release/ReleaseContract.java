@@ -54,6 +54,11 @@ abstract class ReleaseContract
     @Test
     void shouldHaveTheSameDigestAfterEachEntryOfTheLog()
     {
+        assertDigests(release, digests);
+    }
+
+    static void assertDigests(final Release release, final List<String> digests)
+    {
         try (ReplayedMaster master =
             new ReplayedMaster(LogDirectory.open(release.path("data/master-0")), UnaryOperator.identity()))
         {
