@@ -5,22 +5,23 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Passes queries of operators from the status page's thread to the service's thread, one at a time. A second query is
- * rejected while one is pending. Any thread may call this class, and the service's thread never blocks in it.
+ * Passes queries of operators from the status page's thread to the service's thread, one at a time. Further queries
+ * wait for their turn. Any thread may call this class, and the service's thread never blocks in it.
  */
 public final class OperatorQueries
 {
     private final AtomicReference<OperatorQuery> next = new AtomicReference<>();
-    private final AtomicReference<OperatorQuery> pending = new AtomicReference<>();
+    private final Semaphore turn = new Semaphore(1, true);
     private final long timeoutMs;
     private volatile Runnable wakeService = () -> {};
 
-    /** @param timeoutMs timeout of a query. */
+    /** @param timeoutMs timeout of a query, including the wait for its turn. */
     public OperatorQueries(final long timeoutMs)
     {
         this.timeoutMs = timeoutMs;
@@ -29,35 +30,40 @@ public final class OperatorQueries
     /**
      * Runs a query and waits for the result.
      *
-     * @return null if another query is pending or the timeout has passed: retry here or at another replica; an empty
-     *         array if the query is malformed.
+     * @return null if the timeout has passed: retry here or at another replica; an empty array if the query is
+     *         malformed.
      */
     public byte[] execute(final byte[] query)
     {
-        final OperatorQuery operatorQuery = new OperatorQuery(query);
-        if (!pending.compareAndSet(null, operatorQuery))
-        {
-            return null;
-        }
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try
         {
-            next.set(operatorQuery);
-            wakeService.run();
-            return operatorQuery.result.get(timeoutMs, TimeUnit.MILLISECONDS);
-        }
-        catch (final TimeoutException | ExecutionException silence)
-        {
-            return null;
+            return turn.tryAcquire(timeoutMs, TimeUnit.MILLISECONDS) ?
+                executeInTurn(new OperatorQuery(query), deadlineNs) : null;
         }
         catch (final InterruptedException end)
         {
             Thread.currentThread().interrupt();
             return null;
         }
+    }
+
+    private byte[] executeInTurn(final OperatorQuery query, final long deadlineNs) throws InterruptedException
+    {
+        try
+        {
+            next.set(query);
+            wakeService.run();
+            return query.result.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        catch (final TimeoutException | ExecutionException silence)
+        {
+            return null;
+        }
         finally
         {
             next.set(null);
-            pending.set(null);
+            turn.release();
         }
     }
 

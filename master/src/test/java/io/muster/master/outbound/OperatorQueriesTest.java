@@ -41,16 +41,21 @@ class OperatorQueriesTest
     }
 
     @Test
-    void shouldAcceptOneQueryAtATime() throws Exception
+    void shouldLetASecondQueryWaitForItsTurn() throws Exception
     {
         final CompletableFuture<byte[]> first = execute(queries, (byte)1);
         final OperatorQueries.OperatorQuery query = awaitQuery();
 
-        assertNull(queries.execute(new byte[]{2}), "the second one is rejected");
+        final CompletableFuture<byte[]> second = new CompletableFuture<>();
+        final Thread caller = new Thread(() -> second.complete(queries.execute(new byte[]{2})));
+        caller.start();
+        Await.until("the wait", () -> caller.getState() == Thread.State.TIMED_WAITING, Thread::yield);
         assertNull(queries.next());
 
         query.complete(new UnsafeBuffer(new byte[]{3}), 1);
         assertArrayEquals(new byte[]{3}, first.get());
+        awaitQuery().complete(new UnsafeBuffer(new byte[]{4}), 1);
+        assertArrayEquals(new byte[]{4}, second.get());
     }
 
     @Test
