@@ -21,6 +21,7 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.frame.MusterFrames;
 import io.muster.codecs.world.LoginIds;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
@@ -82,8 +83,10 @@ public final class PlayerPublisher
     public void welcome(
         final Player player, final UserEnteredDecoder event, final byte[] key, final long keyExpiresMs)
     {
-        final int index = claim(player,
-            ENCODED_LENGTH + WelcomeEncoder.BLOCK_LENGTH + WelcomeEncoder.keyHeaderLength() + key.length);
+        final int version = player.schemaVersion < WelcomeEncoder.loginIdSinceVersion() ?
+            WelcomeEncoder.loginIdSinceVersion() - 1 : WelcomeEncoder.SCHEMA_VERSION;
+        final int blockLength = MusterFrames.FRAMES.blockLength(WelcomeEncoder.TEMPLATE_ID, version);
+        final int index = claim(player, ENCODED_LENGTH + blockLength + WelcomeEncoder.keyHeaderLength() + key.length);
         if (index == 0)
         {
             return;
@@ -104,6 +107,9 @@ public final class PlayerPublisher
             welcome.offset() + WelcomeEncoder.gameTypeEncodingOffset(),
             GameTypes.head(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()),
             GameTypes.tail(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()));
+        // For an earlier client the key overwrites loginId, and so keeps the offset of all earlier versions.
+        header.version(version).blockLength(blockLength);
+        welcome.limit(welcome.offset() + blockLength);
         welcome.putKey(key, 0, key.length);
         outbound.commit();
     }
