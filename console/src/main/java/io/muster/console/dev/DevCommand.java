@@ -76,8 +76,14 @@ public final class DevCommand implements MusterCommand
         build = new ProjectBuild(root, root.resolve("target/dev"));
         page = new PageServer(root.resolve("web"), ports.adminPort());
         final Path file = root.resolve("muster.conf");
-        cluster = new EmbeddedCluster(root.resolve(".muster"), ports, build.jar(), root.resolve("queues"),
-            Settings.of(Files.exists(file) ? file : null, settings));
+        final Settings given = Settings.of(Files.exists(file) ? file : null, settings);
+        out.println("Building " + root + " and starting its nodes ...");
+        while (EmbeddedCluster.needsJar(given) && !buildJar())
+        {
+            awaitChange();
+        }
+
+        cluster = new EmbeddedCluster(root.resolve(".muster"), ports, build.jar(), root.resolve("queues"), given);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> CloseHelper.quietCloseAll(page, cluster), "stop-dev"));
         start();
         while (true)
@@ -97,7 +103,6 @@ public final class DevCommand implements MusterCommand
         final boolean servesPage = page.exists() && !isPageOff;
         final NodeSpec session = cluster.spec(ProcessKind.SESSION);
         final String sessionUrl = "ws://" + session.host() + ":" + session.webSocketPort() + "/";
-        out.println("Building " + root + " and starting its nodes ...");
         cluster.start(ProcessKind.MASTER);
         cluster.start(ProcessKind.SESSION);
         cluster.start(ProcessKind.WORLD);
@@ -126,8 +131,8 @@ public final class DevCommand implements MusterCommand
         out.println(open + "A saved file is built at once. Ctrl-C stops.");
     }
 
-    /** Returns false if the sources have a mistake. The game node then keeps the last version. */
-    private boolean rebuild()
+    /** Returns false if the sources have a mistake. */
+    private boolean buildJar()
     {
         builtSources = build.fingerprint();
         try
@@ -138,6 +143,17 @@ public final class DevCommand implements MusterCommand
         catch (final CodedException ex)
         {
             out.println(ex.getMessage() + ". Correct it and save.");
+            return false;
+        }
+
+        return true;
+    }
+
+    /** Returns false if the sources have a mistake. The game node then keeps the last version. */
+    private boolean rebuild()
+    {
+        if (!buildJar())
+        {
             return false;
         }
 
@@ -159,7 +175,10 @@ public final class DevCommand implements MusterCommand
         do
         {
             Await.delay(LOOK_MS);
-            cluster.requireRunning();
+            if (cluster != null)
+            {
+                cluster.requireRunning();
+            }
         }
         while (build.fingerprint().equals(builtSources));
     }

@@ -64,6 +64,12 @@ public final class EmbeddedCluster implements AutoCloseable
         new NodeConfigWriter(plan).write();
     }
 
+    /** True if the constructor has the nodes check some settings. A game node reads its jar for that check. */
+    public static boolean needsJar(final Settings settings)
+    {
+        return !settings.given().keySet().stream().allMatch(STRICT::equals);
+    }
+
     public NodeSpec spec(final ProcessKind kind)
     {
         return plan.nodes(kind).get(0);
