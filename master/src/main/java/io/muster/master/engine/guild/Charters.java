@@ -126,10 +126,20 @@ final class Charters
     {
         command.wrapName(text);
         command.wrapFolded(folded);
-        final RefusalCode code = !events.hasRoomForAllTexts() ? RefusalCode.FEED_FULL :
-            text.capacity() == 0 ? RefusalCode.NONE : refusalOfKey(guild, command.nameKeyHigh(), command.nameKeyLow());
+        final int owner = guilds.byNameKey(command.nameKeyHigh(), command.nameKeyLow());
+        final boolean isHeld = guilds.isHeldName(owner);
+        final RefusalCode code = !events.hasRoomForAllTexts() ? RefusalCode.FEED_FULL : text.capacity() == 0 ?
+            RefusalCode.NONE : refusalOfKey(isHeld ? owner : guild, command.nameKeyHigh(), command.nameKeyLow());
         if (code == RefusalCode.NONE && text.capacity() > 0)
         {
+            if (isHeld)
+            {
+                erase(owner);
+            }
+            if (owner != guild && !guilds.table().slab().isFull())
+            {
+                guilds.holdName(guild, clock.timestampMs(), clock.nowMs() + Rosters.ENDED_KEPT_MS);
+            }
             guilds.setName(guild, command.nameKeyHigh(), command.nameKeyLow(), text, folded);
             events.begin(guild, GuildAction.RENAME, Rosters.AUTHORITY, 0);
             events.publish(guild, text);
@@ -271,8 +281,11 @@ final class Charters
 
     private void erase(final int guild)
     {
-        events.begin(guild, GuildAction.ERASE, Rosters.AUTHORITY, 0);
-        events.store(CauseText.NONE);
+        if (!guilds.isHeldName(guild))
+        {
+            events.begin(guild, GuildAction.ERASE, Rosters.AUTHORITY, 0);
+            events.store(CauseText.NONE);
+        }
         guilds.table().remove(guild);
     }
 }

@@ -120,6 +120,26 @@ final class GuildDirectory
         table.put(guild, ERASE_MS, eraseMs);
     }
 
+    /** Moves the name of a guild to a record that counts as ended. The caller then gives the guild another name. */
+    void holdName(final int guild, final long timestampMs, final long eraseMs)
+    {
+        final int holder = add(timestampMs, GuildAdmission.BY_INVITATION);
+        byNameKey.unlink(holder);
+        byNameKey.unlink(guild);
+        slab.putText(holder, NAME_KEY, slab.buffer(guild), slab.offset(guild) + NAME_KEY.offset(), NAME_KEY.bytes());
+        putText(guild, NAME_KEY, keyOf(0, 0));
+        byNameKey.link(holder);
+        byNameKey.link(guild);
+        putText(holder, NAME, text(guild, NAME));
+        end(holder, eraseMs);
+    }
+
+    /** True for a record of {@link #holdName}, of which the store has nothing. */
+    boolean isHeldName(final int guild)
+    {
+        return guild != NONE && rankCount(guild) == 0;
+    }
+
     /** Returns the guild that has ended first, if its record is due at a time; otherwise {@link #NONE}. */
     int firstEnded(final long nowMs)
     {

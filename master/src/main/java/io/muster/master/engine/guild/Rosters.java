@@ -111,7 +111,23 @@ final class Rosters
         {
             return RefusalCode.GUILD_FULL;
         }
+        if (guild != GuildDirectory.NONE && hasOnlyBannedMembers(guild))
+        {
+            return RefusalCode.GUILD_CLOSED;
+        }
         return members.isFull() ? RefusalCode.GUILDS_FULL : RefusalCode.NONE;
+    }
+
+    /** A new member of such a guild would get the lead and the assets, and may be a banned player's second account. */
+    private boolean hasOnlyBannedMembers(final int guild)
+    {
+        int member = members.first(guilds.id(guild));
+        while (member != GuildMembers.NONE && isBanned(member))
+        {
+            member = members.next(member);
+        }
+
+        return member == GuildMembers.NONE;
     }
 
     /** True if an account needs an invitation: it was kicked lately, or a member that may kick has blocked it. */

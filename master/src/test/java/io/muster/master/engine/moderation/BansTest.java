@@ -146,13 +146,19 @@ class BansTest
     }
 
     @Test
-    void shouldGiveTheGuildOfALoneBannedLeaderToItsNextMember()
+    void shouldAdmitNobodyToAGuildWhileAllItsMembersAreBanned()
     {
-        community.found();
+        community.found(4);
+        community.change(1, GuildAction.SET_RANK, 4);
+        community.change(4, GuildAction.INVITE, 3);
+        community.change(4, GuildAction.LEAVE, 0);
         community.ban(1, Community.FOR_EVER);
-        community.change(2, GuildAction.APPLY, 0);
+        assertEquals(RefusalCode.GUILD_CLOSED, community.change(2, GuildAction.APPLY, 0));
+        assertEquals(RefusalCode.GUILD_CLOSED, community.change(3, GuildAction.ACCEPT_INVITATION, 0));
 
-        assertEquals(List.of("2"), community.rows("guilds", "leader"));
+        community.ban(1, 0);
+        assertEquals(RefusalCode.NONE, community.change(2, GuildAction.APPLY, 0));
+        assertEquals(List.of("1"), community.rows("guilds", "leader"));
     }
 
     @Test

@@ -95,6 +95,22 @@ class MutedTextsTest
             assertEquals(RefusalCode.GUILD_NAME_TAKEN, community.overrule("taken"))));
         assertEquals(List.of("larks", "", "Leader", "Officer", "Member"),
             community.textsOf(() -> community.overrule("larks")));
-        assertEquals(List.of("larks", "taken"), community.rows("guilds", "name"));
+        assertEquals(List.of("larks", "taken", "owls"), community.rows("guilds", "name"));
+    }
+
+    @Test
+    void shouldKeepANameThatAnOperatorHasReplacedFromPlayersForADay()
+    {
+        community.found();
+        community.overrule("larks");
+        community.log.addRestoredReplica();
+        assertEquals(RefusalCode.GUILD_NAME_TAKEN, community.name(2, 0, "owls"));
+        assertEquals(RefusalCode.GUILD_NAME_TAKEN, community.name(1, community.guildId, "owls"));
+
+        assertEquals(RefusalCode.NONE, community.overrule("owls"));
+        assertEquals(RefusalCode.NONE, community.overrule("owls"));
+        assertEquals(List.of("owls", "larks"), community.rows("guilds", "name"));
+        community.log.advanceByOneTick(Community.DAY_MS);
+        assertEquals(RefusalCode.NONE, community.name(2, 0, "larks"));
     }
 }
