@@ -165,7 +165,7 @@ public final class WorldFeatures
         masterEvents = new MasterEvents(events);
         gameEvents = new GameEvents(events, outbox);
         feed = new FeedReader(this::laneOf, this::onFeed, events::stored, outbox, warnings);
-        debts = new Debts(store, warnings);
+        debts = new Debts(store, accounts.profiles(), warnings);
         refusedScores = new RefusedScores(events, warnings);
         leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), debts);
         chat = new Chat(store, outbox);

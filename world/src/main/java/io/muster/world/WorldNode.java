@@ -123,7 +123,8 @@ public final class WorldNode implements Node
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
             () -> outbox.rules().hasFairPlay()).addTo(commands);
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
-            features.leaderboards().reader(), features.reports(), features.debts(), store).addTo(commands);
+            features.leaderboards().reader(), features.leaderboards().seasons().parked(), features.reports(),
+            features.debts(), store).addTo(commands);
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);

@@ -122,6 +122,13 @@ final class AccountCalls
     /** Removes a credential and the tokens of its logins. An unknown id changes nothing, since it may be a repeat. */
     CompletableFuture<Account> unlink(final Caller call, final long credentialId)
     {
+        // A free credential would open a new account without the mute.
+        if (call.mutedUntilMs() > clock.time())
+        {
+            return CompletableFuture.failedFuture(new AccountRefusal(
+                RefusalCode.MUTED, call.mutedUntilMs() == AccountRow.FOREVER ? 0 : call.mutedUntilMs(), ""));
+        }
+
         return change(call, (sql, account) -> AccountTables.unlink(sql, account.id(), credentialId));
     }
 

@@ -10,6 +10,7 @@ import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
 import io.muster.world.link.ReadRefusal;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListPage;
@@ -29,8 +30,8 @@ import java.util.function.Consumer;
 
 /**
  * Grants assets that nobody can refuse any more, such as a reward. A grant that the store refuses is parked in one
- * list, and is paid as soon as the account can take it. A paid entry of the list is empty, and the list's read mark is
- * just before the oldest open entry.
+ * list, and is paid as soon as the account can take it and has no ban. A paid entry of the list is empty, and the
+ * list's read mark is just before the oldest open entry.
  * <p>
  * All attempts of a grant have the same writer, and the store remembers the outcome of the last number. The next number
  * is used only after a refusal. So at most one attempt is stored, even if two nodes pay at once or a node crashes.
@@ -45,16 +46,18 @@ public final class Debts
 
     private final Store store;
     private final RepeatedWrites writes;
+    private final Profiles profiles;
     private final Consumer<String> warnings;
 
     private CompletableFuture<Integer> round = CompletableFuture.completedFuture(0);
     private long dueNs;
     private int openCount;
 
-    public Debts(final Store store, final Consumer<String> warnings)
+    public Debts(final Store store, final Profiles profiles, final Consumer<String> warnings)
     {
         this.store = store;
         writes = new RepeatedWrites(store);
+        this.profiles = profiles;
         this.warnings = warnings;
     }
 
@@ -133,7 +136,10 @@ public final class Debts
     {
         return page(ListRange.after(after, ListRange.ENTRIES_MAX)).thenCompose((page) ->
         {
-            final List<CompletableFuture<Boolean>> paid = page.entries().stream().map(this::retry).toList();
+            final CompletableFuture<Set<Long>> banned = profiles.bannedAmong(page.entries().stream()
+                .filter((it) -> it.contents().length > 0).map((it) -> Debt.of(it).accountId()).distinct().toList());
+            final List<CompletableFuture<Boolean>> paid =
+                page.entries().stream().map((it) -> retry(it, banned)).toList();
             return CompletableFuture.allOf(paid.toArray(CompletableFuture<?>[]::new)).thenCompose((ignored) ->
             {
                 final long leading = paid.stream().takeWhile(CompletableFuture::join).count();
@@ -150,10 +156,12 @@ public final class Debts
     }
 
     /** @return true if the entry is paid. The future never fails. */
-    private CompletableFuture<Boolean> retry(final ListEntry entry)
+    private CompletableFuture<Boolean> retry(final ListEntry entry, final CompletableFuture<Set<Long>> banned)
     {
         return entry.contents().length == 0 ? CompletableFuture.completedFuture(true) :
-            attempt(entry.number(), Debt.of(entry)).exceptionally((it) -> false);
+            banned.thenCompose((ids) -> ids.contains(Debt.of(entry).accountId()) ?
+                CompletableFuture.completedFuture(false) : attempt(entry.number(), Debt.of(entry)))
+                .exceptionally((it) -> false);
     }
 
     /** The store forgets the outcome of a number when a later number is used, which only a refusal allows. */

@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RestoreScoreEncoder;
 import io.muster.codecs.ScoreParkedDecoder;
 import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.Owners;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.feed.FeedLane;
 import io.muster.world.link.Outbox;
@@ -162,6 +163,24 @@ public final class ParkedScores
             SeasonArchive.entriesOf(page).stream()
                 .filter((it) -> !sanctions.isStruck(it) && !sanctions.banned.getOrDefault(it.accountId(), false))
                 .forEach(consumer)));
+    }
+
+    /**
+     * Returns the parked scores of an account in the running season, also during a ban. They are at the end of the
+     * list. While the feed has further scores, the result may include a score that is back in the master.
+     */
+    public CompletableFuture<List<ScoreEntry>> ofAccount(final Leaderboard board, final long accountId)
+    {
+        final long owner = Owners.ofBoard(board.archiveId(), board.season());
+        final List<ScoreEntry> found = new ArrayList<>();
+
+        return board.parked() == 0 ? CompletableFuture.completedFuture(found) :
+            store.page(scoresOf(owner), ListRange.NONE)
+                .thenCompose((head) -> archive.scan(scoresOf(owner), Math.max(0, head.last() - board.parked()),
+                    (page) -> found.addAll(
+                        SeasonArchive.entriesOf(page).stream().filter((it) -> it.accountId() == accountId).toList())))
+                .thenCombine(sanctions(owner), (ignored, sanctions) ->
+                    found.stream().filter((it) -> !sanctions.isStruck(it)).toList());
     }
 
     private CompletableFuture<Sanctions> sanctions(final long owner)

@@ -15,6 +15,8 @@ import io.muster.world.guild.GuildOperations;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.Leaderboard;
 import io.muster.world.leaderboard.LeaderboardReader;
+import io.muster.world.leaderboard.ParkedScores;
+import io.muster.world.leaderboard.ScoreEntry;
 import io.muster.world.link.FoundRecords;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.RecordSearch;
@@ -38,6 +40,7 @@ public record ExportPage(
     ReplicaQueries queries,
     GuildOperations guilds,
     LeaderboardReader leaderboards,
+    ParkedScores parked,
     ReportQueue reports,
     Debts debts,
     Store store)
@@ -119,8 +122,14 @@ public record ExportPage(
             .orElse(1);
         IntStream.rangeClosed(first, board.season()).forEach((season) ->
             await(leaderboards.entryOf(board.name(), season, id)).ifPresent((entry) ->
-            scores.addObject().put("board", board.name()).put("season", season).put("rank", entry.rank())
-            .put("value", entry.value()).put("subValue", entry.subValue()).put("timeMs", entry.timeMs())));
+            addScore(board, season, entry, scores)));
+        await(parked.ofAccount(board, id)).forEach((entry) -> addScore(board, board.season(), entry, scores));
+    }
+
+    private static void addScore(final Leaderboard board, final int season, final ScoreEntry entry, final ArrayNode to)
+    {
+        to.addObject().put("board", board.name()).put("season", season).put("rank", entry.rank())
+            .put("value", entry.value()).put("subValue", entry.subValue()).put("timeMs", entry.timeMs());
     }
 
     /** The entries of a banned account have the rank 0, so only a search of the whole table finds them. */

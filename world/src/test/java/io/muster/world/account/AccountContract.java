@@ -3,6 +3,7 @@ package io.muster.world.account;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
 import io.muster.node.error.CodedException;
@@ -185,6 +186,32 @@ abstract class AccountContract
         expect(NONE, world.token(newest));
         world.nowMs.incrementAndGet();
         expect(TOKEN_EXPIRED, world.token(newest));
+    }
+
+    @Test
+    void shouldFreeNoCredentialOfAMutedPlayerByAnUnlinkOrADeletion()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        final Credential phone = expect(NONE, world.describe(ada)).credentials().get(0);
+        final long untilMs = world.nowMs.get() + 1;
+        expect(NONE, muted(untilMs, world.link(ada, EMAIL, "ada@example.org", PASSWORD)));
+
+        expect(RefusalCode.MUTED, muted(untilMs, world.unlink(ada, phone)));
+        expect(NONE, muted(untilMs, world.delete(ada)));
+        expect(ACCOUNT_BANNED, world.device("phone", "Eve"));
+        world.nowMs.incrementAndGet();
+        expect(NONE, world.device("phone", "Eve"));
+    }
+
+    private static Outbox.Encoding muted(final long untilMs, final Outbox.Encoding call)
+    {
+        return (buffer, header) ->
+        {
+            final int length = call.encode(buffer, header);
+            new PlayerCallEncoder().wrapAndApplyHeader(buffer, 0, header).mutedUntilMs(untilMs);
+
+            return length;
+        };
     }
 
     @Test

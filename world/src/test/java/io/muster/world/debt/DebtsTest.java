@@ -2,6 +2,7 @@ package io.muster.world.debt;
 
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
+import io.muster.world.profile.BannedProfiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.store.Write;
@@ -10,8 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -23,7 +26,8 @@ class DebtsTest
     private static final long ADA = 7;
 
     private final MemoryStore store = new MemoryStore(() -> 1, this::execute, 1);
-    private final Debts debts = new Debts(store, (warning) -> {});
+    private final Set<Long> banned = new HashSet<>();
+    private final Debts debts = new Debts(store, new BannedProfiles(banned), (warning) -> {});
     /** The store loses the reply to the operation that counts this number down to 0. */
     private int untilLoss;
     private long writes;
@@ -80,6 +84,19 @@ class DebtsTest
         store.erase(ADA);
 
         assertEquals(0, debts.retryAll().join());
+    }
+
+    @Test
+    void shouldWithholdADebtUntilTheBanEnds()
+    {
+        banned.add(ADA);
+        add("kind1", -1);
+        assertEquals(1, debts.retryAll().join());
+        assertEquals(0, store.peek(ADA).balances().getOrDefault("crown", 0L));
+
+        banned.clear();
+        assertEquals(0, debts.retryAll().join());
+        assertEquals(1, store.peek(ADA).balances().get("crown"));
     }
 
     private void reward()

@@ -13,6 +13,7 @@ import io.muster.world.debt.Debts;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.ListRange;
 import io.muster.world.store.MemoryStore;
@@ -41,7 +42,7 @@ class GuildFeedTest
     private final MemoryStore store = new MemoryStore(() -> 1, this::execute, 1);
     private final Outbox outbox = new Outbox(() -> {});
     private final List<String> warnings = new ArrayList<>();
-    private final Debts debts = new Debts(store, warnings::add);
+    private final Debts debts = new Debts(store, Profiles.NONE, warnings::add);
     private final GuildFeed feed = new GuildFeed(store, outbox, debts, warnings::add);
 
     /** Selects the operations of the store, counted from 1, during which the writes of the guild are rejected. */

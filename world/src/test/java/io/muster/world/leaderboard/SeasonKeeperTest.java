@@ -19,6 +19,7 @@ import io.muster.world.debt.Debts;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
 import io.muster.world.profile.BannedProfiles;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.store.RepeatedWrites;
@@ -48,7 +49,7 @@ class SeasonKeeperTest implements WorldBackend
     private final SeasonArchive archive = new SeasonArchive(store);
     private final Outbox outbox = new Outbox(() -> {});
     private final List<String> warnings = new ArrayList<>();
-    private final Debts debts = new Debts(store, warnings::add);
+    private final Debts debts = new Debts(store, Profiles.NONE, warnings::add);
     private final Set<Long> banned = new HashSet<>();
     private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, debts, new BannedProfiles(banned));
     private final List<Long> released = new ArrayList<>();

@@ -20,6 +20,7 @@ import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.LeaderboardReader;
 import io.muster.world.leaderboard.ScorePage;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.Write;
 
@@ -142,7 +143,7 @@ public final class LeaderboardFeature implements SimulatedFeature
         final List<Integer> closed = IntStream.range(1, running).boxed().toList();
         world.await(SeasonClosedOnce.NAME, SETTLE_MAX_MS, () -> read((reader) -> reader.seasons(BOARD)).stream()
             .map(ClosedSeason::season).toList().containsAll(closed), "a closed season is not in the store");
-        final Debts debts = new Debts(store.rows(), (warning) -> {});
+        final Debts debts = new Debts(store.rows(), Profiles.NONE, (warning) -> {});
         world.await(SeasonClosedOnce.NAME, SETTLE_MAX_MS, () -> debts.list(0, 0, 1).join().path("items").isEmpty(),
             "a parked reward is not paid");
         final List<ScorePage> seasons = IntStream.rangeClosed(1, running).mapToObj((season) ->
