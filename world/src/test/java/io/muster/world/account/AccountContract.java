@@ -452,6 +452,19 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldKeepTheStoreAndTheCredentialsOfABannedAccount()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        store(ada, 1, Change.add("coins", 5, "win"));
+        operator.ban(ada.accountId(), "cheating", 0).join();
+        store(ada, 2, Change.add("coins", 2, "win"));
+        operator.unban(ada.accountId()).join();
+
+        assertEquals(Map.of("coins", 7L), world.store.peek(ada.accountId()).balances());
+        assertEquals(ada.accountId(), expect(NONE, world.device("phone", "Ada")).accountId());
+    }
+
+    @Test
     void shouldRestateEachBanInForceOnceFromLevelSixOn()
     {
         world.sql((sql) ->

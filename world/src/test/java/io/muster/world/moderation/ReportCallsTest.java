@@ -83,6 +83,26 @@ class ReportCallsTest
         assertEquals(RefusalCode.NONE, report(ADA, LOBBY, 1));
     }
 
+    @Test
+    void shouldKeepReportsAndHistoryAfterTheErasureOfTheAuthor()
+    {
+        post(LOBBY, 1);
+        post(LOBBY, 2);
+        report(ADA, LOBBY, 1);
+        store.erase(BOB).join();
+
+        assertEquals(RefusalCode.NONE, report(ADA, LOBBY, 2));
+        assertEquals(2, queue.list(0, 10, true).join().path("items").size());
+    }
+
+    @Test
+    void shouldAcceptTheReportOfAMutedPlayer()
+    {
+        post(LOBBY, 1);
+
+        assertEquals(RefusalCode.NONE, report(new Caller(3, 1, 1, ADA, 0, 0, 0, 0, 0, Long.MAX_VALUE, 0), LOBBY, 1));
+    }
+
     private void post(final long channelId, final int id)
     {
         chat.post(channelId, id, new ChatEntry(ChatEntryKind.TEXT, BOB, 1, 0, "text " + id)).join();
@@ -90,11 +110,15 @@ class ReportCallsTest
 
     private RefusalCode report(final long accountId, final long channelId, final long number)
     {
+        return report(new Caller(3, 1, 1, accountId, 0, 0, 0), channelId, number);
+    }
+
+    private RefusalCode report(final Caller caller, final long channelId, final long number)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         new ReportMessageEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .channelId(channelId).number(number).reason("rude");
-        calls.on(new Caller(3, 1, 1, accountId, 0, 0, 0),
-            new ReportMessageDecoder().wrapAndApplyHeader(buffer, 0, header));
+        calls.on(caller, new ReportMessageDecoder().wrapAndApplyHeader(buffer, 0, header));
         final DirectBuffer packet = SentMessages.of(outbox).get(0);
         final DirectBuffer reply = new UnsafeBuffer(0, 0);
         new PlayerReplyDecoder().wrapAndApplyHeader(packet, 0, header).wrapMessage(reply);

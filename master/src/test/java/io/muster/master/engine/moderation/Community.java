@@ -32,6 +32,7 @@ import io.muster.codecs.ReleaseSeasonEncoder;
 import io.muster.codecs.RenameGuildEncoder;
 import io.muster.codecs.ReportScoreEncoder;
 import io.muster.codecs.RestateBanEncoder;
+import io.muster.codecs.RestoreScoreEncoder;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.ScoreOperator;
 import io.muster.codecs.ScoreOrder;
@@ -48,6 +49,7 @@ import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
 import io.muster.master.engine.mailbox.MailboxMessage;
+import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -67,8 +69,8 @@ final class Community
 
     private static final long BOARD = Keyword.of("cup");
 
-    final TestLog log = new TestLog(TestLog.SETTINGS.with(ClusterSetting.MUTES_MAX, 2)
-        .with(ClusterSetting.SILENCE_MAX_MS, 40 * DAY_MS).with(ClusterSetting.LEASE_MS, 80 * DAY_MS));
+    final TestLog log;
+    final TestNode game;
     final TestNode session;
     final TestNode world;
     long guildId;
@@ -80,10 +82,17 @@ final class Community
 
     Community(final int level)
     {
+        this(level, TestLog.SETTINGS);
+    }
+
+    Community(final int level, final EngineSettings settings)
+    {
+        log = new TestLog(settings.with(ClusterSetting.MUTES_MAX, 2)
+            .with(ClusterSetting.SILENCE_MAX_MS, 40 * DAY_MS).with(ClusterSetting.LEASE_MS, 80 * DAY_MS));
         log.raiseFeatureLevel(level);
         session = TestNode.session(log, 1).up();
         world = TestNode.world(log, 3).up();
-        TestNode.game(log, 2, 6, "arena").up();
+        game = TestNode.game(log, 2, 6, "arena").up();
         LongStream.rangeClosed(1, 4).forEach(this::logIn);
         command(world, new DefineLeaderboardEncoder().wrapAndApplyHeader(blank(), 0, header).board(BOARD)
             .scoreOperator(ScoreOperator.BEST).order(ScoreOrder.DESCENDING).subOrder(ScoreOrder.ASCENDING)
@@ -138,6 +147,20 @@ final class Community
     {
         LongStream.of(ids).forEach((id) -> command(world, new ReportScoreEncoder()
             .wrapAndApplyHeader(blank(), 0, header).board(BOARD).accountId(id).value(100 - id).limit()));
+    }
+
+    /** Like {@link #score}, but a full table parks the scores. */
+    void scoreInGame(final long... ids)
+    {
+        LongStream.of(ids).forEach((id) -> command(game, new ReportScoreEncoder()
+            .wrapAndApplyHeader(blank(), 0, header).board(BOARD).accountId(id).value(100 - id).limit()));
+    }
+
+    /** Returns the only parked score to the master. @param revision the number of the season's entries in the feed. */
+    void restoreScore(final long id, final long revision)
+    {
+        command(world, new RestoreScoreEncoder().wrapAndApplyHeader(blank(), 0, header).seasonId(1).revision(revision)
+            .number(1).lastNumber(1).accountId(id).value(100 - id).sequence(id).limit());
     }
 
     void changeBoard(final LeaderboardChange change, final long id)
