@@ -31,7 +31,7 @@ class PartiesTest
     @Test
     void shouldOutliveARestartOfTheLeaderAndSeatAllMembers()
     {
-        final TestPlayer first = players.login("Petra");
+        final TestPlayer first = players.login("Paula");
         final TestPlayer member = players.login("Quentin");
         first.player().party().create();
         first.player().party().inviteByName("Quentin");
@@ -46,7 +46,7 @@ class PartiesTest
         players.await(() -> leader.player().party().current().isPresent(), leader, member);
         final Party party = leader.player().party().current().orElseThrow();
         assertEquals(leader.player().userId(), party.leaderId());
-        assertEquals(List.of("Petra", "Quentin"), party.members().stream().map(PartyMember::name).toList());
+        assertEquals(List.of("Paula", "Quentin"), party.members().stream().map(PartyMember::name).toList());
         final String found = operator.run("find party-users --where party=" + partyId);
         assertTrue(found.contains(Long.toString(party.leaderId())), found);
 

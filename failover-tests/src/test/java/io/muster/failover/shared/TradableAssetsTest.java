@@ -38,10 +38,10 @@ final class TradableAssetsTest
     @Test
     void shouldMoveOnlyWhatAJarOrAnOperatorHasMadeTradable()
     {
-        final Player player = players.login("Tilda", Credential.device(Credential.newDeviceSecret())).player();
+        final Player player = players.login("Tamsin", Credential.device(Credential.newDeviceSecret())).player();
         final String pass = "the-season-pass-whose-name-has-all-the-48-bytes!";
         codeOf(player.guild().create("Traders", GuildAdmission.BY_INVITATION));
-        operator.run("account grant Tilda boots=1 " + pass + "=1");
+        operator.run("account grant Tamsin boots=1 " + pass + "=1");
         operator.run("settings set master.strict true");
         operator.awaitApi();
 

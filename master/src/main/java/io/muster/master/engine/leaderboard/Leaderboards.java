@@ -24,9 +24,9 @@ import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
-import io.muster.master.engine.moderation.Bans;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.world.Bans;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.LongPredicate;

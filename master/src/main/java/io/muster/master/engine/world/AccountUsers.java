@@ -20,7 +20,6 @@ import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.mailbox.MailboxMessage;
-import io.muster.master.engine.moderation.Bans;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 

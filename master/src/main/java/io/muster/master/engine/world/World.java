@@ -16,7 +16,6 @@ import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
-import io.muster.master.engine.moderation.Bans;
 
 /**
  * The master's part of accounts and the store. It applies the commands about them, and follows the world nodes through

@@ -9,6 +9,7 @@ import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.world.Bans;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

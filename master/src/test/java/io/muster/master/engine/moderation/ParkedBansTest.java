@@ -10,6 +10,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.world.Bans;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

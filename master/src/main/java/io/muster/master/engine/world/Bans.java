@@ -1,4 +1,4 @@
-package io.muster.master.engine.moderation;
+package io.muster.master.engine.world;
 
 import io.muster.codecs.BanRecordDecoder;
 import io.muster.codecs.ClusterSetting;
@@ -26,7 +26,7 @@ import io.muster.master.engine.table.TableDefinition;
  */
 public final class Bans implements Feature
 {
-    static final long CHECK_AFTER_MS = 60 * 60_000;
+    public static final long CHECK_AFTER_MS = 60 * 60_000;
 
     /** Records that a tick checks. Further ones wait for the next tick. */
     private static final int CHECKED_MAX = 64;
