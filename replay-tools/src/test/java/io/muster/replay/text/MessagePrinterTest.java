@@ -263,7 +263,7 @@ class MessagePrinterTest
             .version(MessageHeaderEncoder.SCHEMA_VERSION + 1);
         buffer.putByte(8, (byte)7);
 
-        assertEquals("unknown templateId=999 version=6 bytes=0100e70385030600" + "07", text(9, false));
+        assertEquals("unknown templateId=999 version=7 bytes=0100e70385030700" + "07", text(9, false));
         assertEquals(999, json(9).path("templateId").asInt());
         header.version(MessageHeaderEncoder.SCHEMA_VERSION);
         assertEquals("malformed", json(9).path("type").asText());
