@@ -18,6 +18,7 @@ final class AccountCalls
 {
     /** Credentials of one account. A further one is refused with CREDENTIALS_TOO_MANY. */
     static final int CREDENTIALS_MAX = 12;
+    private static final AccountChange NO_CHANGE = (sql, account) -> {};
 
     private final AccountChanges changes;
     private final AccountDatabase database;
@@ -70,38 +71,46 @@ final class AccountCalls
 
     CompletableFuture<Account> rename(final Caller call, final String name)
     {
-        return AccountRefusal.restartIfOvertaken(
-            () -> change(call, (sql, account) -> changes.renames().rename(sql, account, name)));
+        return read(call).thenCompose(
+            (first) -> AccountRefusal.restartIfOvertaken(() -> changeOnce(call, renaming(first, name))));
+    }
+
+    /** A name that was given since the call began stays, since the call may be a late repeat of an earlier call. */
+    private AccountChange renaming(final AccountRow first, final String name)
+    {
+        return (sql, locked) -> changes.renames().rename(sql, locked,
+            locked.name().equals(first.name()) ? name : locked.name());
     }
 
     /** Adds a credential. @param subject for the kind NAME, a new name of the account, or empty. */
     CompletableFuture<Account> link(
         final Caller call, final CredentialKind kind, final String subject, final byte[] secret)
     {
-        return AccountRefusal.restartIfOvertaken(() -> read(call).thenCompose((account) -> switch (kind)
+        return read(call).thenCompose((first) -> AccountRefusal.restartIfOvertaken(() -> switch (kind)
         {
-            case EMAIL -> linkPassword(call, account, CredentialKey.ofEmail(subject), "", secret);
-            case NAME -> linkPassword(call, account, CredentialKey.ofName(account.id()), subject, secret);
+            case EMAIL -> linkPassword(call, CredentialKey.ofEmail(subject), NO_CHANGE, secret);
+            case NAME -> linkPassword(call, CredentialKey.ofName(first.id()),
+                subject.isEmpty() ? NO_CHANGE : renaming(first, subject), secret);
             default -> providers.verify(call, kind, secret)
-                .thenCompose((key) -> change(call, (sql, locked) -> addCredential(sql, locked, key)));
+                .thenCompose((key) -> changeOnce(call, (sql, locked) -> addCredential(sql, locked, key)));
         }));
     }
 
     /** An account has one password. The first link sets it, and a further link must prove it. */
     private CompletableFuture<Account> linkPassword(
-        final Caller call, final AccountRow account, final CredentialKey key, final String name, final byte[] password)
+        final Caller call, final CredentialKey key, final AccountChange renaming, final byte[] password)
     {
-        final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(call, password) :
-            passwords.verify(call, account, password).thenApply((ignored) -> account.password());
-        return hashed.thenCompose((hash) -> change(call, (sql, locked) ->
+        return read(call).thenCompose((account) ->
         {
-            addCredential(sql, locked.requirePasswordOf(account), key);
-            AccountTables.setPassword(sql, locked.id(), hash);
-            if (!name.isEmpty())
+            final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(call, password) :
+                passwords.verify(call, account, password).thenApply((ignored) -> account.password());
+            return hashed.thenCompose((hash) -> changeOnce(call, (sql, locked) ->
             {
-                changes.renames().rename(sql, locked, name);
-            }
-        }));
+                addCredential(sql, locked.requirePasswordOf(account), key);
+                AccountTables.setPassword(sql, locked.id(), hash);
+                renaming.apply(sql, locked);
+            }));
+        });
     }
 
     private void addCredential(final Sql sql, final AccountRow account, final CredentialKey key) throws SQLException
@@ -140,7 +149,7 @@ final class AccountCalls
             PasswordRules.check(newPassword);
             return passwords.verify(call, account, oldPassword)
                 .thenCompose((ignored) -> passwords.hashNew(call, newPassword))
-                .thenCompose((hash) -> endLogins(call, (sql, locked) ->
+                .thenCompose((hash) -> changeOnce(call, (sql, locked) ->
                 {
                     AccountTables.setPassword(sql, locked.requirePasswordOf(account).id(), hash);
                     Guesses.forget(sql, locked.id());
@@ -152,12 +161,12 @@ final class AccountCalls
     CompletableFuture<Account> logOutEverywhere(final Caller call)
     {
         return once(call,
-            () -> endLogins(call, (sql, account) -> Revocations.record(sql, account, RefusalCode.ACCOUNT_LOGGED_OUT)));
+            () -> changeOnce(call, (sql, account) -> Revocations.record(sql, account, RefusalCode.ACCOUNT_LOGGED_OUT)));
     }
 
     CompletableFuture<Account> delete(final Caller call)
     {
-        return once(call, () -> endLogins(call, (sql, account) ->
+        return once(call, () -> changeOnce(call, (sql, account) ->
         {
             HeldCredentials.hold(sql, account.id(), call.mutedUntilMs(), clock.time());
             Deletions.begin(sql, account, clock.time());
@@ -177,12 +186,16 @@ final class AccountCalls
         }).thenCompose(Function.identity()));
     }
 
-    private CompletableFuture<Account> endLogins(final Caller call, final AccountChange change)
+    /** A repeat on a slow node must not undo an unlink or a rename that has followed the first attempt. */
+    private CompletableFuture<Account> changeOnce(final Caller call, final AccountChange change)
     {
         return change(call, (sql, account) ->
         {
-            change.apply(sql, account);
-            sql.update("UPDATE accounts SET last_call = ? WHERE id = ?", Digests.of(call), account.id());
+            if (account.lastCall() != Digests.of(call))
+            {
+                change.apply(sql, account);
+                sql.update("UPDATE accounts SET last_call = ? WHERE id = ?", Digests.of(call), account.id());
+            }
         });
     }
 

@@ -12,7 +12,7 @@ import java.sql.SQLException;
  * @param password    the hash in PHC format, or empty. All credentials of an account share one password.
  * @param logins      the number of tokens that the account has got.
  * @param createdCall the digest of the login that has created the account.
- * @param lastCall    the digest of the last call that has raised the key epoch.
+ * @param lastCall    the digest of the last call that has linked, renamed or raised the key epoch.
  * @param banUntilMs  0 without a ban, {@link #FOREVER} for a ban without an end.
  */
 record AccountRow(

@@ -646,6 +646,22 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldUndoNoRenameAndNoUnlinkByTheLateRepeatOfALink()
+    {
+        node.finalizeUpgrade();
+        final Answer guest = expect(NONE, world.device("phone", ""));
+        final Outbox.Encoding link = world.link(guest, NAME, "Ada", PASSWORD);
+        expect(NONE, world.unlink(guest,
+            expect(NONE, link).credentials().stream().filter((it) -> it.kind() == NAME).findFirst().orElseThrow()));
+        operator.rename(guest.accountId(), "Eve").join();
+
+        final Answer repeated = expect(NONE, link);
+
+        assertEquals("Eve", repeated.name());
+        assertEquals(1, repeated.credentials().size());
+    }
+
+    @Test
     void shouldSendANewNameAtOnceAndFinallyFromAnyNode()
     {
         node.finalizeUpgrade();
