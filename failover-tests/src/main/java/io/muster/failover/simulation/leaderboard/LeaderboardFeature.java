@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The game of the accounts scores on a leaderboard whose seasons end each minute, and when an operator closes them. */
 public final class LeaderboardFeature implements SimulatedFeature
@@ -146,8 +147,7 @@ public final class LeaderboardFeature implements SimulatedFeature
         final Debts debts = new Debts(store.rows(), Profiles.NONE, (warning) -> {});
         world.await(SeasonClosedOnce.NAME, SETTLE_MAX_MS, () -> debts.list(0, 0, 1).join().path("items").isEmpty(),
             "a parked reward is not paid");
-        final List<ScorePage> seasons = IntStream.rangeClosed(1, running).mapToObj((season) ->
-            read((reader) -> reader.top(BOARD, season, "", LeaderboardLimits.PAGE_ENTRIES_MAX))).toList();
+        final List<ScorePage> seasons = IntStream.rangeClosed(1, running).mapToObj((it) -> readFrom(it, "")).toList();
         if (read((reader) -> reader.board(BOARD)).season() != running)
         {
             settle();
@@ -155,6 +155,14 @@ public final class LeaderboardFeature implements SimulatedFeature
         }
         lostScores = scoreOnce.check(seasons, store.bans().accounts());
         SeasonClosedOnce.check(seasons, store.rows());
+    }
+
+    /** Returns all entries of a season behind a cursor as one page. */
+    private ScorePage readFrom(final int season, final String cursor)
+    {
+        final ScorePage page = read((reader) -> reader.top(BOARD, season, cursor, LeaderboardLimits.PAGE_ENTRIES_MAX));
+        return page.next().isEmpty() ? page : new ScorePage(BOARD, season, page.startsMs(), page.endsMs(), page.total(),
+            Stream.concat(page.entries().stream(), readFrom(season, page.next()).entries().stream()).toList(), "");
     }
 
     /** The ranks have all parked scores only after the end of their season. @return true if no score is parked. */
