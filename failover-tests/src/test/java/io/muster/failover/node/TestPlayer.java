@@ -159,7 +159,7 @@ public final class TestPlayer implements PlayerListener
 
     @Override
     public void onSeatClosed(
-        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         closed = reason;
     }

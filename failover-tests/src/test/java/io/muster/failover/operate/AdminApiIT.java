@@ -91,7 +91,7 @@ class AdminApiIT
             cancelTheDrainOf(client, instanceId);
 
             run(client, "close-instance " + instanceId + " --yes");
-            await(client, () -> ann.closed() == SeatReason.INSTANCE_ENDED && !bob.isSeated(), ann, bob);
+            await(client, () -> ann.closed() == SeatReason.CLOSED_BY_OPERATOR && !bob.isSeated(), ann, bob);
             run(client, "kick ann --yes");
             run(client, operator.remote("kick bob --yes"));
             await(client, () -> ann.player().state() == PlayerState.CLOSED &&
