@@ -2,6 +2,7 @@ package io.muster.failover.simulation.friend;
 
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.PresenceState;
+import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
@@ -43,6 +44,15 @@ public final class FriendFeature implements SimulatedFeature
             facets.add(new FriendFacet(player, store.accountOf(player), this));
             return facets.get(player.index());
         });
+    }
+
+    @Override
+    public boolean keepsApart(final SimulatedPlayer one, final SimulatedPlayer other)
+    {
+        final long oneId = store.accountOf(one);
+        final long otherId = store.accountOf(other);
+        return oneId != 0 && otherId != 0 && (mutual.relationsOf(oneId).get(otherId) == FriendRelation.BLOCKED ||
+            mutual.relationsOf(otherId).get(oneId) == FriendRelation.BLOCKED);
     }
 
     @Override

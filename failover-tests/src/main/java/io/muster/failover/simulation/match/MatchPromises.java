@@ -61,7 +61,8 @@ final class MatchPromises
             for (final TicketFacet other : waiting)
             {
                 InvariantViolation.check(other == player || world.shape().isTight() ||
-                    Math.abs(other.skill - player.skill) > MatchFeature.SKILL_SPREAD_MAX,
+                    Math.abs(other.skill - player.skill) > MatchFeature.SKILL_SPREAD_MAX ||
+                    world.keepsApart(player.player, other.player),
                     "WaitBounded", player.name + " and " + other.name + " fit and still wait");
             }
         }

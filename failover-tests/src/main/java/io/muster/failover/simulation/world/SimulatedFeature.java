@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.world;
 
+import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.game.GameType;
 
 import java.util.List;
@@ -22,6 +23,12 @@ public interface SimulatedFeature
     /** Begins its own set-up and faults in a run with a plan. A script does these itself. */
     default void start()
     {
+    }
+
+    /** True if the feature forbids a match between two players. */
+    default boolean keepsApart(final SimulatedPlayer one, final SimulatedPlayer other)
+    {
+        return false;
     }
 
     /** Ends its own faults. */

@@ -11,6 +11,7 @@ import io.muster.failover.simulation.node.SimulatedGames;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.node.SimulatedSessionNode;
 import io.muster.failover.simulation.node.SimulationContext;
+import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.player.SimulatedPlayers;
 import io.muster.failover.simulation.runtime.DutyCycle;
 import io.muster.failover.simulation.runtime.InvariantViolation;
@@ -145,6 +146,12 @@ public final class SimulatedWorld
     {
         players.poll(isCalm);
         schedule.schedule(POLL_NS, this::pollPlayers);
+    }
+
+    /** True if a feature forbids a match between two players. */
+    public boolean keepsApart(final SimulatedPlayer one, final SimulatedPlayer other)
+    {
+        return features.stream().anyMatch((feature) -> feature.keepsApart(one, other));
     }
 
     /** Ends the load, and the faults of the network, of games and of features. Players stay connected from now on. */
