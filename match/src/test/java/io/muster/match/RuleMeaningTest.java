@@ -196,7 +196,8 @@ class RuleMeaningTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "{'pools':[{'name':'p'}],'properties':{'pools':[{'name':'q'}]}}|pools: not used beside properties",
         "'LinearExpansion':{'SecondsBetweenExpansions':1,'Limit':5}|neither Delta nor overrides",
-        "'LinearExpansion':{'SecondsBetweenExpansions':1,'Delta':1,'Limit':5},'CustomExpansion':{}|one expansion"})
+        "'LinearExpansion':{'SecondsBetweenExpansions':1,'Delta':1,'Limit':5}," +
+            "'CustomExpansion':{'SecondsBetweenExpansions':1}|one expansion"})
     void shouldNoteThePartsOfOtherLanguagesThatAreNotUsed(final String part, final String note)
     {
         expect(note, new QueueDefinition(json(part.startsWith("{") ? part : "{'MinMatchSize':2,'MaxMatchSize':2," +
