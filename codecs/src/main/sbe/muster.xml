@@ -1260,6 +1260,10 @@
     <sbe:message name="CommandsWanted" id="73" semanticType="master>node" description="A batch that began after this command was refused; the node sends its commands again from here">
         <field name="commandSeq" id="1" type="int64"/>
     </sbe:message>
+    <sbe:message name="CommandsHeld" id="930" semanticType="master>node" sinceVersion="6" description="The feed has no room for a command. The node keeps it and all later commands, and sends them again">
+        <field name="commandSeq" id="1" type="int64" description="The first command that was not applied"/>
+        <field name="retryMs" id="2" type="int32" description="The pause before the next attempt"/>
+    </sbe:message>
     <sbe:message name="NodeDown" id="74" semanticType="master>node" description="The last event of an incarnation: the receiving node was declared down and must register again">
         <field name="code" id="1" type="RefusalCode"/>
     </sbe:message>

@@ -107,6 +107,12 @@ final class CommandBatchReader
         return offset;
     }
 
+    /** Returns the length of the command, header included. */
+    int length()
+    {
+        return length;
+    }
+
     /** True if nodes of this kind may send all commands of the batch. */
     boolean mayBeSentBy(final Flow sender)
     {
@@ -138,6 +144,11 @@ final class CommandBatchReader
     long firstCommandSeq()
     {
         return batch.firstCommandSeq();
+    }
+
+    long lastCommandSeq()
+    {
+        return batch.firstCommandSeq() + count() - 1;
     }
 
     long ackedEventSeq()

@@ -26,6 +26,7 @@ final class LinkReceiver
     private final UnusedGameTypes unusedGameTypes;
     private final Incarnations incarnations;
     private final CommandDispatcher commands;
+    private final FeedAdmission admission;
     private final NodeRoles roles;
     private final NodeCommands nodeCommands;
     private final NodeEvents nodeEvents;
@@ -41,6 +42,7 @@ final class LinkReceiver
         final Incarnations incarnations,
         final NodeRoles roles,
         final CommandDispatcher commands,
+        final FeedAdmission admission,
         final NodeCommands nodeCommands,
         final Events events)
     {
@@ -49,6 +51,7 @@ final class LinkReceiver
         this.incarnations = incarnations;
         this.roles = roles;
         this.commands = commands;
+        this.admission = admission;
         this.nodeCommands = nodeCommands;
         nodeEvents = events.nodes();
         outboxes = events.outboxes();
@@ -136,7 +139,7 @@ final class LinkReceiver
         {
             return refuseGap(node);
         }
-        if (batch.firstCommandSeq() + batch.count() <= nextSeq)
+        if (batch.lastCommandSeq() < nextSeq)
         {
             return batch.count() == 0 ? ApplyResult.APPLIED : ApplyResult.DUPLICATE;
         }
@@ -169,7 +172,7 @@ final class LinkReceiver
     private void applyFrom(final long nextSeq, final Node node)
     {
         final long lastEventSeq = node.outbox().lastSeq();
-        final long lastSeq = batch.firstCommandSeq() + batch.count() - 1;
+        final long lastSeq = admission.lastAdmitted(node, batch);
         node.setCommandSeq(lastSeq);
 
         batch.rewind();
@@ -184,7 +187,13 @@ final class LinkReceiver
             }
         }
 
-        if (node.isUp() && node.outbox().lastSeq() == lastEventSeq)
+        if (node.isUp() && lastSeq < batch.lastCommandSeq())
+        {
+            node.setGapReported();
+            nodeEvents.commandsHeld(node, admission.retryMs());
+            nodeCommands.declareOverflowedDown();
+        }
+        else if (node.isUp() && node.outbox().lastSeq() == lastEventSeq)
         {
             nodeEvents.commandsApplied(node);
             nodeCommands.declareOverflowedDown();

@@ -3,6 +3,7 @@ package io.muster.master.engine;
 import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.DescribeGuildEncoder;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.GuildAdmission;
@@ -70,19 +71,33 @@ class FullTablesTest
         for (; games < FEED_MAX && create(); games++)
         {
             final long id = games + 1;
-            exchange(game, (it) -> it.started(id).accepted(id, 1).add((buffer, at) ->
-            {
-                final ReportResultEncoder result =
-                    new ReportResultEncoder().wrapAndApplyHeader(buffer, at, header).instanceId(id);
-                result.seatsCount(1).next().rank((short)1);
-                result.playersCount(0);
-                return result.encodedLength();
-            }).ended(id));
+            exchange(game, (it) -> addResult(it.started(id).accepted(id, 1), id).ended(id));
             results += entriesOf(ResultNotedDecoder.TEMPLATE_ID);
         }
 
         assertEquals(games, results);
         assertTrue(games > FEED_MAX / 4 && games < FEED_MAX / 2, games + " games");
+    }
+
+    @Test
+    void shouldHoldTheResultOfARunningGameBackInsteadOfLosingIt()
+    {
+        create();
+        exchange(game, (it) -> it.started(1).accepted(1, 1));
+        List<Integer> pausesMs = List.of();
+        int sent = 0;
+        int results = 0;
+        for (; pausesMs.isEmpty() && sent < FEED_MAX; sent++)
+        {
+            game.send((it) -> addResult(it, 1));
+            pausesMs = game.receive(CommandsHeldDecoder.TEMPLATE_ID, (buffer, at) ->
+                new CommandsHeldDecoder().wrapAndApplyHeader(buffer, at, new MessageHeaderDecoder()).retryMs());
+            results += entriesOf(ResultNotedDecoder.TEMPLATE_ID);
+        }
+
+        assertEquals(List.of(1_000), pausesMs);
+        assertEquals(sent - 1, results);
+        assertEquals(0, log.engine().refusals(RefusalCode.FEED_FULL));
     }
 
     @Test
@@ -134,6 +149,18 @@ class FullTablesTest
             .key(0).board(Keyword.of("typo")).accountId(1).value(5).encodedLength()));
 
         assertEquals(1, entriesOf(ScoreRefusalNotedDecoder.TEMPLATE_ID));
+    }
+
+    private BatchBuilder addResult(final BatchBuilder batch, final long instanceId)
+    {
+        return batch.add((buffer, at) ->
+        {
+            final ReportResultEncoder result =
+                new ReportResultEncoder().wrapAndApplyHeader(buffer, at, header).instanceId(instanceId);
+            result.seatsCount(1).next().rank((short)1);
+            result.playersCount(0);
+            return result.encodedLength();
+        });
     }
 
     /** @return the requests to send the blocks again. */

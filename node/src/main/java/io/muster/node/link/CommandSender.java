@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  * <p>
  * If no command is in flight, new commands are sent at once. Otherwise a batch that is not full waits a little for
  * more. If the leader is new, or no command was applied for a while, all commands from the first unapplied one are sent
- * again (go-back-N). If the master reports a gap, they are sent again from the command that it requests.
+ * again (go-back-N). If the master reports a gap, they are sent again from the command that it requests. If it
+ * holds a command back, they wait, and single batches ask again.
  */
 final class CommandSender
 {
@@ -47,6 +48,9 @@ final class CommandSender
     private long progressNs;
     private int resends;
     private long heartbeatNs;
+    /** True if the master has held the first command of the window back. */
+    private boolean isHeld;
+    private long retryNs;
 
     CommandSender(final LinkSettings settings, final LinkCounters counters)
     {
@@ -64,6 +68,7 @@ final class CommandSender
         sentSeq = 0;
         isUnsent = false;
         isAckRequested = false;
+        isHeld = false;
         resends = 0;
         heartbeatNs = settings.heartbeatNs;
         counters.windowBytes.setRelease(0);
@@ -95,6 +100,7 @@ final class CommandSender
             nextSeq = Math.max(nextSeq, window.firstSeq());
             progressNs = nowNs;
             resends = 0;
+            isHeld = false;
             counters.windowBytes.setRelease(window.bytes());
         }
     }
@@ -106,6 +112,18 @@ final class CommandSender
         {
             nextSeq = requestedSeq;
             progressNs = nowNs;
+        }
+    }
+
+    /** Sends no command before a time, unless the held command has been applied since. The session is alive. */
+    void hold(final long untilNs, final long heldSeq)
+    {
+        if (heldSeq == window.firstSeq())
+        {
+            nextSeq = heldSeq;
+            isHeld = true;
+            retryNs = untilNs;
+            resends = 0;
         }
     }
 
@@ -193,6 +211,10 @@ final class CommandSender
 
     private boolean isBatchDue(final long nowNs, final int bytesMax)
     {
+        if (isHeld && (isInFlight() || nowNs - retryNs < 0))
+        {
+            return false;
+        }
         return nextSeq <= window.lastSeq() && (!isInFlight() || nowNs - unsentNs >= settings.batchDelayNs ||
             window.bytesFrom(nextSeq) >= bytesMax);
     }

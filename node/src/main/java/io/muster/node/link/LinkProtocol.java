@@ -2,6 +2,7 @@ package io.muster.node.link;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsAppliedDecoder;
+import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.DeregisterNodeEncoder;
 import io.muster.codecs.LeaderTermDecoder;
@@ -69,6 +70,7 @@ public final class LinkProtocol
     private final NodeRegisteredDecoder nodeRegistered = new NodeRegisteredDecoder();
     private final RulesChangedDecoder rulesChanged = new RulesChangedDecoder();
     private final CommandsWantedDecoder commandsWanted = new CommandsWantedDecoder();
+    private final CommandsHeldDecoder commandsHeld = new CommandsHeldDecoder();
     private final NodeDownDecoder nodeDown = new NodeDownDecoder();
     private final LinkRefusedDecoder linkRefused = new LinkRefusedDecoder();
     private final LeaderTermDecoder leaderTerm = new LeaderTermDecoder();
@@ -357,6 +359,11 @@ public final class LinkProtocol
         listener.onRules(new ClusterRules(event.featureLevel(), event.isStrict() == BooleanType.TRUE));
     }
 
+    private void on(final CommandsHeldDecoder event)
+    {
+        commands.hold(takenNs + TimeUnit.MILLISECONDS.toNanos(event.retryMs()), event.commandSeq());
+    }
+
     /** Handles events that concern the link, and passes the others to the node. */
     private final class EventDispatcher implements EventReceiver.EventConsumer
     {
@@ -388,6 +395,7 @@ public final class LinkProtocol
                 }
                 case CommandsWantedDecoder.TEMPLATE_ID -> commands.resendFrom(
                     takenNs, commandsWanted.wrapAndApplyHeader(buffer, offset, header).commandSeq());
+                case CommandsHeldDecoder.TEMPLATE_ID -> on(commandsHeld.wrapAndApplyHeader(buffer, offset, header));
                 case NodeDownDecoder.TEMPLATE_ID ->
                     end(takenNs, nodeDown.wrapAndApplyHeader(buffer, offset, header).code());
                 default -> show(templateId, buffer, offset, length);

@@ -117,6 +117,28 @@ class LinkProtocolTest
     }
 
     @Test
+    void shouldAskWithOneBatchASecondWhileTheMasterHoldsACommandBack()
+    {
+        register();
+        master.heldSeq = 12;
+        LongStream.rangeClosed(1, 400).forEach(this::send);
+        for (int i = 0; i < 100; i++)
+        {
+            nowNs += TimeUnit.MILLISECONDS.toNanos(100);
+            turn();
+            assertFalse(link.isStalled());
+        }
+        assertEquals(10, master.applied.size());
+        assertEquals(9 * (DATAGRAM_BYTES / 26 - 1), counters.commandsResent.get(), 18);
+
+        master.heldSeq = 0;
+        nowNs += TimeUnit.SECONDS.toNanos(1);
+        turn();
+
+        assertEquals(LongStream.rangeClosed(1, 400).boxed().toList(), master.applied);
+    }
+
+    @Test
     void shouldResendAfterATimeWithoutProgress()
     {
         register();

@@ -2,6 +2,7 @@ package io.muster.node.link;
 
 import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.CommandsAppliedEncoder;
+import io.muster.codecs.CommandsHeldEncoder;
 import io.muster.codecs.CommandsWantedEncoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.EventBatchEncoder;
@@ -52,6 +53,8 @@ final class MasterModel
     private boolean isWantedTold;
     long batches;
     long position;
+    /** The command that is held back, if any. */
+    long heldSeq;
 
     private record QueuedEvent(long seq, long appliedCommandSeq, byte[] message)
     {
@@ -181,6 +184,14 @@ final class MasterModel
             commands.next();
             final int at = batch.limit() + CommandBatchDecoder.CommandsDecoder.messageHeaderLength();
             commands.skipMessage();
+            if (seq == heldSeq)
+            {
+                isWantedTold = true;
+                final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
+                appendEvent(message, new CommandsHeldEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
+                    .commandSeq(seq).retryMs(1_000).encodedLength());
+                return;
+            }
             if (seq > commandSeq)
             {
                 commandSeq = seq;

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.invariant;
 
 import io.muster.codecs.CommandsAppliedDecoder;
+import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeRegisteredDecoder;
@@ -54,6 +55,6 @@ final class EventsDeliveredOnceInOrder implements Invariant
     {
         return template == NodeRegisteredDecoder.TEMPLATE_ID || template == CommandsAppliedDecoder.TEMPLATE_ID ||
             template == CommandsWantedDecoder.TEMPLATE_ID || template == NodeDownDecoder.TEMPLATE_ID ||
-            template == RulesChangedDecoder.TEMPLATE_ID;
+            template == RulesChangedDecoder.TEMPLATE_ID || template == CommandsHeldDecoder.TEMPLATE_ID;
     }
 }

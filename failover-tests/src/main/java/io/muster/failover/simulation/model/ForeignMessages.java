@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.StartInstanceDecoder;
@@ -42,6 +43,9 @@ final class ForeignMessages implements EventObserver
 
     /** The engine's result of the last entry with a payload. */
     ApplyResult result;
+
+    /** The first command of the last entry that the engine has held back. The model has no feed. */
+    long heldSeq;
 
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
@@ -121,6 +125,7 @@ final class ForeignMessages implements EventObserver
         blocksByCommand.clear();
         filtersByCommand.clear();
         offers.clear();
+        heldSeq = Long.MAX_VALUE;
         commandsBefore = engine.commandsApplied();
         if (payload == null)
         {
@@ -148,6 +153,10 @@ final class ForeignMessages implements EventObserver
             recordBlocks();
             offers.add(new SeatOffer(engine.commandsApplied() - commandsBefore, offer.instanceId(), offer.userId(),
                 seatGroups.get(offer.userId(), "group")));
+        }
+        if (FrameSchema.templateId(event, 0) == CommandsHeldDecoder.TEMPLATE_ID)
+        {
+            heldSeq = new CommandsHeldDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder()).commandSeq();
         }
         observers.forEach((observer) -> observer.onEvent(nodeId, event, length));
         UnsafeBuffer copy = null;

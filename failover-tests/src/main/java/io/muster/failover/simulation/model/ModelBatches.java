@@ -150,9 +150,9 @@ final class ModelBatches
     {
         final long previousSeq = node.lastSeq();
         final long firstSeq = batch.firstCommandSeq();
-        node.commandSeq = firstSeq + group.count() - 1;
-        node.isGapReported = false;
-        for (long seq = firstSeq; group.hasNext() && node.isUp; seq++)
+        node.isGapReported = model.foreign.heldSeq < firstSeq + group.count();
+        node.commandSeq = Math.min(model.foreign.heldSeq, firstSeq + group.count()) - 1;
+        for (long seq = firstSeq; seq <= node.commandSeq && node.isUp; seq++)
         {
             group.next();
             final int at = batch.limit() + CommandBatchDecoder.CommandsDecoder.messageHeaderLength();
@@ -168,7 +168,11 @@ final class ModelBatches
                 nodes.finish();
             }
         }
-        if (node.isUp && node.lastSeq() == previousSeq)
+        if (node.isGapReported)
+        {
+            nodes.finish();
+        }
+        else if (node.isUp && node.lastSeq() == previousSeq)
         {
             model.events.send(node, EventFields.of(CommandsAppliedEncoder.TEMPLATE_ID, node.commandSeq));
             nodes.finish();

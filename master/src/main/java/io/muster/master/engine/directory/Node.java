@@ -203,7 +203,7 @@ public final class Node
         put(NodeFields.GAP_REPORTED, 0);
     }
 
-    /** Notes that CommandsWanted was sent. It is not repeated until another command was applied. */
+    /** Notes that the node knows its next command. CommandsWanted is not sent until another command was applied. */
     public void setGapReported()
     {
         put(NodeFields.GAP_REPORTED, 1);
@@ -498,7 +498,7 @@ public final class Node
         return get(NodeFields.LAST_CONTACT_MS);
     }
 
-    /** True if CommandsWanted was sent and no command was applied since. */
+    /** True if CommandsWanted or CommandsHeld was sent and no command was applied since. */
     public boolean isGapReported()
     {
         return get(NodeFields.GAP_REPORTED) != 0;

@@ -2,6 +2,7 @@ package io.muster.master.engine.event;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsAppliedEncoder;
+import io.muster.codecs.CommandsHeldEncoder;
 import io.muster.codecs.CommandsWantedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeDownEncoder;
@@ -23,6 +24,7 @@ public final class NodeEvents
     private final RulesChangedEncoder rulesChanged = new RulesChangedEncoder();
     private final CommandsAppliedEncoder commandsApplied = new CommandsAppliedEncoder();
     private final CommandsWantedEncoder commandsWanted = new CommandsWantedEncoder();
+    private final CommandsHeldEncoder commandsHeld = new CommandsHeldEncoder();
     private final NodeDownEncoder nodeDown = new NodeDownEncoder();
     private final NodeUpEncoder nodeUp = new NodeUpEncoder();
     private final NodeGoneEncoder nodeGone = new NodeGoneEncoder();
@@ -61,6 +63,13 @@ public final class NodeEvents
     {
         commandsWanted.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandSeq(node.commandSeq() + 1);
         outboxes.send(node, HEADER_BYTES + commandsWanted.encodedLength());
+    }
+
+    public void commandsHeld(final Node node, final int retryMs)
+    {
+        commandsHeld.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandSeq(node.commandSeq() + 1)
+            .retryMs(retryMs);
+        outboxes.send(node, HEADER_BYTES + commandsHeld.encodedLength());
     }
 
     public void nodeDown(final Node node, final RefusalCode code)

@@ -42,6 +42,9 @@ public final class Feed implements Feature
     /** The share of the feed from which each running instance needs room for a result. */
     private static final int BACKLOG_PERCENT = 60;
 
+    /** The least reserve for the master's own entries, and for one command of a game: a result of 512 players. */
+    private static final int RESERVE_RECORDS_MIN = 256;
+
     /** Records that the reader has got and not acknowledged, at feature level 5. Further entries wait. */
     private static final int WINDOW_MAX = 1_024;
 
@@ -111,7 +114,14 @@ public final class Feed implements Feature
     public boolean hasRoomForResults(final int instances)
     {
         return !level.hasFairPlay() || entries.records() <= entries.recordsMax() * BACKLOG_PERCENT / 100 ||
-            entries.records() + (long)instances * FeedEntries.recordsOf(MESSAGE_BYTES_MAX) <= entries.recordsMax();
+            (long)instances * FeedEntries.recordsOf(MESSAGE_BYTES_MAX) <= roomForGames();
+    }
+
+    /** Returns the records that results and scores may still take. Below feature level 6 nothing holds them back. */
+    public long roomForGames()
+    {
+        return !level.hasFairPlay() ? Long.MAX_VALUE :
+            entries.recordsMax() - Math.max(entries.recordsMax() / 10, RESERVE_RECORDS_MIN) - entries.records();
     }
 
     /** Returns the buffer for the next message. */

@@ -91,6 +91,12 @@ public final class Leaderboards implements Feature
         return queries;
     }
 
+    /** True if so many scores park nothing, even if each is a new entry. */
+    public boolean hasRoomFor(final int newScores)
+    {
+        return scores.slab.count() + newScores <= scores.slab.recordsMax();
+    }
+
     @Override
     public void tick()
     {
