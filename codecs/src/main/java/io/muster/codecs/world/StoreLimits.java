@@ -13,7 +13,10 @@ public final class StoreLimits
     public static final int CHANGES_MAX = 32;
     /** Bytes of a message to or from a world node. It fits into a publication with a term of 1 MiB. */
     public static final int MESSAGE_BYTES_MAX = 120 * 1024;
-    /** Documents of one owner. A write beyond this limit or the next two is refused with OWNER_FULL. */
+    /**
+     * Documents of one owner. A write beyond this limit or the next two is refused with OWNER_FULL. The documents of
+     * {@link #RATINGS} and {@link #FRIENDS} do not count.
+     */
     public static final int OWNER_DOCUMENTS_MAX = 1_024;
     /** Bytes of all documents of one owner. */
     public static final int OWNER_BYTES_MAX = 1 << 20;

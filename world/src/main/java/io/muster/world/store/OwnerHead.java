@@ -30,8 +30,8 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
         }
 
         /**
-         * True if an amount has grown within the last quarter of its limit. A player must leave that to games and
-         * ratings, or it could prevent the save of a loss.
+         * True if an amount has grown within the last quarter of its limit. A player must leave that to games, or it
+         * could prevent the save of a loss.
          */
         boolean takesReserve(final Usage before)
         {

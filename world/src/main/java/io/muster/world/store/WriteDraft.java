@@ -121,16 +121,28 @@ final class WriteDraft
         }
         if (before != null)
         {
-            usage = usage.plus(-1, -before.length(), 0);
+            count(change, -1, -before.length());
             documents.put(key, null);
         }
         if (change.kind() == ChangeKind.PUT)
         {
             storedVersion = rows.head.version() + 1;
-            usage = usage.plus(1, change.contents().length, 0);
+            count(change, 1, change.contents().length);
             documents.put(key, new DocumentRow(storedVersion, change.contents().length, change.contents()));
         }
         return RefusalCode.NONE;
+    }
+
+    /**
+     * Ratings and friends do not count, so a full owner still gets its results and can block others. Release 25af58f2
+     * has counted them, and such a document stays in the usage with the size that it had then.
+     */
+    private void count(final Change change, final int moreDocuments, final int moreBytes)
+    {
+        if (change.collection() != StoreLimits.RATINGS && change.collection() != StoreLimits.FRIENDS)
+        {
+            usage = usage.plus(moreDocuments, moreBytes, 0);
+        }
     }
 
     /** Returns the version of the stored documents, or 0 if the write stores none. */

@@ -347,6 +347,21 @@ abstract class StoreContract
     }
 
     @Test
+    void shouldStoreTheRatingsAndFriendsOfAFullOwner()
+    {
+        write(IntStream.range(0, 16).mapToObj((i) -> put("d" + i, ABSENT, "x".repeat(65_536))).toArray(Change[]::new));
+
+        for (final long collection : List.of(StoreLimits.RATINGS, StoreLimits.FRIENDS))
+        {
+            assertEquals(RefusalCode.NONE, write(Change.put(collection, "a", ABSENT, new byte[100])).code());
+            assertEquals(RefusalCode.NONE, write(Change.put(collection, "a", ANY_VERSION, new byte[1])).code());
+        }
+
+        assertEquals(RefusalCode.NONE, write(put("d0", ANY_VERSION, "y".repeat(65_536))).code());
+        assertEquals(RefusalCode.OWNER_FULL, write(put("more", ABSENT, "x")).code());
+    }
+
+    @Test
     void shouldKeepAQuarterOfTheBytesFromThePlayer()
     {
         write(IntStream.range(0, 12).mapToObj((i) -> put("d" + i, ABSENT, "x".repeat(65_536))).toArray(Change[]::new));
