@@ -2506,6 +2506,9 @@
         <field name="scoreOperator" id="3" type="ScoreOperator"/>
         <field name="order" id="4" type="ScoreOrder"/>
         <field name="subOrder" id="5" type="ScoreOrder"/>
+        <field name="keepsSchedule" id="9" type="BooleanType" sinceVersion="6" description="TRUE if an existing leaderboard keeps its schedule. The next two fields do the same for zone and rewards"/>
+        <field name="keepsZone" id="10" type="BooleanType" sinceVersion="6"/>
+        <field name="keepsRewards" id="11" type="BooleanType" sinceVersion="6"/>
         <data name="schedule" id="6" type="scheduleString"/>
         <data name="zone" id="7" type="zoneString"/>
         <data name="rewards" id="8" type="rewardsString"/>
@@ -4368,6 +4371,7 @@
         <field name="capacity" id="5" type="uint8" description="The seats of a layer"/>
         <field name="reserve" id="6" type="uint8" description="The last seats of a layer, which only the parties of its players get"/>
         <field name="policy" id="7" type="LayerPolicy"/>
+        <field name="replacedId" id="12" type="int64" sinceVersion="6" description="The id of the record that the sender has read, -1 if it has found none, or 0 to replace any. Refused with VERSION_CONFLICT if the area has changed since"/>
         <group name="attributes" id="8" dimensionType="attributeGroup" description="The parameters of the game, as in Create">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64"/>

@@ -28,6 +28,10 @@ final class AreaChanges
     private static final int LAYERS_MAX = 4_096;
     private static final int CAPACITY_MAX = 200;
     private static final int IDLE_MS = 60_000;
+    private static final long NO_RECORD = -1;
+
+    /** A put is refused if another command has changed the area during each of so many attempts. */
+    private static final int ATTEMPTS_MAX = 16;
 
     /** One in so many seats of a layer is kept for parties, unless the operator names a number. */
     private static final int SEATS_PER_RESERVE = 10;
@@ -46,7 +50,22 @@ final class AreaChanges
     JsonNode put(final ObjectNode given)
     {
         final String name = given.path("area").asText();
-        final ObjectNode area = changed(present(name), given);
+        for (int attempt = 1; true; attempt++)
+        {
+            final ObjectNode present = present(name);
+            message.replacedId(present.path("id").asLong(NO_RECORD));
+            final ObjectNode area = changed(present.without("id"), given);
+            encode(area);
+            final RefusalCode code = send(name);
+            if (code != RefusalCode.VERSION_CONFLICT || attempt == ATTEMPTS_MAX)
+            {
+                return resultOf(code, name, "defined").set("definition", area.without("area"));
+            }
+        }
+    }
+
+    private void encode(final ObjectNode area)
+    {
         require(area.has("game") && area.has("capacity"), "a new area needs a game and a capacity");
         final int capacity = number(area, "capacity", 0, 1, CAPACITY_MAX);
         final String policy = area.path("policy").asText("fill");
@@ -54,6 +73,7 @@ final class AreaChanges
         require(policy.matches("fill|spread"), "the policy is fill or spread, not " + policy);
         require(parameters.size() <= DefineAreaEncoder.AttributesEncoder.countMaxValue(),
             "an area has at most " + DefineAreaEncoder.AttributesEncoder.countMaxValue() + " parameters");
+        message.limit(MessageHeaderEncoder.ENCODED_LENGTH + DefineAreaEncoder.BLOCK_LENGTH);
         message.putGameType(gameOf(area.path("game").asText()), 0).capacity((short)capacity)
             .reserve((short)number(area, "reserve", capacity / SEATS_PER_RESERVE, 0, capacity - 1))
             .layersMax(number(area, "layersMax", LAYERS, 1, LAYERS_MAX))
@@ -69,8 +89,6 @@ final class AreaChanges
                 .kind(isNumber ? AttributeKind.INTEGER : AttributeKind.KEYWORD)
                 .value(isNumber ? it.getValue().asLong() : wordOf("a value", it.getValue().asText()));
         }
-
-        return send(name, "defined").set("definition", area.without("area"));
     }
 
     /** Returns the definition in force, which is empty for a new area. A follower may lack the latest change. */
@@ -81,7 +99,7 @@ final class AreaChanges
 
         return records.all("areas", "").stream().filter((row) -> row.path("name").asText().equals(name)).findFirst()
             .orElseGet(Cluster::arguments)
-            .retain("game", "capacity", "reserve", "policy", "layersMax", "idleMs", "parameters");
+            .retain("id", "game", "capacity", "reserve", "policy", "layersMax", "idleMs", "parameters");
     }
 
     /** A default reserve follows the capacity. A parameter that is null is removed. */
@@ -100,16 +118,20 @@ final class AreaChanges
     JsonNode delete(final String name)
     {
         message.attributesCount(0);
-        return send(name, "deleted");
+        return resultOf(send(name), name, "deleted");
     }
 
-    private ObjectNode send(final String name, final String outcome)
+    private RefusalCode send(final String name)
     {
         final byte[] body = Arrays.copyOf(buffer.byteArray(), message.area(wordOf("an area", name)).limit());
-        final RefusalCode code = cluster.nodes(ProcessKind.MASTER).stream()
+        return cluster.nodes(ProcessKind.MASTER).stream()
             .flatMap((node) -> cluster.command(node, "/areas", body).stream()).findFirst().map(RefusalCode::valueOf)
             .orElseThrow(() -> ErrorCode.RESULT_UNKNOWN.exception(
                 "no master has confirmed the command; repeat it, which is harmless"));
+    }
+
+    private static ObjectNode resultOf(final RefusalCode code, final String name, final String outcome)
+    {
         return switch (code)
         {
             case NONE -> Cluster.arguments().put("area", name).put("outcome", outcome);
@@ -119,6 +141,7 @@ final class AreaChanges
                 case GAME_TYPE_UNKNOWN -> "no game node runs this game";
                 case SEATS_OUT_OF_RANGE -> "the game does not allow this capacity";
                 case AREAS_FULL -> "the cluster has the maximum number of areas";
+                case VERSION_CONFLICT -> "other commands keep changing the area; repeat this one";
                 default -> "areas need feature level 5";
             });
         };

@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -100,6 +101,7 @@ final class LeaderboardDeclarations
                 .scoreOperator(ScoreOperator.valueOf(board.operator().name()))
                 .order(board.isAscending() ? ScoreOrder.ASCENDING : ScoreOrder.DESCENDING)
                 .subOrder(board.isSubAscending() ? ScoreOrder.ASCENDING : ScoreOrder.DESCENDING)
+                .keepsSchedule(BooleanType.FALSE).keepsZone(BooleanType.FALSE).keepsRewards(BooleanType.FALSE)
                 .schedule(ScheduleSpellings.schedule(board.schedule(), (reportedByCheck) -> {}))
                 .zone(ScheduleSpellings.zone(board.zone())).rewards(rewardsOf(board).text());
             if (!master.send(buffer, 0, encoder.limit()))

@@ -3,6 +3,7 @@ package io.muster.world.operator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.Keyword;
@@ -86,7 +87,10 @@ public record LeaderboardPages(
         return page.next().isEmpty() ? json : json.put("next", page.next());
     }
 
-    /** Keeps the parts of the definition that the request does not name. */
+    /**
+     * Keeps the parts of the definition that the request does not name. The master does that itself, because another
+     * request may change them meanwhile. Below feature level 6 it takes the parts as they were read here.
+     */
     private ObjectNode put(final JsonNode given)
     {
         final ObjectNode arguments = await(reader.list()).stream().filter((it) -> it.name().equals(nameOf(given)))
@@ -104,13 +108,19 @@ public record LeaderboardPages(
             final ScoreOrder subOrder = ScoreOrder.valueOf(wordOf(arguments, "subOrder", "descending", "ascending"));
             return resultOf("defined", await(changes.send(key, (buffer, header) -> new DefineLeaderboardEncoder()
                 .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).scoreOperator(operator).order(order)
-                .subOrder(subOrder).schedule(schedule).zone(zone).rewards(rewards).limit())))
+                .subOrder(subOrder).keepsSchedule(lacks(given, "schedule")).keepsZone(lacks(given, "zone"))
+                .keepsRewards(lacks(given, "rewards")).schedule(schedule).zone(zone).rewards(rewards).limit())))
                 .put("schedule", schedule).put("zone", zone).put("rewards", rewards);
         }
         catch (final IllegalArgumentException ex)
         {
             throw ErrorCode.OPTION_INVALID.exception(ex.getMessage() + "; nothing was changed", ex);
         }
+    }
+
+    private static BooleanType lacks(final JsonNode given, final String part)
+    {
+        return given.has(part) ? BooleanType.FALSE : BooleanType.TRUE;
     }
 
     private static String scheduleOf(final String text)

@@ -83,6 +83,14 @@ final class AreaDirectory
         return table.isInLevel() ? byName.find(name) : Slab.NONE;
     }
 
+    /** True if a command names another record than the present one. Each definition gets a record with a new id. */
+    boolean isStale(final DefineAreaDecoder command)
+    {
+        final int area = byName(command.area());
+        return command.replacedId() != 0 && command.replacedId() != DefineAreaDecoder.replacedIdNullValue() &&
+            command.replacedId() != (area == Slab.NONE ? -1 : get(area, ID));
+    }
+
     /** Returns the request for a layer, which is valid until the next one; null if the definition is malformed. */
     InstanceRequest requestOf(final DefineAreaDecoder command)
     {

@@ -21,6 +21,7 @@ import io.muster.master.engine.party.Parties;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.seat.SeatRequests;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,6 +44,7 @@ public final class Areas implements SeatFeature
     private final SeatAssigner seats;
     private final Parties parties;
     private final PlayerMessages players;
+    private final FeatureLevel level;
 
     /** The instance that {@link #choose} has found. */
     private int target;
@@ -60,6 +62,7 @@ public final class Areas implements SeatFeature
         users = directories.users();
         instances = directories.instances();
         players = events.players();
+        level = directories.settings().level();
         this.placement = placement;
         this.requests = requests;
         this.seats = seats;
@@ -73,6 +76,11 @@ public final class Areas implements SeatFeature
     /** Returns the refusal of a definition, or APPLIED: then {@link #apply} must follow. */
     public ApplyResult refusalOf(final DefineAreaDecoder command)
     {
+        if (level.hasFairPlay() && areas.isStale(command))
+        {
+            return ApplyResult.AREA_STALE;
+        }
+
         final boolean exists = areas.byName(command.area()) != NONE;
         if (command.layersMax() == 0)
         {

@@ -53,6 +53,9 @@ public enum ApplyResult
     /** A DefineArea has a capacity that its game does not allow. */
     SEATS_OUT_OF_RANGE(RefusalCode.SEATS_OUT_OF_RANGE),
 
+    /** A DefineArea was based on a definition that has changed since. Nothing changed. */
+    AREA_STALE(RefusalCode.VERSION_CONFLICT),
+
     /** The entry is no valid batch, or the node may not send one of its commands. Nothing changed. */
     MALFORMED(RefusalCode.FRAME_MALFORMED);
 

@@ -1,5 +1,6 @@
 package io.muster.master.engine.leaderboard;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.LeaderboardRecordDecoder;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
@@ -103,20 +104,31 @@ final class BoardDirectory
             slab.get(board, ORDER) == command.orderRaw() && slab.get(board, SUB_ORDER) == command.subOrderRaw();
     }
 
-    /** Takes the texts of a definition. @return true if the schedule or its zone has changed. */
-    boolean setTexts(final int board, final DefineLeaderboardDecoder command)
+    /**
+     * Takes the texts of a definition.
+     *
+     * @param mayKeep false to take also the texts that the command wants to keep.
+     * @return true if the schedule or its zone has changed.
+     */
+    boolean setTexts(final int board, final DefineLeaderboardDecoder command, final boolean mayKeep)
     {
+        final short yes = BooleanType.TRUE.value();
         command.wrapSchedule(view);
-        boolean isChanged = putView(board, SCHEDULE);
+        boolean isChanged = putView(board, SCHEDULE, mayKeep && command.keepsScheduleRaw() == yes);
         command.wrapZone(view);
-        isChanged |= putView(board, ZONE);
+        isChanged |= putView(board, ZONE, mayKeep && command.keepsZoneRaw() == yes);
         command.wrapRewards(view);
-        putView(board, REWARDS);
+        putView(board, REWARDS, mayKeep && command.keepsRewardsRaw() == yes);
         return isChanged;
     }
 
-    private boolean putView(final int board, final Field field)
+    private boolean putView(final int board, final Field field, final boolean isKept)
     {
+        if (isKept)
+        {
+            return false;
+        }
+
         boolean isChanged = false;
         for (int at = 0; at < field.bytes(); at += Long.BYTES)
         {

@@ -169,7 +169,8 @@ public final class Leaderboards implements Feature
             return RefusalCode.FRAME_MALFORMED;
         }
         int board = boards.byName(command.board());
-        if (board == Slab.NONE)
+        final boolean isNew = board == Slab.NONE;
+        if (isNew)
         {
             if (boards.slab.isFull() || seasons.slab.isFull())
             {
@@ -189,7 +190,7 @@ public final class Leaderboards implements Feature
 
         describe(cycle.advance(board), Slab.NONE);
         boards.slab.put(board, BoardDirectory.IS_DECLARED, isOfGame ? 1 : 0);
-        if (boards.setTexts(board, command))
+        if (boards.setTexts(board, command, !isNew))
         {
             cycle.schedule(board);
         }

@@ -76,6 +76,30 @@ class AreasTest
         assertTrue(snapshot.toString().contains(sent));
     }
 
+    @Test
+    void shouldRefuseADefinitionThatIsBasedOnAnEarlierOneFromLevel6()
+    {
+        assertEquals(ApplyResult.APPLIED, replace("town", -1));
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+
+        assertEquals(ApplyResult.AREA_STALE, replace("town", -1));
+        assertEquals(ApplyResult.APPLIED, replace("town", 3));
+        assertEquals(ApplyResult.AREA_STALE, replace("town", 3));
+        assertEquals(ApplyResult.AREA_STALE, replace("hall", 4));
+        assertEquals(ApplyResult.APPLIED, replace("hall", -1));
+        assertEquals(ApplyResult.APPLIED, replace("hall", 0));
+    }
+
+    /** The definition has the maximum number of parameters, which must fit into the record. */
+    private ApplyResult replace(final String area, final long replacedId)
+    {
+        final DefineAreaEncoder message = new DefineAreaEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .area(Keyword.of(area)).gameType("arena").capacity((short)2).reserve((short)0).replacedId(replacedId);
+        final DefineAreaEncoder.AttributesEncoder group = message.attributesCount(8);
+        IntStream.range(0, 8).forEach((i) -> group.next().name(Keyword.of("p" + i)).kind(AttributeKind.INTEGER));
+        return log.apply(buffer, message.limit());
+    }
+
     @ParameterizedTest
     @CsvSource({ "FILL, 2", "SPREAD, 1" })
     void shouldChooseByThePolicy(final LayerPolicy policy, final long layer)

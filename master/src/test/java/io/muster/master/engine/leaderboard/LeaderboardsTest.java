@@ -30,6 +30,8 @@ import io.muster.codecs.leaderboard.LeaderboardLimits;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
+import io.muster.master.engine.findrecords.FindRecordsBuilder;
+import io.muster.master.engine.findrecords.QueryResult;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -43,8 +45,10 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class LeaderboardsTest
 {
@@ -202,6 +206,50 @@ class LeaderboardsTest
         }
         while (found.hasMore() == BooleanType.TRUE && lines.add("more"));
         return lines;
+    }
+
+    @Test
+    void shouldKeepThePartsThatAnOperatorHasNotNamedFromLevel6()
+    {
+        put(1, "0 0 * * 1", "1:coins=1", BooleanType.TRUE, BooleanType.TRUE);
+        put(2, "0 0 * * 2", "1:coins=2", BooleanType.TRUE, BooleanType.FALSE);
+        assertDefined("0 0 * * 2", "1:coins=2");
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+
+        put(3, "0 0 * * 3", "1:coins=2", BooleanType.FALSE, BooleanType.TRUE);
+        put(4, "0 0 * * 2", "1:coins=4", BooleanType.TRUE, BooleanType.FALSE);
+        assertDefined("0 0 * * 3", "1:coins=4");
+        put(5, "0 0 * * 5", "1:coins=2", BooleanType.FALSE, BooleanType.TRUE);
+        assertDefined("0 0 * * 5", "1:coins=4");
+    }
+
+    @Test
+    void shouldTakeAllPartsOfANewLeaderboard()
+    {
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+
+        put(1, "0 0 * * 1", "1:coins=1", BooleanType.TRUE, BooleanType.TRUE);
+
+        assertDefined("0 0 * * 1", "1:coins=1");
+    }
+
+    private void put(
+        final long key,
+        final String schedule,
+        final String rewards,
+        final BooleanType keepsSchedule,
+        final BooleanType keepsRewards)
+    {
+        world.send((it) -> it.add((buffer, at) -> new DefineLeaderboardEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(key).board(BOARD).scoreOperator(ScoreOperator.BEST).order(ScoreOrder.DESCENDING)
+            .subOrder(ScoreOrder.ASCENDING).keepsSchedule(keepsSchedule).keepsZone(BooleanType.TRUE)
+            .keepsRewards(keepsRewards).schedule(schedule).zone("UTC").rewards(rewards).encodedLength()));
+    }
+
+    private void assertDefined(final String schedule, final String rewards)
+    {
+        final String row = QueryResult.of(log.engine(), new FindRecordsBuilder("leaderboards"), 0).rows.get(0);
+        assertTrue(Stream.of(schedule, "UTC", rewards).allMatch(row::contains), row);
     }
 
     private void define(final ScoreOperator operator, final String schedule)
