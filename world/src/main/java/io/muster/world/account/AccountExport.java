@@ -7,13 +7,16 @@ import io.muster.codecs.ChatKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.StoredMessage;
+import io.muster.world.chat.WrittenChannels;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
 import io.muster.world.sql.Sql;
 import io.muster.world.store.Document;
+import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListRange;
 import io.muster.world.store.Store;
@@ -22,7 +25,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -61,6 +67,7 @@ public final class AccountExport
             return addLedger(store, account.id(), Long.MAX_VALUE, json.putArray("ledger"));
         }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete))
             .thenCompose((ignored) -> addMessages(store, account.id(), json.putObject("messages")))
+            .thenCompose((ignored) -> addChannelMessages(store, account.id(), json.putArray("channelMessages")))
             .thenApply((ignored) -> json);
     }
 
@@ -99,17 +106,47 @@ public final class AccountExport
             .toArray(CompletableFuture<?>[]::new));
     }
 
+    /** Reads one channel after the other, so that an export does not fill the queues of the store. */
+    private static CompletableFuture<Void> addChannelMessages(final Store store, final long id, final ArrayNode json)
+    {
+        final Set<Long> channels = new TreeSet<>();
+        return addEntries(store, WrittenChannels.listOf(id), 0, (it) -> channels.add(WrittenChannels.channelOf(it)))
+            .thenCompose((listed) ->
+            {
+                CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+                for (final long channel : channels)
+                {
+                    done = done.thenCompose((ignored) -> addMessages(store, Chat.listOf(channel), 0, (message) ->
+                    {
+                        if (message.path("accountId").asLong() == id)
+                        {
+                            json.add(message.put("channel", ChatChannels.text(channel)));
+                        }
+                    }));
+                }
+                return done;
+            });
+    }
+
     /** Passes on the messages of a channel above a number, in their order. */
     public static CompletableFuture<Void> addMessages(
         final Store store, final ListKey list, final long after, final Consumer<ObjectNode> messages)
     {
+        return addEntries(store, list, after, (entry) -> Optional.of(StoredMessage.of(entry))
+            .filter(StoredMessage::isMessage).map(StoredMessage::toJson).ifPresent(messages));
+    }
+
+    /** A guild that has ended has no entries. */
+    private static CompletableFuture<Void> addEntries(
+        final Store store, final ListKey list, final long after, final Consumer<ListEntry> entries)
+    {
         return store.page(list, ListRange.after(after, ListRange.ENTRIES_MAX)).thenCompose((page) ->
         {
-            AccountRefusal.require(page.code() == RefusalCode.NONE, page.code());
-            page.entries().stream().map(StoredMessage::of).filter(StoredMessage::isMessage)
-                .forEach((message) -> messages.accept(message.toJson()));
+            AccountRefusal.require(page.code() == RefusalCode.NONE ||
+                page.code() == RefusalCode.OWNER_DELETED && !Owners.isAccount(list.owner()), page.code());
+            page.entries().forEach(entries);
             return page.entries().size() < ListRange.ENTRIES_MAX ? CompletableFuture.completedFuture(null) :
-                addMessages(store, list, page.entries().get(ListRange.ENTRIES_MAX - 1).number(), messages);
+                addEntries(store, list, page.entries().get(ListRange.ENTRIES_MAX - 1).number(), entries);
         });
     }
 

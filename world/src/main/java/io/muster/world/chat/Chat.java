@@ -25,17 +25,19 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Chat
 {
-    private static final Retention LONG = new Retention(10_000, TimeUnit.DAYS.toMillis(30));
+    static final Retention LONG = new Retention(10_000, TimeUnit.DAYS.toMillis(30));
     private static final Retention PERSONAL = new Retention(1_000, TimeUnit.DAYS.toMillis(30));
     private static final Retention SHORT = new Retention(1_000, TimeUnit.DAYS.toMillis(1));
 
     final ChannelWatchers watchers;
 
     private final Store store;
+    private final WrittenChannels written;
 
     public Chat(final Store store, final Outbox outbox)
     {
         this.store = store;
+        written = new WrittenChannels(store);
         watchers = new ChannelWatchers(outbox);
     }
 
@@ -63,7 +65,7 @@ public final class Chat
                 final StoredMessage message = StoredMessage.of(outcome.entries().get(0));
                 watchers.onStored(channelId, message, outcome.isChanged());
                 return message;
-            });
+            }).thenCompose((message) -> written.note(channelId, message).thenApply((ignored) -> message));
     }
 
     /** Reads one message. The future fails with CHAT_MESSAGE_UNKNOWN if the channel does not keep it. */

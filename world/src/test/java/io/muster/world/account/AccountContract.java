@@ -1,15 +1,20 @@
 package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.ChatChannels;
 import io.muster.codecs.world.NameKey;
+import io.muster.codecs.world.Owners;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.account.AccountNode.Revoked;
+import io.muster.world.chat.Chat;
+import io.muster.world.chat.ChatEntry;
 import io.muster.world.link.Outbox;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
@@ -736,6 +741,25 @@ abstract class AccountContract
             .forEach((secret) -> assertFalse(everything.contains(secret), secret));
         world.store.setAway(true);
         assertRefused(STORE_AWAY, operator.export(ada.accountId()));
+    }
+
+    @Test
+    void shouldExportTheOwnMessagesOfEachSharedChannelThatStillExists()
+    {
+        final long id = expect(NONE, world.device("phone", "Ada")).accountId();
+        final Chat chat = new Chat(world.store, new Outbox(() -> {}));
+        for (final String channel : List.of("named:#5", "guild:7", "guild:8", "party:9", "sent:" + id))
+        {
+            LongStream.range(0, 3).forEach((i) -> chat.post(ChatChannels.parse(channel), i,
+                new ChatEntry(ChatEntryKind.TEXT, id + i % 2, 1, 0, "text" + i)).join());
+        }
+        world.store.erase(Owners.ofGuild(8)).join();
+
+        final List<String> messages = operator.export(id).join().path("channelMessages").valueStream()
+            .map((it) -> it.path("channel").asText() + " " + it.path("text").asText()).sorted().toList();
+
+        assertEquals(List.of("guild:7 text0", "guild:7 text2", "named:#5 text0", "named:#5 text2", "party:9 text0",
+            "party:9 text2"), messages);
     }
 
     @Test
