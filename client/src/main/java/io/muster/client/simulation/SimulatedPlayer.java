@@ -170,9 +170,10 @@ final class SimulatedPlayer implements PlayerListener
         }
     }
 
+    /** A game with unknown rules may grant any number of coins, so its players have nothing to compare. */
     CoinCounts coins()
     {
-        return account == null ? CoinCounts.NONE : account.counts();
+        return account == null || !strategy.isKnown() ? CoinCounts.NONE : account.counts();
     }
 
     void closeWaits()

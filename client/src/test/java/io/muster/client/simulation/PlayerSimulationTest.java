@@ -5,6 +5,7 @@ import io.muster.client.fake.FakeSessionNode;
 import io.muster.client.fake.FakeUser;
 import io.muster.client.fake.FrameFault;
 import io.muster.client.fake.SimulatedClock;
+import io.muster.codecs.BalancesReadEncoder;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.FindDecoder;
@@ -15,6 +16,7 @@ import io.muster.codecs.SeatReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Collections;
@@ -73,6 +75,27 @@ class PlayerSimulationTest
         awaitGames(16);
 
         assertEquals(PlayerSimulationResult.OK, finish().verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "arena, true", "tag, false" })
+    void shouldReportSurplusCoinsOnlyInAGameWithKnownRules(final String game, final boolean isReported)
+    {
+        final PlayerSimulationSettings settings = settingsOf(1, game);
+        settings.hasAccounts = true;
+        simulation = new PlayerSimulation(settings);
+        await(() -> servers.users.size() == 1);
+        simulation.stopPlaying();
+        await(() -> !servers.world.calls.isEmpty());
+
+        servers.world.calls.get(0).reply((buffer, header) ->
+        {
+            final BalancesReadEncoder reply = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
+            reply.balancesCount(1).next().amount(5_000).asset("coins");
+            return reply.limit();
+        });
+
+        assertEquals(isReported, finish().coins().duplicated() > 0);
     }
 
     @Test
@@ -294,6 +317,11 @@ class PlayerSimulationTest
 
     private PlayerSimulation simulationOf(final int players, final String... games)
     {
+        return new PlayerSimulation(settingsOf(players, games));
+    }
+
+    private PlayerSimulationSettings settingsOf(final int players, final String... games)
+    {
         servers.arenaTickNs = TimeUnit.MILLISECONDS.toNanos(20);
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.players = players;
@@ -304,7 +332,7 @@ class PlayerSimulationTest
         settings.moveNs = TimeUnit.MILLISECONDS.toNanos(20);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(2);
         settings.seed = SimulatedClock.SEED;
-        return new PlayerSimulation(settings);
+        return settings;
     }
 
     private void await(final BooleanSupplier condition)
