@@ -21,7 +21,6 @@ import java.util.function.IntSupplier;
 /** The whole store in one bucket of Couchbase. The operations of a group run in parallel, and each commits alone. */
 final class CouchbaseBackend implements Backend
 {
-    private static final int SCHEMA_VERSION = versionAt(Integer.MAX_VALUE);
     private static final String STORE_KEY = "muster:store";
     /** JSON can carry an id below this bound exactly. */
     private static final long ID_BOUND = 1L << 53;
@@ -37,12 +36,19 @@ final class CouchbaseBackend implements Backend
     private final DatabaseUrl url;
     private final CouchbaseBucket bucket;
     private final CouchbaseEventQueue events;
+    private final Schema schema;
     private final IntSupplier level;
 
     private volatile long id;
 
-    CouchbaseBackend(final DatabaseUrl url, final String password, final EventOutlets outlets, final IntSupplier level)
+    CouchbaseBackend(
+        final DatabaseUrl url,
+        final String password,
+        final EventOutlets outlets,
+        final Schema schema,
+        final IntSupplier level)
     {
+        this.schema = schema;
         this.level = level;
         this.url = url;
         bucket = new CouchbaseBucket(url, password);
@@ -50,9 +56,9 @@ final class CouchbaseBackend implements Backend
     }
 
     /** Documents need no migration, but the version keeps older builds out. It rises with that of an SQL shard. */
-    private static int versionAt(final int level)
+    private int versionAt(final int featureLevel)
     {
-        return 1 + StoreSchema.SCHEMA.versionAt(level) - StoreSchema.SCHEMA.versionAt(Schema.FIRST_LEVEL);
+        return 1 + schema.versionAt(featureLevel) - schema.versionAt(Schema.FIRST_LEVEL);
     }
 
     @Override
@@ -113,10 +119,11 @@ final class CouchbaseBackend implements Backend
         {
             throw ErrorCode.STORE_FOREIGN.exception(url + " no longer holds the store " + id);
         }
-        if (json != null && json.path("schema").asLong() > SCHEMA_VERSION)
+        final int newest = versionAt(Integer.MAX_VALUE);
+        if (json != null && json.path("schema").asLong() > newest)
         {
             throw ErrorCode.DATABASE_TOO_NEW.exception(url + " has version " + json.get("schema") +
-                " of the schema store, and this build knows versions up to " + SCHEMA_VERSION);
+                " of the schema store, and this build knows versions up to " + newest);
         }
         if (json == null || json.path("schema").asLong() < 1 || json.path("id").asLong() < 1)
         {

@@ -76,7 +76,7 @@ public final class DatabaseStore implements Store
         shardsAway = counters.counter("store_away", "shards of the store that this node cannot use");
         log = new StoreLog(lines, settings.slowAfterMs());
         startShard(0, settings.url(), isCouchbase() ?
-            new CouchbaseBackend(settings.url(), settings.password(), outlets, this::level) :
+            new CouchbaseBackend(settings.url(), settings.password(), outlets, StoreSchema.SCHEMA, this::level) :
             new SqlBackend(settings.url(), settings.password(), 0, 0, outlets, this::level));
     }
 

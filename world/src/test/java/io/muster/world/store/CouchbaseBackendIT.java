@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -140,8 +142,7 @@ class CouchbaseBackendIT
     void shouldResolveAnAmbiguousTimeoutByTheWriteId()
     {
         final Store store = open();
-        try (CouchbaseBackend backend =
-            new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD, EventOutlets.NONE, () -> Schema.FIRST_LEVEL))
+        try (CouchbaseBackend backend = backendOf(StoreSchema.SCHEMA, () -> Schema.FIRST_LEVEL))
         {
             until(() -> reaches(backend), (isOpen) -> isOpen);
 
@@ -222,6 +223,25 @@ class CouchbaseBackendIT
     }
 
     @Test
+    void shouldKeepTheReleasedVersionUntilTheLevelOfALaterStepIsInForce()
+    {
+        final Schema later = new Schema("store", List.of(Schema.Step.of(), Schema.Step.from(6, Schema.Step.of())));
+        final AtomicInteger level = new AtomicInteger(Schema.FIRST_LEVEL);
+        try (CouchbaseBackend backend = backendOf(later, level::get))
+        {
+            until(() -> reaches(backend), (isOpen) -> isOpen);
+            backend.check();
+            assertTrue(bucket.documents().get("muster:store").startsWith("{\"schema\":1,"));
+
+            level.set(6);
+            backend.check();
+
+            assertTrue(bucket.documents().get("muster:store").startsWith("{\"schema\":2,"));
+            assertTrue(reaches(backend));
+        }
+    }
+
+    @Test
     void shouldRefuseAServerWithoutDurabilityUnlessTheUrlAllowsIt()
     {
         assertRefused(ErrorCode.DURABILITY_UNAVAILABLE, () -> DatabaseStore.open(bucket.url(""), MockBucket.PASSWORD));
@@ -285,6 +305,11 @@ class CouchbaseBackendIT
             new Counters(), System.err::println, failure::complete).awaitOpen();
         stores.add(store);
         return store;
+    }
+
+    private CouchbaseBackend backendOf(final Schema schema, final IntSupplier level)
+    {
+        return new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD, EventOutlets.NONE, schema, level);
     }
 
     private static boolean reaches(final Backend backend)
