@@ -715,6 +715,31 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/remove-document:
+    post:
+      operationId: removeDocument
+      summary: Removes a document of an account from a public collection.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [collection, name]
+              properties:
+                collection: {type: string, minLength: 1, maxLength: 12}
+                name: {type: string, minLength: 1, maxLength: 64}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {collection: profile, name: motto, reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/friends:
     get:
       operationId: listFriends
@@ -1346,6 +1371,40 @@ paths:
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               change: {value: {reason: reported}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/documents:
+    get:
+      operationId: listGuildDocuments
+      summary: All documents of a guild, in the form of those of an account.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/guilds/{id}/remove-document:
+    post:
+      operationId: removeGuildDocument
+      summary: Removes a document of a guild.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {type: string, minLength: 1, maxLength: 64}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {name: motto, reason: reported}}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}

@@ -32,6 +32,7 @@ import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.AssetPages;
 import io.muster.world.operator.ChatPages;
 import io.muster.world.operator.DebtPages;
+import io.muster.world.operator.DocumentPages;
 import io.muster.world.operator.ExportPage;
 import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
@@ -128,6 +129,7 @@ public final class WorldNode implements Node
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
+        new DocumentPages(store, features.collections()).addTo(commands);
         new ChatPages(features.chat(), events).addTo(commands);
         new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
     },
     subcommands = {
         FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, FriendsCommand.class,
-        LedgerCommand.class, RenameAccountCommand.class, UnlinkCommand.class,
+        LedgerCommand.class, RenameAccountCommand.class, UnlinkCommand.class, RemoveDocumentCommand.class,
         GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ResetPasswordCommand.class,
         ExportAccountCommand.class, DeleteAccountCommand.class, MuteCommand.class, UnmuteCommand.class
     },

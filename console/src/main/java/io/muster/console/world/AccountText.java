@@ -63,7 +63,7 @@ final class AccountText
     {
         if (page.path("items").isEmpty())
         {
-            out.println("The account has no documents.");
+            out.println("There are no documents.");
         }
         final JsonNode rows = page.path("items").deepCopy();
         rows.forEach((document) -> ((ObjectNode)document).put("contents", previewOf(document)));

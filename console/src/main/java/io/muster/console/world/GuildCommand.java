@@ -24,6 +24,7 @@ import java.io.PrintWriter;
     subcommands = {
         GuildCommand.FindGuilds.class, GuildCommand.ShowGuild.class, GuildCommand.ListGuildAudit.class,
         GuildCommand.RenameGuild.class, GuildCommand.ClearTexts.class,
+        GuildCommand.ListDocuments.class, GuildCommand.RemoveDocument.class,
         GuildCommand.KickMember.class, GuildCommand.SetLeader.class, GuildCommand.DisbandGuild.class
     },
     exitCodeList = {
@@ -191,6 +192,49 @@ public final class GuildCommand implements MusterCommand
             options.printChange(options.call(WorldCall.GUILD_CLEAR, reason.addTo(guild.arguments())),
                 "The texts of guild " + guild.id + " are cleared");
 
+            return 0;
+        }
+    }
+
+    @Command(name = "documents", header = "List the documents of a guild. With --json each is shown whole.",
+        footer = "  ./muster guild documents 1798357000123")
+    static final class ListDocuments implements MusterCommand
+    {
+        @Mixin
+        private WorldOptions options;
+
+        @Mixin
+        private GuildArgument guild;
+
+        @Override
+        public Integer call()
+        {
+            options.print(options.call(WorldCall.GUILD_DOCUMENTS, guild.arguments()), AccountText::documents);
+            return 0;
+        }
+    }
+
+    @Command(name = "remove-document", header = "Remove a document of a guild.",
+        footer = "  ./muster guild remove-document 1798357000123 motto --reason insults")
+    static final class RemoveDocument implements MusterCommand
+    {
+        @Mixin
+        private WorldOptions options;
+
+        @Mixin
+        private GuildArgument guild;
+
+        @Mixin
+        private ReasonOption reason;
+
+        @Parameters(index = "1", paramLabel = "NAME", description = "from ./muster guild documents")
+        private String name;
+
+        @Override
+        public Integer call()
+        {
+            final ObjectNode change = reason.addTo(guild.arguments().put("name", name));
+            options.printChange(options.call(WorldCall.GUILD_REMOVE_DOCUMENT, change), "The document is removed");
             return 0;
         }
     }

@@ -15,6 +15,7 @@ import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.game.samples.HeroHall;
+import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Accounts and the store from the SDK to the databases. Each test has accounts of its own, since they stay. */
 @OnSharedCluster
@@ -75,6 +77,11 @@ class AccountsAndStoreTest
         assertEquals(Optional.empty(), resultOf(again.store().rating("connect-four")));
         final PlayerStore visitor = players.login("Jonas").player().store();
         assertEquals("2", resultOf(visitor.read(accountId, HeroHall.HEROES, "Conan")).orElseThrow().text());
+
+        final String remove = "account remove-document Ingrid ";
+        assertTrue(operator.execute(remove + HeroHall.NOTES + " diary").hasError(ErrorCode.OPTION_INVALID));
+        operator.run(remove + HeroHall.HEROES + " Conan --reason reported");
+        assertEquals(Optional.empty(), resultOf(visitor.read(accountId, HeroHall.HEROES, "Conan")));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.muster.failover.operate.Operator;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +79,8 @@ class SanctionsTest
         final Credential device = Credential.device(Credential.newDeviceSecret());
         final Player leader = login("Sixten", device);
         final long id = resultOf(leader.guild().create("Rude Words", GuildAdmission.OPEN));
+        resultOf(leader.guild().write("slogan", PlayerStore.ABSENT, "rude".getBytes(StandardCharsets.UTF_8)));
+        resultOf(leader.guild().write("rules", PlayerStore.ABSENT, new byte[1]));
         operator.awaitApi();
         operator.run("account mute Sixten --reason insults");
 
@@ -86,6 +89,11 @@ class SanctionsTest
         operator.runRemote("guild clear-texts " + id);
         assertMuted(leader.guild().rename("Rude Again"));
         assertMuted(leader.guild().write("motto", PlayerStore.ABSENT, new byte[1]));
+        assertTrue(operator.runRemote("guild documents " + id).contains("rude"));
+        operator.runRemote("guild remove-document " + id + " slogan --reason reported");
+        resultOf(leader.guild().delete("rules", PlayerStore.ANY_VERSION));
+        assertFalse(operator.run("guild documents " + id).matches("(?s).*(slogan|rules).*"));
+        assertTrue(operator.execute("guild remove-document " + id + " slogan").hasError(ErrorCode.OPTION_INVALID));
         assertEquals("Swifts", resultOf(leader.guild().search("swift", "")).items().get(0).name());
 
         resultOf(leader.account().delete());

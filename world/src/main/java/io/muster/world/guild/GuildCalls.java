@@ -41,7 +41,9 @@ import java.util.function.Consumer;
 /** Handles the calls of members about the documents, the assets and the audit trail of their guild. */
 public record GuildCalls(Store store, Outbox outbox, PlayerReads reads)
 {
-    private static final long COLLECTION = Keyword.of("guild");
+    /** The collection of the documents of a guild. */
+    public static final long COLLECTION = Keyword.of("guild");
+
     private static final int PAGE_ENTRIES = 50;
 
     public void on(final Caller caller, final ReadGuildDocumentDecoder call)
@@ -76,7 +78,7 @@ public record GuildCalls(Store store, Outbox outbox, PlayerReads reads)
     public void on(final Caller caller, final WriteGuildDocumentDecoder call)
     {
         if (!admit(caller, call.guildId(), GuildPermission.WRITE_DOCUMENTS) ||
-            outbox.refuseMuted(caller, caller.guildMutedUntilMs()))
+            call.isDeleted() != BooleanType.TRUE && outbox.refuseMuted(caller, caller.guildMutedUntilMs()))
         {
             return;
         }

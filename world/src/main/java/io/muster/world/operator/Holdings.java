@@ -103,7 +103,7 @@ record Holdings(Store store)
         return JSON.createObjectNode().set("items", await(new FriendLists(store).toJson(owner)));
     }
 
-    private OwnerState read(final long owner, final Set<Long> collections)
+    OwnerState read(final long owner, final Set<Long> collections)
     {
         final OwnerState state = await(store.read(owner, 0, collections));
         if (state.code() != RefusalCode.NONE)

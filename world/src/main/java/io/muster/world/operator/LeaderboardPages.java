@@ -55,8 +55,7 @@ public record LeaderboardPages(
         pages.add("/leaderboard/entries", this::entries);
         pages.add("/leaderboard/put", this::put);
         pages.add("/leaderboard/score", this::score);
-        pages.add("/leaderboard/strike", (arguments) ->
-            resultOf("struck", change(arguments, LeaderboardChange.STRIKE)));
+        pages.add("/leaderboard/strike", this::strike);
         pages.add("/leaderboard/close", (arguments) -> resultOf("closed", change(arguments, LeaderboardChange.CLOSE)));
         pages.add("/leaderboard/delete", this::delete);
     }
@@ -166,6 +165,13 @@ public record LeaderboardPages(
         return resultOf("scored", await(changes.send(key, (buffer, header) -> new ReportScoreEncoder()
             .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).accountId(account.id()).instanceId(0).tick(0)
             .value(arguments.path("value").asLong()).subValue(arguments.path("subValue").asInt()).limit())));
+    }
+
+    /** The master does not know whose scores are parked, so it accepts any account while there are some. */
+    private ObjectNode strike(final JsonNode arguments)
+    {
+        final ChangedScore struck = change(arguments, LeaderboardChange.STRIKE);
+        return resultOf(struck.rank() > 0 ? "struck" : "had no rank; any withheld or parked score is struck", struck);
     }
 
     private ObjectNode delete(final JsonNode arguments)

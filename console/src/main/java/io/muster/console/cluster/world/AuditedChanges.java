@@ -94,7 +94,8 @@ final class AuditedChanges
         {
             case EXPORT -> OperationKind.EXPORT_ACCOUNT;
             case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
-            case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR -> OperationKind.CHANGE_GUILD;
+            case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR, GUILD_REMOVE_DOCUMENT ->
+                OperationKind.CHANGE_GUILD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
             case ASSET_PUT -> OperationKind.CHANGE_SETTING;
             case ANNOUNCE, CLOSE_REPORT, CHAT_REMOVE -> OperationKind.MODERATE;
@@ -102,6 +103,7 @@ final class AuditedChanges
         };
         final StringBuilder summary = new StringBuilder(call.word());
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
+        arguments.optional("collection").ifPresent((collection) -> summary.append(' ').append(collection.asText()));
         arguments.optional("asset").ifPresent((asset) -> summary.append(' ').append(asset.asText()));
         if (call == WorldCall.CHAT_REMOVE)
         {

@@ -56,7 +56,7 @@ public final class WorldCalls
         {
             case FIND, DOCUMENTS, FRIENDS, LEDGER -> worldNodes.ask(page, arguments);
             case SHOW -> withUser(worldNodes.ask(page, arguments), id);
-            case GRANT, NOTIFY -> changes.run(call, arguments, requester,
+            case GRANT, NOTIFY, REMOVE_DOCUMENT -> changes.run(call, arguments, requester,
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
             case BAN, UNBAN, LOGOUT, PASSWORD, RENAME, UNLINK, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
@@ -74,9 +74,11 @@ public final class WorldCalls
             case REPORTS -> worldNodes.ask("/moderation/reports", arguments);
             case CLOSE_REPORT ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/moderation/close", arguments));
-            case GUILDS, GUILD, GUILD_AUDIT -> worldNodes.ask("/guilds/" + call.word(), arguments);
+            case GUILDS, GUILD, GUILD_AUDIT, GUILD_DOCUMENTS -> worldNodes.ask("/guilds/" + call.word(), arguments);
             case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/guilds/" + call.word(), arguments));
+            case GUILD_REMOVE_DOCUMENT -> changes.run(call, arguments, requester, () ->
+                worldNodes.ask("/guilds/" + call.word(), arguments.deepCopy().put("keyHash", requester.keyHash())));
             case STATUS -> status();
             case ASSET_LIST -> worldNodes.ask("/assets/list", arguments);
             case ASSET_PUT -> changes.run(call, arguments, requester, () -> worldNodes.ask("/assets/put", arguments));

@@ -1,0 +1,37 @@
+package io.muster.console.world;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.world.WorldCall;
+import io.muster.console.command.MusterCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code account remove-document}. */
+@Command(
+    name = "remove-document",
+    header = "Remove a public document of an account, such as an offensive profile.",
+    description = "Mute the account to keep it from writing the document again.",
+    footer = "  ./muster account remove-document ada profile motto --reason insults")
+final class RemoveDocumentCommand implements MusterCommand
+{
+    @Mixin
+    private WorldOptions options;
+    @Mixin
+    private ReasonOption reason;
+    @Mixin
+    private AccountArgument account;
+    @Parameters(index = "1", paramLabel = "COLLECTION", description = "a public collection")
+    private String collection;
+    @Parameters(index = "2", paramLabel = "NAME", description = "from ./muster account documents")
+    private String name;
+
+    @Override
+    public Integer call()
+    {
+        final ObjectNode change =
+            reason.addTo(account.resolve(options).put("collection", collection).put("name", name));
+        options.printChange(options.call(WorldCall.REMOVE_DOCUMENT, change), "The document is removed");
+        return 0;
+    }
+}
