@@ -3530,6 +3530,12 @@
         <field name="userId" id="1" type="int64"/>
         <field name="untilMs" id="2" type="int64" description="The time up to which the user has used its rate of wrong codes"/>
     </sbe:message>
+    <sbe:message name="KeptRatesRecord" id="453" semanticType="master>master" sinceVersion="6" description="The rates that a player has used before its logout">
+        <field name="playerKey" id="1" type="int64" description="The account, or a number from the name of a visitor"/>
+        <field name="createsUntilMs" id="2" type="int64" description="The time up to which the player has used its rate of Creates"/>
+        <field name="guessesUntilMs" id="3" type="int64" description="The time up to which the player has used its rate of wrong codes"/>
+        <field name="dueMs" id="4" type="int64" description="The later of both times, at which the record is removed"/>
+    </sbe:message>
 
     <!-- Parties. Unless it asks for seats, the reply to a request is PartyRequestApplied or Refused -->
     <sbe:message name="CreateParty" id="500" semanticType="player>master" sinceVersion="5" description="Creates a party with the player as its leader">

@@ -52,6 +52,7 @@ import io.muster.master.engine.role.MatchRole;
 import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.role.SessionRole;
 import io.muster.master.engine.schema1.Schema1Log;
+import io.muster.master.engine.seat.KeptRates;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.RoomCodes;
 import io.muster.master.engine.seat.SeatAssigner;
@@ -208,7 +209,7 @@ public final class Engine
             operationCommands,
             world,
             seats,
-            codes,
+            new KeptRates(directories, codes, clock),
             kicks,
             parties,
             mutes,

@@ -130,6 +130,7 @@ final class ModelCommands
             from, command.connectionId(), command.clientId(), command.eventSeq(), command.name()))
         {
             model.users.get(model.nextUserId - 1).keyGeneration = command.keyGeneration();
+            users.inheritRates(model.users.get(model.nextUserId - 1), command.nameKeyHigh());
         }
     }
 

@@ -20,6 +20,8 @@ public final class ModelUser
     long clientId;
     /** 0 for a visitor. */
     long accountId;
+    /** The account, or the key of a visitor's name; 0 for a visitor without that key. */
+    long playerKey;
     int keyEpoch;
     ModelNode session;
     long connectionId;

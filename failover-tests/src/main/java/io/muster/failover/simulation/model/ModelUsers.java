@@ -17,9 +17,13 @@ import io.muster.codecs.world.LoginIds;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.master.engine.settings.FeatureLevel;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /** Logins, disconnects, logouts and seats of users in the model, and the events that these cause. */
 final class ModelUsers
 {
+    private final Map<Long, ModelUser> removedByPlayerKey = new HashMap<>();
     private final MasterModel model;
 
     ModelUsers(final MasterModel model)
@@ -92,6 +96,18 @@ final class ModelUsers
             return true;
         }
         return false;
+    }
+
+    /** Gives a new user the rates that the player's last user has used. */
+    void inheritRates(final ModelUser user, final long playerKey)
+    {
+        user.playerKey = playerKey;
+        final ModelUser last = removedByPlayerKey.remove(playerKey);
+        if (last != null)
+        {
+            user.createsUntilMs = last.createsUntilMs;
+            user.guessesUntilMs = last.guessesUntilMs;
+        }
     }
 
     void revokeKeys(final ModelUser user)
@@ -213,6 +229,10 @@ final class ModelUsers
         removeFromNode(user);
         model.users.remove(user.id);
         model.usersByName.remove(user.name);
+        if (model.featureLevel >= FeatureLevel.FAIR_PLAY && user.playerKey != 0)
+        {
+            removedByPlayerKey.put(user.playerKey, user);
+        }
         model.touched.add(user);
     }
 

@@ -107,6 +107,7 @@ final class ModelWorld
         user.accountId = command.accountId();
         user.keyGeneration = command.keyGeneration();
         user.keyEpoch = command.keyEpoch();
+        users.inheritRates(user, user.accountId);
     }
 
     void on(final RevokeAccountDecoder command)

@@ -8,7 +8,6 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.directory.UserFields;
-import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
@@ -23,7 +22,7 @@ import java.util.function.LongPredicate;
  * Draws the codes of rooms and parties, and limits how often a user may guess: five wrong codes at once, and one in ten
  * seconds on average. Beyond that rate a right code is refused too, or the limit would hide nothing.
  */
-public final class RoomCodes implements Feature
+public final class RoomCodes
 {
     /** Without 0, 1, i, l and o, which players confuse. */
     private static final String CHARACTERS = "23456789abcdefghjkmnpqrstuvwxyz";
@@ -141,13 +140,26 @@ public final class RoomCodes implements Feature
         return slot;
     }
 
-    @Override
-    public void onUserRemoved(final int user)
+    /** Gives a new user the time up to which an earlier user has used the rate of wrong codes. */
+    void restoreGuesses(final int user, final long untilMs)
+    {
+        if (untilMs > clock.nowMs())
+        {
+            guesses.slab().put(add(users.id(user)), UNTIL_MS, untilMs);
+        }
+    }
+
+    /** Forgets the wrong codes of a user. @return the time up to which the user has used their rate, or 0. */
+    long removeGuesses(final int user)
     {
         final int slot = guesses.find(users.id(user));
-        if (slot != Slab.NONE)
+        if (slot == Slab.NONE)
         {
-            guesses.remove(slot);
+            return 0;
         }
+
+        final long untilMs = guesses.slab().get(slot, UNTIL_MS);
+        guesses.remove(slot);
+        return untilMs;
     }
 }
