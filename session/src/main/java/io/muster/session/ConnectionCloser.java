@@ -19,15 +19,20 @@ final class ConnectionCloser
     private final CommandPublisher commands;
     private final SeatHandler seats;
     private final RequestForwarder requests;
+    private final Consumer<Player> onLeaving;
     private final Consumer<Player> onClosed;
 
-    /** @param onClosed called once for each connection with a user, before the user is removed. */
+    /**
+     * @param onLeaving called while the master still accepts commands for the user of a connection that ends.
+     * @param onClosed  called once for each connection with a user, before the user is removed.
+     */
     ConnectionCloser(
         final Players players,
         final PlayerPublisher publisher,
         final CommandPublisher commands,
         final SeatHandler seats,
         final RequestForwarder requests,
+        final Consumer<Player> onLeaving,
         final Consumer<Player> onClosed)
     {
         this.players = players;
@@ -35,6 +40,7 @@ final class ConnectionCloser
         this.commands = commands;
         this.seats = seats;
         this.requests = requests;
+        this.onLeaving = onLeaving;
         this.onClosed = onClosed;
     }
 
@@ -102,6 +108,7 @@ final class ConnectionCloser
         {
             return; // The master has already notified the game node.
         }
+        onLeaving.accept(player);
         requests.onConnectionLost(player);
         if (player.state() == PlayerState.LOGGING_OUT)
         {

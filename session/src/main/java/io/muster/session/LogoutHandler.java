@@ -7,6 +7,8 @@ import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.PlayerState;
 
+import java.util.function.Consumer;
+
 /**
  * Ends the connections of users that log out or that the master deletes, each after the {@link SeatBarrier}. Owned by
  * the session agent's thread.
@@ -20,17 +22,21 @@ final class LogoutHandler
     private final CommandPublisher commands;
     private final ConnectionCloser closer;
     private final SeatBarrier barrier;
+    private final Consumer<Player> onLeaving;
 
+    /** @param onLeaving called before a player begins to log out. */
     LogoutHandler(
         final PlayerPublisher publisher,
         final CommandPublisher commands,
         final ConnectionCloser closer,
-        final SeatBarrier barrier)
+        final SeatBarrier barrier,
+        final Consumer<Player> onLeaving)
     {
         this.publisher = publisher;
         this.commands = commands;
         this.closer = closer;
         this.barrier = barrier;
+        this.onLeaving = onLeaving;
     }
 
     void on(final Player player, final LogoutDecoder message)
@@ -41,6 +47,7 @@ final class LogoutHandler
             return;
         }
 
+        onLeaving.accept(player);
         player.become(PlayerState.LOGGING_OUT);
         proceed(player, message.inputSeq());
     }
@@ -53,6 +60,7 @@ final class LogoutHandler
     {
         if (player.state().isLoggedIn() && player.schemaVersion < EXPLICIT_LOGOUT_VERSION)
         {
+            onLeaving.accept(player);
             player.become(PlayerState.LOGGING_OUT);
             leave(player);
         }

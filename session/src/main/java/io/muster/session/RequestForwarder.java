@@ -29,6 +29,9 @@ import java.nio.ByteOrder;
  * A player may have eight pending requests, which are sent in order. After a loss of the link they are sent again once
  * the user is attached, except for those that the master has already applied.
  * <p>
+ * The first requests of an account wait until the master has its blocks, or knows that they are missing. Otherwise a
+ * request right after the login could choose the room of a blocked player.
+ * <p>
  * Only three requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
  * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network.
  */
@@ -150,7 +153,8 @@ final class RequestForwarder implements Feature
         {
             if (!request.isSent)
             {
-                if (!player.isEntered || !commands.hasRoom() || !isDisconnected && !tryPassBarrier(player, request))
+                if (!player.isEntered || !commands.hasRoom() ||
+                    !isDisconnected && (player.hasUnconfirmedBlocks || !tryPassBarrier(player, request)))
                 {
                     return;
                 }

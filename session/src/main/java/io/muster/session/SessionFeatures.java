@@ -96,8 +96,8 @@ final class SessionFeatures
         seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs);
         requests = new RequestForwarder(
             clock, players, publisher, commands, barrier, new WrongCodes(settings.gateway.limits));
-        closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onClosed);
-        logouts = new LogoutHandler(publisher, commands, closer, barrier);
+        closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onLeaving, this::onClosed);
+        logouts = new LogoutHandler(publisher, commands, closer, barrier, this::onLeaving);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
         mutes = new MutedPlayers(clock, players, publisher);
         world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
@@ -112,7 +112,7 @@ final class SessionFeatures
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
         presences = new PresenceWatches(clock, players, publisher, backend, nodeId);
-        friends = new FriendHandler(clock, players, publisher, world, backend, presences, tickets::onBlocksChanged);
+        friends = new FriendHandler(clock, players, publisher, world, backend, presences, this::onBlocksChanged);
         parties = new PartyMembers(players);
         watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
         guilds = new ConnectedMembers(players, publisher);
@@ -185,6 +185,18 @@ final class SessionFeatures
         {
             inOrder[i].sweep(player, nowNs);
         }
+    }
+
+    /** The requests that wait for the blocks go now, and the next connection of the user would not report the gap. */
+    private void onLeaving(final Player player)
+    {
+        friends.reportMissingBlocks(player);
+    }
+
+    private void onBlocksChanged(final Player player)
+    {
+        requests.sendUnsent(player);
+        tickets.onBlocksChanged(player);
     }
 
     /** Requests go first, since the player has sent them before its Logout. */

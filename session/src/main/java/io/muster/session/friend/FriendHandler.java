@@ -56,7 +56,7 @@ public final class FriendHandler implements Feature
     private long lastLoadId;
     private boolean hasFairPlay;
 
-    /** @param onBlocksChanged receives a player whose blocks have changed, or are no longer awaited. */
+    /** @param onBlocksChanged receives a player whose blocks have changed, have loaded, or have failed to load. */
     public FriendHandler(
         final NanoClock clock,
         final Players players,
@@ -90,7 +90,7 @@ public final class FriendHandler implements Feature
             state.isMirrored = event.resumed() != BooleanType.TRUE;
             player.awaitsBlocks = hasFairPlay ?
                 player.awaitsBlocks || state.wantedLoadId == 0 : state.wantedLoadId == 0 && !world.isEmpty();
-            state.isAssumedEmpty = state.isMirrored;
+            player.hasUnconfirmedBlocks |= hasFairPlay && state.isMirrored;
             reload(player, 0, 0);
         }
     }
@@ -146,6 +146,10 @@ public final class FriendHandler implements Feature
     private void load(final Player player, final long callId)
     {
         final ListState state = stateOf(player);
+        if (state.attempts > 1)
+        {
+            onLoadFailed(player);
+        }
         world.loadFriends(player, ++lastLoadId, callId, state.attempts++);
         state.dueNs = clock.nanoTime() + SlotTable.REPEAT_NS * Math.min(PAUSE_STEPS_MAX, 1 + state.attempts / 3);
     }
@@ -244,15 +248,21 @@ public final class FriendHandler implements Feature
     /** Tickets and live chat wait for the blocks. Below feature level 6 they wait only for the first attempts. */
     private void onLoadFailed(final Player player)
     {
-        final ListState state = stateOf(player);
         if (!hasFairPlay)
         {
             stopAwaiting(player);
         }
-        else if (player.awaitsBlocks && state.isAssumedEmpty && mirror.sendNotLoaded(player))
+        reportMissingBlocks(player);
+    }
+
+    /** Notifies the master if it takes a player to have no blocks, although the store has not confirmed that. */
+    public void reportMissingBlocks(final Player player)
+    {
+        if (player.hasUnconfirmedBlocks && mirror.sendNotLoaded(player))
         {
-            state.isAssumedEmpty = false;
-            state.isMirrored = false;
+            player.hasUnconfirmedBlocks = false;
+            stateOf(player).isMirrored = false;
+            onBlocksChanged.accept(player);
         }
     }
 
@@ -261,6 +271,7 @@ public final class FriendHandler implements Feature
         if (player.awaitsBlocks)
         {
             player.awaitsBlocks = false;
+            player.hasUnconfirmedBlocks = false;
             onBlocksChanged.accept(player);
         }
     }
@@ -272,10 +283,6 @@ public final class FriendHandler implements Feature
         if (state != null && state.wantedLoadId != 0 && nowNs - state.dueNs >= 0 &&
             (state.isStale() || !state.isMirrored || state.isSubscribed))
         {
-            if (state.attempts > 1)
-            {
-                onLoadFailed(player);
-            }
             load(player, 0);
         }
     }

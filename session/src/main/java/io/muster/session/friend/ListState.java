@@ -15,8 +15,6 @@ final class ListState
     long sentHash;
     /** True if the master has the player's blocks. */
     boolean isMirrored;
-    /** True if the master assumes that the player has no blocks, while the store has yet to confirm that. */
-    boolean isAssumedEmpty;
     /** True if the player receives the changes of its list and of presence. */
     boolean isSubscribed;
 

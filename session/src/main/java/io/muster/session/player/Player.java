@@ -23,6 +23,8 @@ public final class Player
     public long accountId;
     /** True for a moment after the login of an account, until its blocks are loaded. */
     public boolean awaitsBlocks;
+    /** True while the master takes a new user to have no blocks, and the store has yet to confirm that. */
+    public boolean hasUnconfirmedBlocks;
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -170,6 +172,7 @@ public final class Player
         userId = 0;
         accountId = 0;
         awaitsBlocks = false;
+        hasUnconfirmedBlocks = false;
         clientId = 0;
         if (relations != null)
         {
