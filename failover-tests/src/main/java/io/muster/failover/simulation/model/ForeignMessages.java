@@ -12,6 +12,8 @@ import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.scan.TableScan;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.directory.ReplyFields;
+import io.muster.master.engine.directory.UserFields;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.friend.MissingBlocks;
 import io.muster.master.engine.mailbox.MailboxMessage;
@@ -52,6 +54,7 @@ final class ForeignMessages implements EventObserver
     private final Map<Long, Long> codes = new HashMap<>();
     private final Map<Long, Set<List<Long>>> blocksByCommand = new HashMap<>();
     private final Map<Long, List<List<Long>>> filtersByCommand = new HashMap<>();
+    private final Map<Long, List<Long>> lackingByCommand = new HashMap<>();
     private final MasterModel model;
     private final List<SeatOffer> offers = new ArrayList<>();
     private final List<EventObserver> observers = new ArrayList<>();
@@ -59,6 +62,7 @@ final class ForeignMessages implements EventObserver
     private final TableScan seatGroups;
     private final TableScan blocks;
     private final TableScan blockFilters;
+    private final TableScan users;
 
     private long commandsBefore;
     private boolean isAdding;
@@ -104,6 +108,7 @@ final class ForeignMessages implements EventObserver
         engine.observe(this);
         blocks = new TableScan(engine, "blocks");
         blockFilters = new TableScan(engine, "block-gaps");
+        users = new TableScan(engine, "users");
         seatGroups = new TableScan(engine, "seat-groups");
     }
 
@@ -124,6 +129,7 @@ final class ForeignMessages implements EventObserver
         codes.clear();
         blocksByCommand.clear();
         filtersByCommand.clear();
+        lackingByCommand.clear();
         offers.clear();
         heldSeq = Long.MAX_VALUE;
         commandsBefore = engine.commandsApplied();
@@ -191,6 +197,19 @@ final class ForeignMessages implements EventObserver
             (command) -> Set.copyOf(blocks.rows("account", "blocked")));
         filtersByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
             (command) -> blockFilters.rows("id", "filter"));
+        if (engine.settings().level().hasFairPlay())
+        {
+            lackingByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
+                (command) -> users.rows("id", UserFields.REPLY_SEAT.name()).stream()
+                .filter((row) -> (row.get(1) & ReplyFields.LACKS_BLOCKS) != 0).map((row) -> row.get(0)).toList());
+        }
+    }
+
+    /** True if the master had neither the blocks of a user nor their filter at the present request for a seat. */
+    boolean lacksBlocks(final ModelUser user)
+    {
+        return lackingByCommand.getOrDefault(model.commands, List.of()).contains(user.id) &&
+            filtersByCommand.get(model.commands).stream().noneMatch((row) -> row.get(0) == user.accountId);
     }
 
     /** True if one user's account had blocked another's at the present request for a seat. */

@@ -73,8 +73,13 @@ final class ModelRooms
             return;
         }
 
-        final ModelInstance existing =
-            user.instance == null && request.joinsExisting() == BooleanType.TRUE ? openRoomOf(user, kind) : null;
+        final boolean joinsExisting = user.instance == null && request.joinsExisting() == BooleanType.TRUE;
+        if (joinsExisting && model.foreign.lacksBlocks(user))
+        {
+            users.refuse(user, RefusalCode.BLOCKS_UNKNOWN);
+            return;
+        }
+        final ModelInstance existing = joinsExisting ? openRoomOf(user, kind) : null;
         if (existing != null)
         {
             requests.offer(user, existing, user.requestSeq, request.joinDataLength());
@@ -135,7 +140,7 @@ final class ModelRooms
         return model.instances.values().stream()
             .filter((it) -> kind.equals(it.kind) && it.takesStrangers() && it.freeSeat() >= 0)
             .limit(ROOMS_TRIED_MAX)
-            .filter((it) -> requests.isResponsive(it.node) && !meetsBlock(user, it, true))
+            .filter((it) -> requests.isResponsive(it.node) && refusalOfBlocks(user, it, true) == RefusalCode.NONE)
             .findFirst().orElse(null);
     }
 
@@ -190,8 +195,9 @@ final class ModelRooms
             code == 0 ? refusalOfId(instance, instanceId) : guess(user, instance);
         if (refusal == RefusalCode.NONE)
         {
-            refusal = instance.endReason == null && meetsBlock(user, instance, false) ?
-                RefusalCode.INSTANCE_LOCKED : refusalOf(instance, isSpectator);
+            final RefusalCode blocked = refusalOfBlocks(user, instance, false);
+            refusal = instance.endReason == null && blocked != RefusalCode.NONE ?
+                blocked : refusalOf(instance, isSpectator);
         }
         if (refusal != RefusalCode.NONE)
         {
@@ -204,11 +210,16 @@ final class ModelRooms
         }
     }
 
-    private boolean meetsBlock(final ModelUser user, final ModelInstance instance, final boolean isMutual)
+    private RefusalCode refusalOfBlocks(final ModelUser user, final ModelInstance instance, final boolean isMutual)
     {
-        return model.featureLevel >= FeatureLevel.FAIR_PLAY && instance.users.stream().anyMatch((it) ->
-            !it.isSpectator() &&
-            (model.foreign.hasBlocked(it, user) || isMutual && model.foreign.hasBlocked(user, it)));
+        final List<ModelUser> players = model.featureLevel < FeatureLevel.FAIR_PLAY || user.accountId == 0 ?
+            List.of() : instance.users.stream().filter((it) -> !it.isSpectator()).toList();
+        if (players.stream().filter((it) -> !model.foreign.lacksBlocks(it))
+            .anyMatch((it) -> model.foreign.hasBlocked(it, user) || isMutual && model.foreign.hasBlocked(user, it)))
+        {
+            return RefusalCode.INSTANCE_LOCKED;
+        }
+        return players.stream().anyMatch(model.foreign::lacksBlocks) ? RefusalCode.BLOCKS_UNKNOWN : RefusalCode.NONE;
     }
 
     private RefusalCode refusalOfId(final ModelInstance instance, final long instanceId)

@@ -17,8 +17,10 @@ import java.util.List;
  */
 public final class ReplyFields
 {
+    /** The bit of {@link UserFields#REPLY_SEAT} for a user whose blocks the master lacks. */
+    public static final int LACKS_BLOCKS = 2;
+
     private static final int SENDS_ACKS = 1;
-    private static final int LACKS_BLOCKS = 2;
     private static final List<Field> KEPT = List.of(
         UserFields.REPLY_KIND,
         UserFields.REPLY_SEQ,

@@ -90,7 +90,7 @@ public final class UserFields
     /** The reason of a refusal, or the granted seat. */
     public static final Field REPLY_CODE =
         USERS.internal("reply-code", UserRecordDecoder.replyCodeEncodingOffset(), Short.BYTES);
-    static final Field REPLY_SEAT =
+    public static final Field REPLY_SEAT =
         USERS.internal("reply-seat", UserRecordDecoder.replySeatEncodingOffset(), Byte.BYTES);
     /** The number of seats of the instance. */
     public static final Field REPLY_SEATS_MAX =

@@ -80,6 +80,12 @@ public interface Feature
         return false;
     }
 
+    /** True if this feature needs the blocks of an account also while it is offline. The call changes nothing. */
+    default boolean needsBlocksOf(final long accountId)
+    {
+        return false;
+    }
+
     /** A known user is attached and was sent its mailbox. Only now may it be sent new messages. */
     default void onUserResumed(final int user)
     {

@@ -149,6 +149,18 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public boolean needsBlocksOf(final long accountId)
+    {
+        boolean isNeeded = false;
+        for (final Feature feature : features)
+        {
+            isNeeded = isNeeded || feature.needsBlocksOf(accountId);
+        }
+
+        return isNeeded;
+    }
+
+    @Override
     public void onUserResumed(final int user)
     {
         for (final Feature feature : features)

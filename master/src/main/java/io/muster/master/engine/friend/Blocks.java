@@ -7,8 +7,8 @@ import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.FriendLimits;
 import io.muster.master.engine.directory.Directories;
-import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
@@ -28,7 +28,8 @@ import java.util.Arrays;
 
 /**
  * The blocks of the accounts that are online, for features that must decide without the store. A session node sends the
- * blocks after each login and each change, so they arrive a moment after the user.
+ * blocks after each login and each change, so they arrive a moment after the user. The blocks of an offline account
+ * stay while a feature needs them.
  */
 public final class Blocks implements Feature
 {
@@ -54,7 +55,7 @@ public final class Blocks implements Feature
     private final UserDirectory users;
     private final RefusalCounts refusals;
     private final Features features;
-    private final GuildMembers guildMembers;
+    private final NodeDirectory nodes;
     private final ClusterSettings settings;
 
     /** @param directories receives the table of blocks. */
@@ -68,7 +69,7 @@ public final class Blocks implements Feature
         outboxes = events.outboxes();
         refusals = events.refusals();
         this.features = features;
-        guildMembers = directories.guildMembers();
+        nodes = directories.nodes();
         settings = directories.settings();
     }
 
@@ -84,21 +85,21 @@ public final class Blocks implements Feature
         return missing.mayHave(accountId, otherId) || missing.mayHave(otherId, accountId);
     }
 
-    /** True if an account is online and has blocked another, or if the master cannot rule that out. */
-    public boolean has(final long accountId, final long blockedId)
+    /** True if a user may have blocked any account, because the master has neither its blocks nor their filter. */
+    public boolean areUnknown(final int user)
     {
-        return isListed(accountId, blockedId) || missing.mayHave(accountId, blockedId);
+        return missing.mayHaveAll(user);
     }
 
-    /** True if the table or the filter of missing blocks has the block of one account against another. */
-    public boolean isListed(final long accountId, final long blockedId)
+    /** True if an account has blocked another, or if it is online and the master cannot rule that out. */
+    public boolean has(final long accountId, final long blockedId)
     {
         int block = byAccount.first(accountId);
         while (block != Slab.NONE && slab.get(block, BLOCKED) != blockedId)
         {
             block = byAccount.next(block);
         }
-        return block != Slab.NONE || missing.isInFilter(accountId, blockedId);
+        return block != Slab.NONE || missing.mayHave(accountId, blockedId);
     }
 
     /** A block that stays is never removed in between, so a list of several commands leaves no moment without it. */
@@ -138,8 +139,7 @@ public final class Blocks implements Feature
         }
         else if (isLast && users.replies().lacksBlocks(user))
         {
-            outboxes.send(from,
-                wanted.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).userId(users.id(user)).limit());
+            askForBlocks(from, user);
         }
     }
 
@@ -212,28 +212,39 @@ public final class Blocks implements Feature
         }
     }
 
-    /** The blocks of a leader guard its guild while the leader is offline. They leave half of the table to others. */
+    /** The blocks of offline accounts leave half of the table to the others. */
     private boolean isKept(final long accountId)
     {
-        final int member = guildMembers.byAccount(accountId);
-
-        return settings.level().hasFairPlay() && member != GuildMembers.NONE && guildMembers.rank(member) == 0 &&
-            slab.count() <= slab.recordsMax() / 2;
+        return settings.level().hasFairPlay() && byAccount.count(accountId) > 0 &&
+            slab.count() <= slab.recordsMax() / 2 && features.needsBlocksOf(accountId);
     }
 
-    /** Removes the blocks that were kept for an account which leads its guild no more. */
+    /** Removes the blocks that were kept for an offline account, if no feature needs them any more. */
     public void release(final long accountId)
     {
-        if (users.byAccount(accountId) == UserDirectory.NONE)
+        if (byAccount.count(accountId) > 0 && users.byAccount(accountId) == UserDirectory.NONE &&
+            !features.needsBlocksOf(accountId))
         {
             removeUnlisted(accountId, 0, Long.MAX_VALUE, 0);
         }
     }
 
-    /** A session node takes a new user to have no blocks in the master, and sends no empty list. */
+    /**
+     * Kept blocks stay until the list of the store replaces them, which may be never. A session node takes a new user
+     * to have no blocks in the master, and sends an empty list only if it is asked.
+     */
     @Override
     public void onAccountLoggedIn(final int user)
     {
-        removeUnlisted(users.accountId(user), 0, Long.MAX_VALUE, 0);
+        if (byAccount.count(users.accountId(user)) > 0)
+        {
+            askForBlocks(nodes.byId(users.nodeId(user)), user);
+        }
+    }
+
+    private void askForBlocks(final Node session, final int user)
+    {
+        outboxes.send(session,
+            wanted.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).userId(users.id(user)).limit());
     }
 }

@@ -44,12 +44,17 @@ public final class MissingBlocks
     {
         final boolean isPair = accountId != 0 && blockedId != 0 && accountId != blockedId;
         final int user = isPair && table.isInLevel() ? users.byAccount(accountId) : UserDirectory.NONE;
-        return user != UserDirectory.NONE && users.replies().lacksBlocks(user) &&
-            (table.find(accountId) == Slab.NONE || isInFilter(accountId, blockedId));
+        return user != UserDirectory.NONE && (mayHaveAll(user) || isInFilter(accountId, blockedId));
+    }
+
+    /** True if a user may have blocked any account. */
+    boolean mayHaveAll(final int user)
+    {
+        return table.isInLevel() && users.replies().lacksBlocks(user) && table.find(users.accountId(user)) == Slab.NONE;
     }
 
     /** True if an account has a filter, and the filter matches another account. */
-    boolean isInFilter(final long accountId, final long blockedId)
+    private boolean isInFilter(final long accountId, final long blockedId)
     {
         final int slot = blockedId == 0 || blockedId == accountId ? Slab.NONE : table.find(accountId);
         return slot != Slab.NONE && matches(table.slab().get(slot, FILTER), blockedId);

@@ -218,6 +218,7 @@ final class Charters
         if (code == RefusalCode.NONE)
         {
             guilds.defineRank(guild, rank, permissions, text);
+            rosters.releaseBlocks(guild);
             events.begin(guild, GuildAction.DEFINE_RANK, actorId, 0)
                 .rank((short)rank).permissions(guilds.permissions(guild, rank));
             events.publish(guild, text);

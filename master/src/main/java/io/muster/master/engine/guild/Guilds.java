@@ -346,6 +346,14 @@ public final class Guilds implements SeatFeature
     }
 
     @Override
+    public boolean needsBlocksOf(final long accountId)
+    {
+        final int member = members.byAccount(accountId);
+
+        return member != GuildMembers.NONE && rosters.mayKick(guilds.byId(members.guildId(member)), member);
+    }
+
+    @Override
     public void onAccountDeleted(final long accountId)
     {
         offers.removeAll(offers.byAccount, accountId);

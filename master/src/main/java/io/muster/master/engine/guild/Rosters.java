@@ -140,14 +140,27 @@ final class Rosters
 
         for (int it = members.first(guilds.id(guild)); it != GuildMembers.NONE; it = members.next(it))
         {
-            if (GuildPermissions.has(guilds.permissions(guild, members.rank(it)), GuildPermission.KICK) &&
-                sanctions.blocks().has(members.accountId(it), accountId))
+            if (mayKick(guild, it) && sanctions.blocks().has(members.accountId(it), accountId))
             {
                 return true;
             }
         }
 
         return offers.find(GuildAction.KICK, guilds.id(guild), accountId) != GuildOffers.NONE;
+    }
+
+    boolean mayKick(final int guild, final int member)
+    {
+        return GuildPermissions.has(guilds.permissions(guild, members.rank(member)), GuildPermission.KICK);
+    }
+
+    /** Frees the blocks of the offline members that guard the guild no more. */
+    void releaseBlocks(final int guild)
+    {
+        for (int it = members.first(guilds.id(guild)); it != GuildMembers.NONE; it = members.next(it))
+        {
+            sanctions.blocks().release(members.accountId(it));
+        }
     }
 
     /** True if an account is muted everywhere, or in the channel of a guild. @param guild NONE for a new guild. */
@@ -221,8 +234,14 @@ final class Rosters
         {
             offers.removeSent(offers.byGuild, guilds.id(guild), accountId);
         }
-        members.remove(members.byAccount(accountId));
+        removeMember(accountId);
         events.sendMembership(accountId);
+    }
+
+    private void removeMember(final long accountId)
+    {
+        members.remove(members.byAccount(accountId));
+        sanctions.blocks().release(accountId);
     }
 
     RefusalCode setRank(
@@ -326,7 +345,6 @@ final class Rosters
     private void lead(final int guild, final long actorId, final int member, final DirectBuffer reason)
     {
         final long accountId = members.accountId(member);
-        sanctions.blocks().release(guilds.leaderId(guild));
         assign(guilds.leaderId(guild), GuildDirectory.LEADER_RANK + 1);
         assign(accountId, GuildDirectory.LEADER_RANK);
         guilds.setLeader(guild, accountId, members.seenMs(member));
@@ -337,6 +355,7 @@ final class Rosters
     private void assign(final long accountId, final int rank)
     {
         members.setRank(members.byAccount(accountId), rank);
+        sanctions.blocks().release(accountId);
         events.sendMembership(accountId);
     }
 
@@ -359,10 +378,9 @@ final class Rosters
         events.publish(guild, reason);
         while (members.first(guildId) != GuildMembers.NONE)
         {
-            members.remove(members.first(guildId));
+            removeMember(members.accountId(members.first(guildId)));
         }
         offers.removeAll(offers.byGuild, guildId);
-        sanctions.blocks().release(guilds.leaderId(guild));
         guilds.end(guild, clock.nowMs() + ENDED_KEPT_MS);
     }
 

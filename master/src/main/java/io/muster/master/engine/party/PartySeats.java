@@ -99,7 +99,8 @@ final class PartySeats
         final int typeIndex = request.offset() + JoinRoomByFilterDecoder.gameTypeEncodingOffset();
         final int type = gameTypes.numberOf(
             GameTypes.head(request.buffer(), typeIndex), GameTypes.tail(request.buffer(), typeIndex));
-        final RefusalCode refusal = type == 0 ? RefusalCode.GAME_TYPE_UNKNOWN : read(request, type);
+        final RefusalCode refusal = type == 0 ? RefusalCode.GAME_TYPE_UNKNOWN :
+            seats.lacksBlocks(leader, companions) ? RefusalCode.BLOCKS_UNKNOWN : read(request, type);
         if (refusal != RefusalCode.NONE || !joinFirstMatch(leader, type))
         {
             publisher.reply(leader, refusal == RefusalCode.NONE ? RefusalCode.NO_ROOM_FOUND : refusal);

@@ -122,7 +122,14 @@ public final class SeatRequests
             players.refuse(user, refusal);
             return;
         }
-        final int existing = request.joinsExisting() == BooleanType.TRUE ? openRoom(user) : InstanceDirectory.NONE;
+        final boolean joinsExisting = request.joinsExisting() == BooleanType.TRUE;
+        if (joinsExisting && lacksBlocks(user, party))
+        {
+            // A new room would admit no account, and such rooms would hide the open rooms behind them.
+            players.refuse(user, RefusalCode.BLOCKS_UNKNOWN);
+            return;
+        }
+        final int existing = joinsExisting ? openRoom(user) : InstanceDirectory.NONE;
         if (existing == InstanceDirectory.NONE)
         {
             create(user, request.isUnlisted() == BooleanType.TRUE, request.hasCode() == BooleanType.TRUE);
@@ -148,7 +155,7 @@ public final class SeatRequests
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
             if (instances.type(instance) == type && hasSeats(instance) && refusalOfNode(instance) == RefusalCode.NONE &&
-                !meetsBlock(user, instance, true))
+                refusalOfBlocks(user, instance, true) == RefusalCode.NONE)
             {
                 return instance;
             }
@@ -238,7 +245,7 @@ public final class SeatRequests
     {
         companions = party;
         final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(instance) == RefusalCode.NONE &&
-            !meetsBlock(user, instance, true);
+            refusalOfBlocks(user, instance, true) == RefusalCode.NONE;
         if (isJoined)
         {
             offer(user, instance, playerBytes);
@@ -261,8 +268,7 @@ public final class SeatRequests
     {
         final RefusalCode refusal = refusalOfJoin(instanceId);
 
-        return refusal == RefusalCode.NONE && meetsBlock(user, instances.byId(instanceId), false) ?
-            RefusalCode.INSTANCE_LOCKED : refusal;
+        return refusal == RefusalCode.NONE ? refusalOfBlocks(user, instances.byId(instanceId), false) : refusal;
     }
 
     /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
@@ -311,8 +317,9 @@ public final class SeatRequests
 
     private void join(final int user, final int instance, final boolean isSpectator)
     {
+        final RefusalCode blocked = refusalOfBlocks(user, instance, false);
         final RefusalCode refusal = rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) :
-            meetsBlock(user, instance, false) ? RefusalCode.INSTANCE_LOCKED :
+            blocked != RefusalCode.NONE ? blocked :
             isSpectator ? refusalOfSpectator(instance) : refusalOfPlayer(instance);
         if (refusal != RefusalCode.NONE)
         {
@@ -330,27 +337,45 @@ public final class SeatRequests
     }
 
     /**
-     * True if a player of an instance has blocked a user or one of its companions.
+     * Returns INSTANCE_LOCKED if a player of an instance has blocked a user or one of its companions, and
+     * BLOCKS_UNKNOWN if the master cannot rule that out.
      *
      * @param isMutual true if their own blocks count too, because the master chooses the room for them.
      */
-    private boolean meetsBlock(final int user, final int instance, final boolean isMutual)
+    private RefusalCode refusalOfBlocks(final int user, final int instance, final boolean isMutual)
     {
+        RefusalCode refusal = RefusalCode.NONE;
         for (int i = 0; level.hasFairPlay() && i <= companions.count(); i++)
         {
             final long accountId = users.accountId(i == 0 ? user : companions.get(i - 1));
             int seated = accountId == 0 ? UserDirectory.NONE : users.firstIn(instances.id(instance));
             for (; seated != UserDirectory.NONE; seated = users.nextIn(seated))
             {
-                if (!users.isSpectator(seated) && (blocks.isListed(users.accountId(seated), accountId) ||
-                    isMutual && blocks.isListed(accountId, users.accountId(seated))))
+                final long playerId = users.isSpectator(seated) ? 0 : users.accountId(seated);
+                if (isMutual ? blocks.isBetween(playerId, accountId) : blocks.has(playerId, accountId))
                 {
-                    return true;
+                    if (!blocks.areUnknown(seated))
+                    {
+                        return RefusalCode.INSTANCE_LOCKED;
+                    }
+                    refusal = RefusalCode.BLOCKS_UNKNOWN;
                 }
             }
         }
 
-        return false;
+        return refusal;
+    }
+
+    /** True if the master can choose no room for a user and its companions, since one may have blocked anybody. */
+    public boolean lacksBlocks(final int user, final Companions party)
+    {
+        boolean isLacking = blocks.areUnknown(user);
+        for (int i = 0; i < party.count(); i++)
+        {
+            isLacking |= blocks.areUnknown(party.get(i));
+        }
+
+        return isLacking;
     }
 
     private RefusalCode refusalOfPlayer(final int instance)

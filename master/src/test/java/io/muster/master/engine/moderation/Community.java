@@ -17,6 +17,7 @@ import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.GuildOverruledDecoder;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.InviteToPartyEncoder;
+import io.muster.codecs.JoinRoomByFilterEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.LeaderboardChange;
@@ -41,6 +42,7 @@ import io.muster.codecs.ShareWithPartyEncoder;
 import io.muster.codecs.TravelEncoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.world.FriendLimits;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
@@ -65,6 +67,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 final class Community
 {
     static final long FOR_EVER = Long.MAX_VALUE;
+    static final long VISITOR = 9;
     static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
     private static final long BOARD = Keyword.of("cup");
@@ -104,6 +107,25 @@ final class Community
         session.send((it) -> it.enterAccount(id, id, keyEpoch, "player" + id));
     }
 
+    /** Logs a visitor in under the name of account 9. @return its user. */
+    long logInVisitor()
+    {
+        session.send((it) -> it.enter(VISITOR, 1, "player" + VISITOR, -VISITOR));
+
+        return userOf(VISITOR);
+    }
+
+    void logOut(final long id)
+    {
+        session.send((it) -> it.leave(userOf(id), id));
+    }
+
+    /** Returns the present user of an account. */
+    long userOf(final long id)
+    {
+        return Long.parseLong(rows("users", "id").get(rows("users", "name").indexOf("player" + id)));
+    }
+
     /** @param untilMs 0 lifts the ban. */
     void ban(final long id, final long untilMs)
     {
@@ -139,6 +161,15 @@ final class Community
         final MirrorBlocksEncoder blocks =
             new MirrorBlocksEncoder().wrapAndApplyHeader(blank(), 0, header).userId(id).lastId(Long.MAX_VALUE);
         blocks.blockedCount(1).next().accountId(blockedId);
+        command(session, blocks.limit());
+    }
+
+    /** Sends the list of a user without blocks, or the notice that the store has not sent the list. */
+    void mirrorNoBlocks(final long userId, final boolean isLoaded)
+    {
+        final MirrorBlocksEncoder blocks = new MirrorBlocksEncoder().wrapAndApplyHeader(blank(), 0, header)
+            .userId(userId).lastId(isLoaded ? Long.MAX_VALUE : 0).total(isLoaded ? 0 : FriendLimits.BLOCKS_NOT_LOADED);
+        blocks.blockedCount(0);
         command(session, blocks.limit());
     }
 
@@ -214,9 +245,14 @@ final class Community
 
     RefusalCode nameOfficers(final String name)
     {
+        return defineOfficers(name, GuildPermission.KICK);
+    }
+
+    RefusalCode defineOfficers(final String name, final GuildPermission permission)
+    {
         final DefineGuildRankEncoder rank =
             new DefineGuildRankEncoder().wrapAndApplyHeader(blank(), 0, header).guildId(guildId).rank((short)1);
-        rank.permissionsCount(1).next().permission(GuildPermission.KICK);
+        rank.permissionsCount(1).next().permission(permission);
 
         return request(1, rank.name(name).limit());
     }
@@ -226,6 +262,12 @@ final class Community
     {
         return request(id, new ChangeGuildEncoder().wrapAndApplyHeader(blank(), 0, header).guildId(guildId)
             .accountId(otherId).action(action).rank((short)1).reason("words").limit());
+    }
+
+    void demote(final long id)
+    {
+        request(1, new ChangeGuildEncoder().wrapAndApplyHeader(blank(), 0, header).guildId(guildId)
+            .accountId(id).action(GuildAction.SET_RANK).rank((short)2).reason("").limit());
     }
 
     RefusalCode overrule(final String name)
@@ -293,6 +335,30 @@ final class Community
     RefusalCode enterFirstRoom(final long id, final boolean isSpectator)
     {
         return refusalOf((it) -> it.joinRoom(id, ++requestSeq, 1, 0, isSpectator));
+    }
+
+    RefusalCode joinByFilter(final long id)
+    {
+        final JoinRoomByFilterEncoder join =
+            new JoinRoomByFilterEncoder().wrapAndApplyHeader(blank(), 0, header).gameType("arena");
+        join.conditionsCount(0);
+
+        return request(id, join.putJoinData(new byte[0], 0, 0).limit());
+    }
+
+    RefusalCode sendWrongCode(final long id)
+    {
+        return refusalOf((it) -> it.joinRoom(id, ++requestSeq, 0, Keyword.of("wrong"), false));
+    }
+
+    /** Creates a room, which the game ends at once. */
+    RefusalCode createAndEnd(final long id)
+    {
+        final RefusalCode code = refusalOf((it) -> it.create(id, ++requestSeq, "arena", 0));
+        rows("instances", "id").stream().map(Long::valueOf)
+            .forEach((room) -> game.send((it) -> it.started(room).accepted(room, id).ended(room)));
+
+        return code;
     }
 
     RefusalCode travelToFirstRoom(final long id)

@@ -124,9 +124,8 @@ class UnaffectedTest
     private long userAfterLogin(final long id)
     {
         community.logIn(id);
-        final int row = community.rows("users", "name").indexOf("player" + id);
 
-        return Long.parseLong(community.rows("users", "id").get(row));
+        return community.userOf(id);
     }
 
     /** Account 4 is the blocker. An unban is a ban that is lifted. */
