@@ -457,6 +457,16 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldKnowNoProfileOfADeletedAccount()
+    {
+        final long id = expect(NONE, world.signUp("Ada")).accountId();
+        operator.delete(id).join();
+
+        assertEquals(Map.of(), node.accounts.messages().profiles().byIds(List.of(id)).join());
+        assertTrue(node.accounts.messages().profiles().byName("Ada").join().isEmpty());
+    }
+
+    @Test
     void shouldKeepTheStoreAndTheCredentialsOfABannedAccount()
     {
         final Answer ada = expect(NONE, world.device("phone", "Ada"));

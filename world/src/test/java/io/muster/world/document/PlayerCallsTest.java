@@ -117,6 +117,18 @@ class PlayerCallsTest implements WorldBackend
     }
 
     @Test
+    void shouldLetAMutedPlayerDeleteAPublicDocument()
+    {
+        put("profile", "doc", new byte[1], 1);
+        mutedUntilMs = Long.MAX_VALUE;
+        new DeleteDocumentEncoder().wrapAndApplyHeader(buffer, 0, encoder).writer(5).number(1)
+            .collection(Keyword.of("profile")).expectedVersion(StoreLimits.ANY_VERSION).name("doc");
+        writes.on(caller(ADA), new DeleteDocumentDecoder().wrapAndApplyHeader(buffer, 0, header));
+
+        assertEquals(List.of(), store.peek(ADA).documents());
+    }
+
+    @Test
     void shouldHideThePublicDocumentsOfAnAccountWhileItIsBanned()
     {
         write(ADA, "profile", 1, 4, 0, "rude");

@@ -104,6 +104,20 @@ class ReadApiTest implements Profiles
     }
 
     @Test
+    void shouldShowNoProfileAndNoDocumentOfADeletedAccount()
+    {
+        store.write(new Write(7, Writers.ofOperator(1), 1, 0, 0, false,
+            List.of(Change.put(Keyword.of("ratings"), "duel", StoreLimits.ABSENT, new byte[1])))).join();
+        final List<String> paths = List.of("/v1/profiles/7", "/v1/profiles/7/documents/ratings/duel");
+        paths.forEach((path) -> assertEquals(200, get(path).status()));
+
+        accounts.remove(7L);
+        store.erase(7).join();
+        nowNs += SECOND_NS;
+        paths.forEach((path) -> assertEquals(404, get(path).status()));
+    }
+
+    @Test
     void shouldLimitEachAddressByItself()
     {
         api = apiWith(Map.of("readApi.addressRate", "1", "readApi.addressBurst", "2"));

@@ -131,6 +131,12 @@ public final class SimulatedPlayer implements ConnectionListener
         hasQuit = true;
     }
 
+    /** Lets a player that has quit connect again. */
+    public void endQuit()
+    {
+        hasQuit = false;
+    }
+
     private void onDisconnected()
     {
         state = PlayerState.AWAY;

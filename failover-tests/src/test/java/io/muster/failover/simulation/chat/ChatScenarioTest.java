@@ -12,12 +12,15 @@ import io.muster.codecs.world.ChatChannels;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.node.SimulatedSessionNode;
 import io.muster.failover.simulation.node.SimulatedWorldNode;
+import io.muster.failover.simulation.sanction.ScriptedSanction;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.world.chat.Chat;
 import io.muster.world.chat.ChatEntry;
 import io.muster.world.link.Outbox;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -203,6 +206,48 @@ class ChatScenarioTest
         assertEquals(RefusalCode.STORE_AWAY, refusal.code());
         assertTrue(refusal.isOutcomeUnknown());
         assertEquals(1, await(ada.send(LOBBY)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "BAN", "MUTE", "KICK" })
+    void shouldKeepThePrivateMessagesForAnAccountUnderASanction(final ScriptedSanction sanction)
+    {
+        sanction.impose(world, store, bob.player, ada.player);
+        await(ada.chat.sendPrivate(store.accountOf(bob.player), "hello"));
+        sanction.letReturn(world, store, bob.player);
+
+        assertEquals(List.of("hello"), historyOf(bob, ChatChannel.INBOX));
+    }
+
+    @Test
+    void shouldStoreNoPrivateMessageForABlockerOrADeletedAccount()
+    {
+        final long bobId = store.accountOf(bob.player);
+        await(ada.chat.sendPrivate(bobId, "before"));
+        ScriptedSanction.BLOCK.impose(world, store, ada.player, bob.player);
+        await(ada.chat.sendPrivate(bobId, "after"));
+        assertEquals(1, await(bob.chat.history(ChatChannel.INBOX, PlayerChat.NEWEST, 9)).last());
+
+        ScriptedSanction.DELETION.impose(world, store, bob.player, ada.player);
+        assertEquals(RefusalCode.OWNER_DELETED, refusalOf(ada.chat.sendPrivate(bobId, "too late")).code());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTheHistoryOfAnAuthorAndHideItOnlyFromABlocker(final ScriptedSanction sanction)
+    {
+        final ChatFacet cleo = login();
+        await(bob.chat.send(LOBBY, "rude"));
+        sanction.impose(world, store, bob.player, ada.player);
+
+        assertEquals(List.of("rude"), historyOf(cleo, LOBBY));
+        assertEquals(sanction == ScriptedSanction.BLOCK ? List.of() : List.of("rude"), historyOf(ada, LOBBY));
+    }
+
+    private List<String> historyOf(final ChatFacet reader, final ChatChannel channel)
+    {
+        return await(reader.chat.history(channel, PlayerChat.NEWEST, 9)).messages().stream()
+            .map(ChatMessage::text).toList();
     }
 
     private void joinLobby()

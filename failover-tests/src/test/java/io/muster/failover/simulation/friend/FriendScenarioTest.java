@@ -3,12 +3,17 @@ package io.muster.failover.simulation.friend;
 import io.muster.codecs.FriendAction;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.PresenceState;
+import io.muster.failover.simulation.sanction.ScriptedSanction;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -65,6 +70,35 @@ class FriendScenarioTest
         world.run(500);
         assertEquals(before, bob.presenceMessages);
         assertEquals(Map.of(), ada.relations);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "BAN,OFFLINE", "MUTE,ONLINE", "KICK,OFFLINE" })
+    void shouldKeepFriendshipsAndRequestsThroughASanction(final ScriptedSanction sanction, final PresenceState seen)
+    {
+        final FriendFacet cleo = login();
+        bob.change(FriendAction.REQUEST, cleo.accountId);
+        friends.settle();
+        final List<Map<Long, FriendRelation>> before = List.of(Map.copyOf(ada.relations), Map.copyOf(cleo.relations));
+
+        sanction.impose(world, store, bob.player, ada.player);
+        assertEquals(seen, ada.presences.get(bob.accountId));
+        sanction.letReturn(world, store, bob.player);
+        awaitSeen(PresenceState.ONLINE);
+        friends.settle();
+        assertEquals(before, List.of(ada.relations, cleo.relations));
+
+        bob.change(FriendAction.REMOVE, ada.accountId);
+        friends.settle();
+        assertEquals(Set.of(cleo.accountId), bob.relations.keySet());
+    }
+
+    @Test
+    void shouldEndThePresenceOfADeletedAccount()
+    {
+        ScriptedSanction.DELETION.impose(world, store, bob.player, ada.player);
+
+        assertEquals(PresenceState.OFFLINE, ada.presences.get(bob.accountId));
     }
 
     private FriendFacet login()

@@ -1,12 +1,16 @@
 package io.muster.failover.simulation.guild;
 
+import io.muster.codecs.GameTypes;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.GuildMemberState;
+import io.muster.failover.simulation.sanction.ScriptedSanction;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -50,6 +54,18 @@ class GuildScenarioTest
         store.rows().setAway(false);
         guilds.settle();
         assertEquals(List.of(30L, 70L), List.of(guilds.gemsOf(ada.accountId), guilds.gemsOf(bob.accountId)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "BAN,OFFLINE", "MUTE,ONLINE", "BLOCK,ONLINE", "KICK,OFFLINE" })
+    void shouldShowThePresenceOfAMemberUnderASanction(final ScriptedSanction sanction, final GuildMemberState seen)
+    {
+        sanction.impose(world, store, bob.player, ada.player);
+        assertEquals(seen, ada.states.get(bob.accountId));
+
+        sanction.letReturn(world, store, bob.player);
+        bob.player.create(GameTypes.bytesOf("vault"));
+        awaitSeen(GuildMemberState.IN_GAME, 2_000);
     }
 
     private GuildFacet login()
