@@ -617,7 +617,7 @@
             <validValue name="NAME_TOO_LONG" description="A name has at most 16 characters and 32 bytes of UTF-8">11</validValue>
             <validValue name="NAME_MALFORMED" description="A name must be valid UTF-8 text without control characters and invisible characters">12</validValue>
             <validValue name="NAME_TAKEN" description="Another player uses this name">13</validValue>
-            <validValue name="USER_UNKNOWN" description="The user was disconnected for longer than the grace time; log in again">14</validValue>
+            <validValue name="USER_UNKNOWN" description="The user is not logged in. A player whose own grace time has ended logs in again">14</validValue>
             <validValue name="USERS_FULL" description="The limit of users is reached">15</validValue>
             <validValue name="NAME_TOO_SHORT" description="A name has at least 2 characters">16</validValue>
             <validValue name="NAME_SYMBOL" description="A name contains only letters, digits, spaces and the characters - _ . '">17</validValue>
@@ -4132,6 +4132,9 @@
         <field name="accountId" id="1" type="int64"/>
         <field name="untilMs" id="2" type="int64" description="As banUntilMs of RevokeAccount"/>
         <field name="keyEpoch" id="3" type="int32" description="Of the account when the ban was read"/>
+    </sbe:message>
+    <sbe:message name="BanWanted" id="931" semanticType="master>world" sinceVersion="6" description="An entry of the feed: an account that is offline has a new score. If the account is banned, RestateBan follows">
+        <field name="accountId" id="1" type="int64"/>
     </sbe:message>
     <sbe:message name="BanRecord" id="881" semanticType="master>master" sinceVersion="6" description="A ban that is recent, or whose account has scores or a guild">
         <field name="accountId" id="1" type="int64"/>

@@ -5,6 +5,7 @@ import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.AppendEventsDecoder;
 import io.muster.codecs.AssetDefinedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.BanWantedDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckChatDecoder;
@@ -244,6 +245,8 @@ public final class WorldFeatures
                 FeedLane.of(new ParkedScoresStruckDecoder().wrapAndApplyHeader(message, 0, header).owner());
             case LeaderboardDeletedDecoder.TEMPLATE_ID -> FeedLane.of(
                 Owners.ofBoard(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header).archiveId(), 0));
+            case BanWantedDecoder.TEMPLATE_ID ->
+                FeedLane.of(new BanWantedDecoder().wrapAndApplyHeader(message, 0, header).accountId());
             default -> FeedLane.EVENTS;
         };
     }
@@ -271,6 +274,8 @@ public final class WorldFeatures
                 refusedScores.on(entry, new ScoreRefusalNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case LeaderboardDeletedDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header));
+            case BanWantedDecoder.TEMPLATE_ID ->
+                accounts.restateBan(new BanWantedDecoder().wrapAndApplyHeader(message, 0, header).accountId());
             case AccountMuteChangedDecoder.TEMPLATE_ID ->
                 mutes.on(entry, new AccountMuteChangedDecoder().wrapAndApplyHeader(message, 0, header));
             default -> CompletableFuture.completedFuture(null);

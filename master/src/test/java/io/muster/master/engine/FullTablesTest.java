@@ -1,9 +1,11 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.BanWantedDecoder;
 import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.CommandsHeldDecoder;
+import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.DescribeGuildEncoder;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.GuildAdmission;
@@ -19,6 +21,8 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ReportScoreEncoder;
 import io.muster.codecs.ResultNotedDecoder;
+import io.muster.codecs.ScoreOperator;
+import io.muster.codecs.ScoreOrder;
 import io.muster.codecs.ScoreRefusalNotedDecoder;
 import io.muster.codecs.SetStatusEncoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -32,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -145,10 +150,26 @@ class FullTablesTest
     @Test
     void shouldAnnounceAScoreForAnUnknownLeaderboard()
     {
-        game.send((it) -> it.add((buffer, at) -> new ReportScoreEncoder().wrapAndApplyHeader(buffer, at, header)
-            .key(0).board(Keyword.of("typo")).accountId(1).value(5).encodedLength()));
+        assertEquals(1, score("typo", 1, ScoreRefusalNotedDecoder.TEMPLATE_ID));
+    }
 
-        assertEquals(1, entriesOf(ScoreRefusalNotedDecoder.TEMPLATE_ID));
+    @Test
+    void shouldAskForTheBanOfAnOfflineAccountAtItsFirstScore()
+    {
+        game.send((it) -> it.add((buffer, at) -> new DefineLeaderboardEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(0).board(Keyword.of("laps")).scoreOperator(ScoreOperator.BEST).order(ScoreOrder.DESCENDING)
+            .subOrder(ScoreOrder.ASCENDING).schedule("").zone("UTC").rewards("").encodedLength()));
+
+        assertEquals(List.of(0, 1, 0),
+            Stream.of(1, 77, 77).map((id) -> score("laps", id, BanWantedDecoder.TEMPLATE_ID)).toList());
+    }
+
+    /** @return the new entries of the feed that have a template. */
+    private int score(final String board, final long accountId, final int templateId)
+    {
+        game.send((it) -> it.add((buffer, at) -> new ReportScoreEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(0).board(Keyword.of(board)).accountId(accountId).value(5).encodedLength()));
+        return entriesOf(templateId);
     }
 
     private BatchBuilder addResult(final BatchBuilder batch, final long instanceId)

@@ -78,6 +78,12 @@ final class AccountAdapter implements AccountMessages
     }
 
     @Override
+    public CompletableFuture<Void> restateBan(final long accountId)
+    {
+        return revocations.restateBan(accountId);
+    }
+
+    @Override
     public void on(final AuthenticateDecoder packet)
     {
         final Caller call = new Caller(packet.nodeId(), packet.connectionId(), packet.callId(), 0,

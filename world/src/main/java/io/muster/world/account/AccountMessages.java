@@ -8,6 +8,8 @@ import io.muster.world.link.Caller;
 import io.muster.world.profile.Profiles;
 import org.agrona.DirectBuffer;
 
+import java.util.concurrent.CompletableFuture;
+
 /** The messages of accounts, as the agent's thread passes them on. They are well formed. */
 public interface AccountMessages
 {
@@ -31,6 +33,12 @@ public interface AccountMessages
     /** The master has accepted the databases of this incarnation. */
     default void onAccepted()
     {
+    }
+
+    /** Sends the master the ban of an account, if it has a ban. The future fails if this must be repeated. */
+    default CompletableFuture<Void> restateBan(final long accountId)
+    {
+        return CompletableFuture.completedFuture(null);
     }
 
     default void on(final UserRenamedDecoder event)

@@ -83,10 +83,27 @@ final class BanScan
                 unsentId = 0;
             }
 
-            return new RestateBanEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .accountId(account.id()).untilMs(account.banUntilMs()).keyEpoch(account.keyEpoch()).limit();
+            return restating(account).encode(buffer, header);
         }));
 
         return banned.size() == BANS_MAX ? banned.get(BANS_MAX - 1).id() : lastId;
+    }
+
+    /** Sends the ban of one account, if it has a ban. The future fails while the database is away. */
+    CompletableFuture<Void> restate(final long accountId)
+    {
+        return database.read((sql) -> AccountTables.find(sql, accountId)).thenAccept((account) ->
+        {
+            if (account != null && account.isBanned(clock.time()))
+            {
+                outbox.command(restating(account));
+            }
+        });
+    }
+
+    private static Outbox.Encoding restating(final AccountRow account)
+    {
+        return (buffer, header) -> new RestateBanEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .accountId(account.id()).untilMs(account.banUntilMs()).keyEpoch(account.keyEpoch()).limit();
     }
 }

@@ -68,6 +68,12 @@ final class Revocations
         bans.restart();
     }
 
+    /** As {@link BanScan#restate}. */
+    CompletableFuture<Void> restateBan(final long accountId)
+    {
+        return bans.restate(accountId);
+    }
+
     /** Sends all revocations that have no reply yet, and the next bans to restate. */
     CompletableFuture<Void> sendAll()
     {

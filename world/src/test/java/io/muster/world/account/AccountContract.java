@@ -500,6 +500,19 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldRestateOnRequestOnlyTheBanOfABannedAccount()
+    {
+        final long ada = expect(NONE, world.device("phone", "Ada")).accountId();
+        final long bob = expect(NONE, world.device("tablet", "Bob")).accountId();
+        node.finalizeUpgrade().sweep();
+        world.sql((sql) -> sql.update("UPDATE accounts SET ban_until_ms = ? WHERE id = ?", Long.MAX_VALUE, ada));
+
+        LongStream.of(bob, ada, 404).forEach((id) -> node.accounts.messages().restateBan(id).join());
+
+        assertEquals(List.of(List.of(ada, Long.MAX_VALUE)), node.sweep().bans);
+    }
+
+    @Test
     void shouldHoldTheCredentialsOfABannedAccountAfterItsDeletionUntilTheBanEnds()
     {
         final Answer ada = expect(NONE, world.device("phone", "Ada"));

@@ -1,5 +1,6 @@
 package io.muster.master.engine.leaderboard;
 
+import io.muster.codecs.BanWantedEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeLeaderboardDecoder;
 import io.muster.codecs.DefineLeaderboardDecoder;
@@ -40,6 +41,7 @@ public final class Leaderboards implements Feature
     private final LeaderboardChangedEncoder reply = new LeaderboardChangedEncoder();
     private final LeaderboardDeletedEncoder deleted = new LeaderboardDeletedEncoder();
     private final ScoreRefusalNotedEncoder refusal = new ScoreRefusalNotedEncoder();
+    private final BanWantedEncoder banWanted = new BanWantedEncoder();
     private final BoardDirectory boards;
     private final SeasonDirectory seasons;
     private final ScoreDirectory scores;
@@ -236,6 +238,7 @@ public final class Leaderboards implements Feature
             return RefusalCode.ACCOUNT_UNKNOWN;
         }
         final int season = cycle.advance(board);
+        final boolean isFirst = scores.find(season, command.accountId()) == Slab.NONE;
         RefusalCode code =
             scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
         if (code == RefusalCode.SCORES_FULL && command.key() == 0 && level.hasFairPlay())
@@ -246,6 +249,11 @@ public final class Leaderboards implements Feature
         {
             scores.setWithheld(season, command.accountId(), true);
             parked.setWithheld(season, command.accountId(), true);
+        }
+        else if (isFirst && code == RefusalCode.NONE && bans.mayLack(command.accountId()) && feed.hasSpareRoom())
+        {
+            feed.append(
+                banWanted.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).accountId(command.accountId()).limit());
         }
         if (code == RefusalCode.NONE && command.key() != 0)
         {

@@ -66,6 +66,12 @@ public final class Bans implements Feature
         return lastsBeyond(accountId, clock.timestampMs());
     }
 
+    /** True if an account may have a ban that is too old for this table or was forgotten, which no user has. */
+    public boolean mayLack(final long accountId)
+    {
+        return table.isInLevel() && users.byAccount(accountId) == UserDirectory.NONE;
+    }
+
     /** True if an account will still be banned at an epoch time. */
     public boolean lastsBeyond(final long accountId, final long timestampMs)
     {
