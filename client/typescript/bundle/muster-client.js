@@ -3,7 +3,7 @@ var Se={1:"KEYWORD",2:"INTEGER"},Ge={1:"TEXT",2:"REMOVED",3:"REMOVAL"},G={1:"NAM
 TY",4:"INSTANCE",5:"INBOX",6:"SENT",7:"NOTIFICATIONS",8:"ANNOUNCEMENTS"},F={1:"EQUAL",2:"RANGE",3:"T\
 AGGED",4:"TEXT"},K={1:"DEVICE",2:"EMAIL",3:"NAME",4:"JWT",5:"STEAM",6:"TOKEN"},rt={1:"REQUEST",2:"AC\
 CEPT",3:"DECLINE",4:"REMOVE",5:"BLOCK",6:"UNBLOCK"},ot={0:"NONE",1:"FRIEND",2:"INCOMING",3:"OUTGOING",
-4:"BLOCKED"},D={1:"CREATE",2:"RENAME",3:"DESCRIBE",4:"DEFINE_RANK",5:"REMOVE_RANK",6:"INVITE",7:"WIT\
+4:"BLOCKED"},w={1:"CREATE",2:"RENAME",3:"DESCRIBE",4:"DEFINE_RANK",5:"REMOVE_RANK",6:"INVITE",7:"WIT\
 HDRAW_INVITATION",8:"ACCEPT_INVITATION",9:"DECLINE_INVITATION",10:"APPLY",11:"WITHDRAW_APPLICATION",
 12:"ACCEPT_APPLICATION",13:"REJECT_APPLICATION",14:"JOIN",15:"LEAVE",16:"KICK",17:"SET_RANK",18:"PAS\
 S_LEAD",19:"DISBAND",20:"DEPOSIT",21:"WITHDRAW",22:"WRITE_DOCUMENT",23:"DELETE_DOCUMENT",24:"ERASE"},
@@ -183,14 +183,14 @@ lded",32,1]]]],DescribeGuild:[531,[17,[["requestSeq",0,8,"int"],["guildId",8,8,"
 1,W]],[],[["description",128,1]]]],DefineGuildRank:[532,[17,[["requestSeq",0,8,"int"],["guildId",8,8,
 "id"],["rank",16,1,"uint"]],[["permissions",32,[1,[["permission",0,1,at]],[],[]]]],[["name",128,1]]]],
 ChangeGuild:[533,[26,[["requestSeq",0,8,"int"],["guildId",8,8,"id"],["accountId",16,8,"id"],["action",
-24,1,D],["rank",25,1,"uint"]],[],[["reason",128,1]]]],TransferGuildAsset:[534,[25,[["requestSeq",0,8,
-"int"],["guildId",8,8,"id"],["amount",16,8,"int"],["action",24,1,D]],[],[["asset",48,1]]]],GuildRequestApplied:[
+24,1,w],["rank",25,1,"uint"]],[],[["reason",128,1]]]],TransferGuildAsset:[534,[25,[["requestSeq",0,8,
+"int"],["guildId",8,8,"id"],["amount",16,8,"int"],["action",24,1,w]],[],[["asset",48,1]]]],GuildRequestApplied:[
 535,[32,[["requestSeq",0,8,"int"],["eventSeq",8,8,"int"],["guildId",16,8,"id"],["revision",24,8,"int"]],
 [],[]]],GuildOfferChanged:[536,[25,[["eventSeq",0,8,"int"],["guildId",8,8,"id"],["actorId",16,8,"id"],
-["action",24,1,D]],[],[["guildName",32,1]]]],GuildTransferEnded:[537,[26,[["eventSeq",0,8,"int"],["g\
+["action",24,1,w]],[],[["guildName",32,1]]]],GuildTransferEnded:[537,[26,[["eventSeq",0,8,"int"],["g\
 uildId",8,8,"id"],["revision",16,8,"int"],["code",24,2,N]],[],[]]],GuildChanged:[539,[62,[["guildId",
 0,8,"id"],["revision",8,8,"int"],["timeMs",16,8,"int"],["position",24,8,"int"],["actorId",32,8,"id"],
-["accountId",40,8,"id"],["amount",48,8,"int"],["permissions",56,2,"uint"],["action",58,1,D],["rank",
+["accountId",40,8,"id"],["amount",48,8,"int"],["permissions",56,2,"uint"],["action",58,1,w],["rank",
 59,1,"uint"],["isStrict",60,1,"bool"],["isSeated",61,1,"bool"]],[],[["text",128,1]]]],GuildStatesChanged:[
 540,[8,[["guildId",0,8,"id"]],[["members",65534,[9,[["accountId",0,8,"id"],["state",8,1,Fe]],[],[]]]],
 []]],GuildMembership:[542,[11,[["guildId",0,8,"id"],["permissions",8,2,"uint"],["rank",10,1,"uint"]],
@@ -207,7 +207,7 @@ tion",8,8,"int"],["guildId",16,8,"id"],["leaderId",24,8,"id"],["createdMs",32,8,
 [2,[["permissions",0,2,"uint"]],[],[["name",32,1]]]],["members",65534,[26,[["accountId",0,8,"id"],["\
 joinedMs",8,8,"int"],["seenMs",16,8,"int"],["rank",24,1,"uint"],["state",25,1,Fe]],[],[]]]],[["name",
 32,1],["description",128,1]]]],FindGuildOffers:[547,[37,[["queryId",0,8,"int"],["position",8,8,"int"],
-["userId",16,8,"id"],["nodeId",24,4,"int"],["guildId",28,8,"id"],["kind",36,1,D]],[],[]]],GuildOffersFound:[
+["userId",16,8,"id"],["nodeId",24,4,"int"],["guildId",28,8,"id"],["kind",36,1,w]],[],[]]],GuildOffersFound:[
 548,[16,[["queryId",0,8,"int"],["position",8,8,"int"]],[["offers",65534,[32,[["guildId",0,8,"id"],["\
 accountId",8,8,"id"],["senderId",16,8,"id"],["expiresMs",24,8,"int"]],[],[]]]],[]]],ReadGuildDocument:[
 549,[17,[["callId",0,8,"int"],["attempt",8,1,"uint"],["guildId",9,8,"id"]],[],[["name",48,1]]]],ListGuildDocuments:[
@@ -258,8 +258,8 @@ Travel:[782,[24,[["requestSeq",0,8,"int"],["area",8,8,"word"],["instanceId",16,8
 ta",256,0]]]],ConfirmCredential:[820,[10,[["callId",0,8,"int"],["attempt",8,1,"uint"],["kind",9,1,K]],
 [],[["subject",254,1],["secret",8192,0]]]],CredentialConfirmed:[821,[8,[["callId",0,8,"int"]],[],[]]],
 RenameAccount:[822,[9,[["callId",0,8,"int"],["attempt",8,1,"uint"]],[],[["name",256,1]]]],NameChanged:[
-825,[8,[["eventSeq",0,8,"int"]],[],[["name",32,1]]]],BalancesChanged:[865,[8,[["accountId",0,8,"id"]],
-[],[]]]};var Ae="\0-.0123456789_abcdefghijklmnopqrstuvwxyz",ye=BigInt(Ae.length);function T(i){if(!/^[a-z0-9._-]{0,12}$/.
+825,[8,[["eventSeq",0,8,"int"]],[],[["name",32,1]]]],EndToken:[826,[9,[["callId",0,8,"int"],["attemp\
+t",8,1,"uint"]],[],[["token",8192,0]]]],BalancesChanged:[865,[8,[["accountId",0,8,"id"]],[],[]]]};var Ae="\0-.0123456789_abcdefghijklmnopqrstuvwxyz",ye=BigInt(Ae.length);function T(i){if(!/^[a-z0-9._-]{0,12}$/.
 test(i))throw new RangeError(`a name is 1 to 12 of a-z 0-9 - _ . and not '${i}'`);return[...i].reduce(
 (e,t)=>e*ye+BigInt(Ae.indexOf(t)),0n)}function B(i){let e="";for(let t=BigInt.asUintN(64,i);t>0n;t/=
 ye)e=Ae[Number(t%ye)]+e;return e}var ft=8,It=new Map(Object.entries(j).map(([i,[e]])=>[e,i])),Et=new TextEncoder,bt=new TextDecoder("\
@@ -276,7 +276,7 @@ set(b(t));else if(e==="double")new DataView(i.buffer,i.byteOffset).setFloat64(0,
 Number(BigInt.asUintN(8,s>>BigInt(8*o))))}}function yt(i,e,t){let n=Object.entries(i).find(([,s])=>s===
 e);if(!n)throw new RangeError(`${t} is one of ${Object.values(i).join(", ")}, not ${String(e)}`);return n[0]}
 function R(i){let e=0,t=a=>i.subarray(e,e+=a),n=()=>Te(t(2)),s=([,a,d,u],c)=>{let l=t(c),p={};a.forEach(
-([E,A,L,y])=>p[E]=At(l,A,L,y));for(let[E,,A]of d){let L=n();p[E]=Array.from({length:n()},()=>s(A,L))}
+([E,A,v,y])=>p[E]=At(l,A,v,y));for(let[E,,A]of d){let v=n();p[E]=Array.from({length:n()},()=>s(A,v))}
 return u.forEach(([E,,A])=>p[E]=A?f(t(n())):t(n())),p},r=n(),o=It.get(n());return e=ft,o&&{message:o,
 ...s(j[o][1],r)}}function Te(i){return i.reduceRight((e,t)=>e*256+t,0)}function At(i,e,t,n){let s=e+
 t<=i.length?i.subarray(e,e+t):new Uint8Array(t),r=new DataView(s.buffer,s.byteOffset);switch(n){case"\
@@ -285,31 +285,31 @@ bool":return s[0]===1;case"chars":return f(s).replace(/\0+$/,"");case"double":re
 0,!0));case"uint":return Te(s);case"word":return B(r.getBigUint64(0,!0));default:return n[Te(s)]??"U\
 NKNOWN"}}var m=class extends Error{constructor(t,n){super(n||t);this.code=t}code;name="Refusal"},g=class{resolve;reject;promise=new Promise(
 (e,t)=>Object.assign(this,{resolve:e,reject:t}));constructor(){this.promise.catch(()=>{})}};var Nt=["KEY_EXPIRED","KEY_FORGED","USER_UNKNOWN","KICKED"],Tt=["TOKEN_EXPIRED","TOKEN_FOREIGN","OWN\
-ER_DELETED"],Oe=i=>btoa(String.fromCharCode(...i)),w=i=>Uint8Array.from(atob(i),e=>e.charCodeAt(0));
-function O(){return String((crypto.getRandomValues(new BigUint64Array(1))[0]>>12n)+1n)}async function H(i){
+ER_DELETED"],Oe=i=>btoa(String.fromCharCode(...i)),O=i=>Uint8Array.from(atob(i),e=>e.charCodeAt(0));
+function M(){return String((crypto.getRandomValues(new BigUint64Array(1))[0]>>12n)+1n)}async function H(i){
 if("token"in i){let{token:e}=i;return{kind:"JWT",secret:typeof e=="string"?e:await e()}}return"email"in
 i?{kind:"EMAIL",subject:i.email,secret:i.password}:"steam"in i?{kind:"STEAM",secret:i.steam}:"device"in
 i?{kind:"DEVICE",secret:i.device}:{kind:"NAME",name:i.name,secret:i.password}}function Rt(i,e){try{let t=JSON.
-parse(i?.getItem(e)??"");return[t.secret,t.key??"",t.token??""].forEach(w),t}catch{return}}var Y=class{call;#e;#t;#n;#s;constructor(e,t,n){
+parse(i?.getItem(e)??"");return[t.secret,t.key??"",t.token??""].forEach(O),t}catch{return}}var Y=class{call;#e;#t;#n;#s;constructor(e,t,n){
 let s="visitor"in e?`visitor ${e.visitor}`:"guest"in e?"guest":"account",o=s==="account"&&!("stored"in
 e)?void 0:Rt(t,`${n} ${s}`);if(this.#e=e,this.#t=o?.who===s?o:{who:s,secret:Oe(crypto.getRandomValues(
 new Uint8Array(32)))},"stored"in e&&!this.#t.token)throw new m("TOKEN_EXPIRED","The storage has no l\
 ogin");this.#n=d=>t?.setItem(`${n} ${s}`,JSON.stringify(d)),this.#n(this.#t);let a="email"in e?`${n}\
  email ${e.email}`:"name"in e&&`${n} name ${e.name}`;a&&t?.getItem(a)&&t.setItem(a,"")}get device(){
-return"guest"in this.#e?{device:w(this.#t.secret)}:void 0}get accountId(){return this.#t.accountId}get name(){
-return"visitor"in this.#e?this.#e.visitor:this.#t.name??""}get hasKey(){return this.#t.key!==void 0}async frame(e,t){
-let n=this.#e,{key:s,token:r,secret:o}=this.#t,a=this.#s!==void 0;if(this.call=void 0,s)return I("Re\
-sume",{eventSeq:e,isReturn:a,key:w(s)});if("visitor"in n){let c=String(new DataView(w(o).buffer).getBigInt64(
-0));return I("Login",{name:n.visitor,clientId:c})}let d="guest"in n?n.guest:"create"in n?n.create:void 0,
-u=r?{kind:"TOKEN",secret:w(r)}:{name:d,mayCreate:d!==void 0&&!a,...await H(this.device??n)};return this.
-call={...u,callId:t,attempt:0,loginId:this.#s},I("LoginAccount",this.call)}onWelcome({key:e,loginId:t}){
-this.#s=t??"0",this.#i({key:Oe(e)})}onAccepted({accountId:e,name:t,token:n,tokenExpiresMs:s}){this.call=
-void 0,this.#i({accountId:e,name:t,token:Oe(n),tokenExpiresMs:s})}onRenamed(e){this.#i({name:e})}onLogout(){
-let{who:e,secret:t}=this.#t;this.#n?.({who:e,secret:t}),this.#n=void 0}onLoss(e){Nt.includes(e)||e===
-"LOGGED_OUT"||e.startsWith("ACCOUNT_")?this.#i({key:void 0}):e==="OWNER_DELETED"&&this.onLogout()}dropToken(e,t){
-return this.call?.kind!=="TOKEN"||!Tt.includes(e)?!1:(this.#i({token:void 0}),!("stored"in this.#e)&&
-e!=="OWNER_DELETED"&&(this.#s===void 0||t>=(this.#t.tokenExpiresMs??0)))}#i(e){Object.assign(this.#t,
-e),this.#n?.(this.#t)}};var Ot=200,$=class{constructor(e){this.session=e}session;get id(){return this.session.login.accountId}describe(){
+return"guest"in this.#e?{device:O(this.#t.secret)}:void 0}get accountId(){return this.#t.accountId}get name(){
+return"visitor"in this.#e?this.#e.visitor:this.#t.name??""}get hasKey(){return this.#t.key!==void 0}get tokenToEnd(){
+let{token:e}=this.#t;return e&&this.#s!=="0"?O(e):void 0}async frame(e,t){let n=this.#e,{key:s,token:r,
+secret:o}=this.#t,a=this.#s!==void 0;if(this.call=void 0,s)return I("Resume",{eventSeq:e,isReturn:a,
+key:O(s)});if("visitor"in n){let c=String(new DataView(O(o).buffer).getBigInt64(0));return I("Login",
+{name:n.visitor,clientId:c})}let d="guest"in n?n.guest:"create"in n?n.create:void 0,u=r?{kind:"TOKEN",
+secret:O(r)}:{name:d,mayCreate:d!==void 0&&!a,...await H(this.device??n)};return this.call={...u,callId:t,
+attempt:0,loginId:this.#s},I("LoginAccount",this.call)}onWelcome({key:e,loginId:t}){this.#s=t??"0",this.#i(
+{key:Oe(e)})}onAccepted({accountId:e,name:t,token:n,tokenExpiresMs:s}){this.call=void 0,this.#i({accountId:e,
+name:t,token:Oe(n),tokenExpiresMs:s})}onRenamed(e){this.#i({name:e})}onLogout(){let{who:e,secret:t}=this.#t;
+this.#n?.({who:e,secret:t}),this.#n=void 0}onLoss(e){Nt.includes(e)||e==="LOGGED_OUT"||e.startsWith(
+"ACCOUNT_")?this.#i({key:void 0}):e==="OWNER_DELETED"&&this.onLogout()}dropToken(e,t){return this.call?.
+kind!=="TOKEN"||!Tt.includes(e)?!1:(this.#i({token:void 0}),!("stored"in this.#e)&&e!=="OWNER_DELETE\
+D"&&(this.#s===void 0||t>=(this.#t.tokenExpiresMs??0)))}#i(e){Object.assign(this.#t,e),this.#n?.(this.#t)}};var Ot=200,$=class{constructor(e){this.session=e}session;get id(){return this.session.login.accountId}describe(){
 return this.#t("DescribeAccount",{})}async confirm(e){await this.session.call("ConfirmCredential",await H(
 e),"CredentialConfirmed")}async rename(e){return this.#e(await this.#t("RenameAccount",{name:e}))}async link(e){
 let{kind:t,name:n,subject:s,secret:r}=await H(e),o=n===this.session.login.name?void 0:n;return this.#e(
@@ -345,7 +345,7 @@ Math.max(this.#n,o),n>=t}#m(t){let n={...J(this.channel),number:this.#n,isAscend
 return this.session.call("ReadChat",n,"ChatRead")}#g(t,n){t>this.#n&&this.#t.length>0&&(this.#n=t,n?.
 kind==="REMOVAL"?this.emit("removed",Number(n.subject)):n&&this.emit("message",{...n,channelId:this.
 channelId}))}#p(t){this.#t.length>0&&(this.leave(),this.emit("ended",t))}},Q=class{constructor(e){this.
-session=e}session;#e=new Set;#t=BigInt(O());#n=Promise.resolve();#s=Promise.resolve();join(e){let t=this.#s.
+session=e}session;#e=new Set;#t=BigInt(M());#n=Promise.resolve();#s=Promise.resolve();join(e){let t=this.#s.
 then(()=>{let n=new Me(this.session,e,()=>this.#i(n));return this.#e.add(n),n.start().catch(s=>{throw n.
 leave(),s})});return this.#s=t.catch(()=>{}),t}send(e,t){let s={..."account"in e?{kind:"INBOX",key:e.
 account}:J(e),text:t,messageId:String(++this.#t)},r=this.#n.then(()=>this.session.call("SendChat",s,
@@ -368,7 +368,7 @@ let n=this.#e.find(s=>s.id===e);n&&t.message!=="Refused"&&t.message!=="CallRefus
 t):n&&(t.message==="Refused"||t.message==="CallRefused")&&!k(t)&&!(n.isWrite&&t.code==="NO_WORLD_NOD\
 E")&&this.#n(n).reject(new m(t.code,"detail"in t?t.detail:t.sentence)),this.send()}onWelcome(){this.#e.
 forEach(e=>e.dueMs=0)}onClosed(e){this.#e.splice(0).forEach(({reply:t})=>t.reject(e))}#n(e){return this.#e=
-this.#e.filter(t=>t!==e),e.reply}};var Pt=100;function M(i){return typeof i=="string"?i:i.name}function _e({attributes:i={},tags:e=[]}){
+this.#e.filter(t=>t!==e),e.reply}};var Pt=100;function C(i){return typeof i=="string"?i:i.name}function _e({attributes:i={},tags:e=[]}){
 return[...Object.entries(i).map(([t,n])=>{let[s,r]=Array.isArray(n)?n.map(String):[String(n),String(
 n)];return typeof n=="string"?{field:t,test:"EQUAL",low:String(T(n))}:{field:t,test:"RANGE",low:s,high:r}}),
 ...e.map(t=>({field:t,test:"TAGGED"}))]}function Ve({room:i}){let e=R(i),{seatsTaken:t,seatsMax:n,spectators:s,
@@ -393,9 +393,9 @@ e)}}};var Ut=4,qt=["INSTANCE_LOCKED","INSTANCE_ENDED","INSTANCE_FULL"];function 
 return Ye(()=>this.ask(e,"CreateRoom",{...this.#e(e,t),joinsExisting:!0}))}async create(e,t={}){return this.
 ask(e,"CreateRoom",this.#e(e,t))}async join(e,t){return this.ask(e,"JoinRoom",{...ve(t),isForParty:this.
 isForParty})}#e(e,t){let n=Object.entries(t.attributes??{}).map(([s,r])=>typeof r=="string"?{name:s,
-kind:"KEYWORD",value:String(T(r))}:{name:s,kind:"INTEGER",value:String(r)});return{...t,gameType:M(e),
+kind:"KEYWORD",value:String(T(r))}:{name:s,kind:"INTEGER",value:String(r)});return{...t,gameType:C(e),
 attributes:n,isForParty:this.isForParty}}},ee=class extends P{joinAny(e,t={}){return Ye(()=>this.ask(
-e,"JoinRoomByFilter",{gameType:M(e),conditions:_e(t),joinData:t.joinData}))}};function ve(i){return{
+e,"JoinRoomByFilter",{gameType:C(e),conditions:_e(t),joinData:t.joinData}))}};function ve(i){return{
 ..."id"in i?{instanceId:i.id}:{code:Le(i.code)},joinData:i.joinData}}async function Ye(i){for(let e=Ut-
 1;;e--)try{return await i()}catch(t){if(e===0||!qt.includes(t.code))throw t}}function De({relations:i}){let e=t=>i.filter(n=>n.relation===t).map(({accountId:n})=>n);return{friends:e(
 "FRIEND"),incoming:e("INCOMING"),outgoing:e("OUTGOING"),blocked:e("BLOCKED")}}var te=class extends h{presences=new Map;#e;#t;constructor(e){
@@ -407,7 +407,7 @@ call("ListFriends",{},"FriendsListed"))}request(e){return this.#n("REQUEST",e)}a
 "BLOCK",e)}unblock(e){return this.#n("UNBLOCK",e)}async setStatus(e){await this.#e.request("SetStatu\
 s",{status:e})}async#n(e,t){return De(await this.#e.write("ChangeFriend",[{action:e,accountId:t}],"F\
 riendsListed"))}#s(e){[...this.presences.keys()].filter(t=>t!==this.#e.login.accountId&&!e.friends.includes(
-t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var xt=0,C=-1,ne=4096,Gt=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
+t)).forEach(t=>this.presences.delete(t)),this.#t!==(this.#t=JSON.stringify(e))&&this.emit("change",e)}};var xt=0,_=-1,ne=4096,Gt=3;function we({balances:i}){return new Map(i.map(({asset:e,amount:t})=>[e,t]))}
 async function ke(i){try{for(let e=new Uint8Array(0),t=0;;){let n=await i(e.length);if(e=e.length>0&&
 n.version!==t?new Uint8Array(0):Re([e,n.part]),t=n.version,e.length>=n.totalBytes)return{version:t,bytes:e,
 text:f(e)}}}catch(e){if(e instanceof m&&e.code==="DOCUMENT_UNKNOWN")return;throw e}}async function Pe(i){
@@ -418,10 +418,10 @@ var se=class{constructor(e){this.session=e}session;async balances(){return we(aw
 d),()=>r=Gt)},a=[t.on("read",e),this.session.on("BalancesChanged",o),this.session.on("Welcome",o),this.
 session.on("second",()=>--r===0&&o())];return o(),()=>a.forEach(d=>d())}read(e,t,n){return ke(s=>this.
 session.call("ReadDocument",{collection:e,name:t,owner:n,start:s},"DocumentRead"))}list(e){return Pe(
-t=>this.session.call("ListDocuments",{collection:e,afterName:t},"DocumentsListed"))}async write(e,t,n,s=C){
+t=>this.session.call("ListDocuments",{collection:e,afterName:t},"DocumentsListed"))}async write(e,t,n,s=_){
 let r=b(n),o=Array.from({length:Math.max(1,Math.ceil(r.length/ne))},(a,d)=>({collection:e,name:t,expectedVersion:s,
 totalBytes:r.length,start:d*ne,part:r.slice(d*ne,(d+1)*ne)}));return(await this.session.write("Write\
-Document",o,"DocumentWritten")).version}async delete(e,t,n=C){await this.session.write("DeleteDocume\
+Document",o,"DocumentWritten")).version}async delete(e,t,n=_){await this.session.write("DeleteDocume\
 nt",[{collection:e,name:t,expectedVersion:n}],"DocumentWritten")}async rating(e,t){let n=await this.
 read("ratings",e,t);return n&&JSON.parse(n.text)}};var He=50,Ft=32,Kt=6e4,Wt=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
 "WRITE_DOCUMENTS","READ_AUDIT"],$e=i=>Wt.filter((e,t)=>i>>t&1);function jt(i){return[...i.replace(/[\u200C\u200D]/g,
@@ -455,7 +455,7 @@ map(({storedMs:s,change:r})=>{let o=R(r);return{...o,timeMs:o.timeMs||s}}),next:
 t.beforeNumber):void 0}}async balances(){return we(await this.#e.call("ReadGuildBalances",{guildId:this.#n},
 "BalancesRead"))}read(e){return ke(()=>this.#e.call("ReadGuildDocument",{guildId:this.#n,name:e},"Do\
 cumentRead"))}documents(){return Pe(e=>this.#e.call("ListGuildDocuments",{guildId:this.#n,afterName:e},
-"DocumentsListed"))}write(e,t,n=C){return this.#i({name:e,contents:t,expectedVersion:n})}async delete(e,t=C){
+"DocumentsListed"))}write(e,t,n=_){return this.#i({name:e,contents:t,expectedVersion:n})}async delete(e,t=_){
 await this.#i({name:e,isDeleted:!0,expectedVersion:t})}get#n(){if(!this.membership)throw new m("GUIL\
 D_REQUIRED");return this.membership.guildId}async#s(e,t){await this.#e.request("ChangeGuild",{...t,guildId:t.
 guildId??this.#n,action:e})}async#i(e){let t={...e,guildId:this.#n};return(await this.#e.write("Writ\
@@ -483,7 +483,7 @@ cketStatus",t=>this.#r(t)),e.on("MatchFound",t=>this.emit("found",t)),e.on("Tick
 code:n,text:s})=>this.#i(t)&&this.#o(n,s)),e.on("userGone",({code:t,message:n})=>this.#o(t,n)),e.on(
 "seat",()=>{this.#i(e.eventSeq)&&(this.#t?.outcome.resolve(),this.#t=void 0)})}get queues(){return this.#t?.
 values.queues?.map(({queue:e})=>e??"")??[]}cancel(){this.#t&&(this.#t.isCancelled=!0,this.#a())}answer(e){
-this.#t?.proposedMatchId&&(this.#t.answer=e,this.#a())}submit(e,t,n=[],s=O()){if(this.#e.state==="cl\
+this.#t?.proposedMatchId&&(this.#t.answer=e,this.#a())}submit(e,t,n=[],s=M()){if(this.#e.state==="cl\
 osed"||this.#t)throw new m(this.#t?"TICKET_OPEN":"NOT_LOGGED_IN");let r={ticketId:s,attributes:t,eventSeq:this.#e.
 eventSeq,queues:e.map(o=>({queue:o})),party:n.map(o=>({userId:o}))};return I("SubmitTicket",r),this.#n(
 r)}follow(e,t,n,s){this.#t?.values.ticketId!==s&&(this.#o("TICKET_CANCELLED","The party has submitte\
@@ -510,11 +510,11 @@ t?"READY":"NOT_READY")}setOpen(t){return this.#r(t?"OPEN":"CLOSE")}async share(t
 "ShareWithParty",{shared:t})}prepareTicket(t){this.#n=U(t)}async submitTicket(...t){await this.#e.request(
 "SubmitPartyTicket",{queues:t.map(n=>({queue:n}))})}cancelTicket(){return this.#r("CANCEL_TICKET")}async#r(t,n){
 await this.#e.request("ChangeParty",{action:t,userId:n})}#o(t){let{partyId:n,leaderId:s,sizeMax:r,needsReady:o,
-code:a,shared:d,ticketId:u,change:c,userId:l,refusal:p}=t,E=t.members.flatMap(y=>this.#t.filter(v=>v.
-userId===y.userId).map(v=>({...v,...y})));if(E.length<t.members.length)return;let A=t.queues.map(({queue:y})=>y),
-L=t.invited.map(y=>y.userId);if(this.current=E.length===0?void 0:{id:n,leaderId:s,members:E,invited:L,
+code:a,shared:d,ticketId:u,change:c,userId:l,refusal:p}=t,E=t.members.flatMap(y=>this.#t.filter(D=>D.
+userId===y.userId).map(D=>({...D,...y})));if(E.length<t.members.length)return;let A=t.queues.map(({queue:y})=>y),
+v=t.invited.map(y=>y.userId);if(this.current=E.length===0?void 0:{id:n,leaderId:s,members:E,invited:v,
 sizeMax:r,needsReady:o,code:a,queues:A,shared:d},this.current&&A.length>0&&u!==this.#i&&t.eventSeq>this.#s){
-this.#i=u;let y=E.length>1?E.map(v=>v.userId):[];this.tickets.follow(A,this.#n,y,u)}this.emit("chang\
+this.#i=u;let y=E.length>1?E.map(D=>D.userId):[];this.tickets.follow(A,this.#n,y,u)}this.emit("chang\
 e",this.current,{change:c,userId:l,refusal:p})}};function ue(i){let e=i.split(" ").reverse(),[t,n,s]=[...Ue(()=>e.pop()??"").members.values()].map(({
 shape:r})=>r);return{state:t,inputs:n,events:s}}function Ue(i){let e=i(),t=e==="int"||e==="float"?Number(
 i()):0,n=e==="bool"||e==="long"||e==="double"?1:Number(i()),s=e==="list"||e==="map"?Ue(i):void 0,r=Array.
@@ -525,12 +525,12 @@ slots:a}}function ce({kind:i,element:e},t,n){return t+1+n*((e?.slots??0)+(i==="m
 if(!e||e.kind!==i.kind)return`${t} is ${e?.kind??"missing"} in the game, but ${i.kind} in this clien\
 t`;let n=i.names.find(s=>!e.names.includes(s));return n?`${t} has no constant ${n} in the game`:i.element?
 de(i.element,e.element,t):[...i.members].map(([s,{shape:r}])=>de(r,e.members.get(s)?.shape,`${t}.${s}`)).
-find(Boolean)}var S=new DataView(new ArrayBuffer(8));function _(i,e,t,n){let{kind:s,element:r}=i;if(n?.value!==void 0&&
+find(Boolean)}var S=new DataView(new ArrayBuffer(8));function L(i,e,t,n){let{kind:s,element:r}=i;if(n?.value!==void 0&&
 Ht(e,n.slots,t,t+i.slots))return n.value;let o=a=>n&&{slots:n.slots,value:a};if(r&&s==="list"){let a=n?.
-value;return Array.from({length:e[t]},(d,u)=>_(r,e,ce(i,t,u),o(a?.[u])))}if(r){let a=n?.value,d=Array.
-from({length:i.max},(u,c)=>ce(i,t,c)).filter(u=>e[u-1]);return new Map(d.map(u=>[e[u-1]-1,_(r,e,u,o(
+value;return Array.from({length:e[t]},(d,u)=>L(r,e,ce(i,t,u),o(a?.[u])))}if(r){let a=n?.value,d=Array.
+from({length:i.max},(u,c)=>ce(i,t,c)).filter(u=>e[u-1]);return new Map(d.map(u=>[e[u-1]-1,L(r,e,u,o(
 n?.slots[u-1]===e[u-1]?a?.get(e[u-1]-1):void 0))]))}if(s==="record"){let a=n?.value;return Object.fromEntries(
-[...i.members].map(([d,u])=>[d,_(u.shape,e,t+u.offset,o(a?.[d]))]))}return $t(i,e,t)}function Ht(i,e,t,n){
+[...i.members].map(([d,u])=>[d,L(u.shape,e,t+u.offset,o(a?.[d]))]))}return $t(i,e,t)}function Ht(i,e,t,n){
 for(;t<n&&i[t]===e[t];)t++;return t===n}function $t({kind:i,names:e},t,n){switch(S.setInt32(0,t[n],!0),
 S.setInt32(4,t[n+1]??0,!0),i){case"bool":return t[n]!==0;case"float":return S.getFloat32(0,!0);case"\
 long":return S.getBigInt64(0,!0);case"double":return S.getFloat64(0,!0);case"enum":return e[t[n]];case"\
@@ -555,7 +555,7 @@ shape?(this.shape=ue(f(t)),this.listener.onShape(this.shape),this.#o(),this.#i.s
 onEvent(n))):e>=ze&&e<Qe&&this.#r(new x(t,0)),e>=ze}onEvent(e){let[t,n]=e;if(t!==Jt)return!1;if(!this.
 shape)this.#i.push(e);else if(n===Qt)this.#r(new x(e,2));else if(n===zt)this.listener.onEvent("Input\
 Refused",{reason:f(e.subarray(2))});else{let[s,{shape:r}]=[...this.shape.events.members][n-Zt];this.
-listener.onEvent(s,_(r,new x(e,2).runs(new Int32Array(r.slots)),0))}return!0}input(e,t,n=0){let s=[...this.
+listener.onEvent(s,L(r,new x(e,2).runs(new Int32Array(r.slots)),0))}return!0}input(e,t,n=0){let s=[...this.
 shape?.inputs.members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(`\
 the game has no input ${e}`);let o=[r,...q(this.tick),...q(n)];if(e!==void 0){let{shape:a}=s[r-1][1],
 d=new Int32Array(a.slots);me(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((c<0||p!==u||o[c]===en)&&
@@ -564,7 +564,7 @@ d=new Int32Array(a.slots);me(a,t,d,0,e);let u=0,c=-1;d.forEach((l,p)=>{l!==0&&((
 tick||((n!==this.#s.tick||s!==this.#s.base)&&(this.#s={tick:n,base:s,count:0,parts:[]}),this.#s.parts[t&
 ~qe]=e,this.#s.count=t&qe?(t&~qe)+1:this.#s.count,this.#n||=s>this.tick,this.#o())}#o(){let{tick:e,base:t,
 count:n,parts:s}=this.#s;if(!this.shape||n===0||t>this.tick||s.filter(Boolean).length<n)return;let r=t===
-0?new Int32Array(this.shape.state.slots):this.#e.slice();s.forEach(o=>o.runs(r)),this.state=_(this.shape.
+0?new Int32Array(this.shape.state.slots):this.#e.slice();s.forEach(o=>o.runs(r)),this.state=L(this.shape.
 state,r,0,{slots:this.#e,value:this.state}),this.#e=r,this.#s.count=0,this.tick=e,this.listener.onState(
 this.state,e)}};var he=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#t=-1/0;add(e,t,n){let s=e-n*this.ticksPerMs;
 this.#t=s>this.#t||this.#t-s>64?s:this.#t+(s-this.#t)*.02,this.#e=[...this.#e.slice(-63),{tick:e,state:t}]}tickAt(e){
@@ -654,7 +654,7 @@ e),this.#n=t,this.#s=n}#c(){this.#i=0,this.#u=performance.now(),this.flush()}#l(
 this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var pn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
 gn=4,st=100,fn=1e3/st,In=1e4,Ee=class extends h{constructor(t,n,s){super();this.login=s;this.connection=
 new ge(t,n,{onOpen:()=>{this.#l()},onMessage:r=>this.#g(r),onLoss:(r,o)=>this.#E(r,o)}),this.connection.
-connect(),this.#s=setInterval(()=>this.#m(),st)}login;state="reconnecting";userId="0";seat;connection;welcomed=new g;ended=new g;#e=O();#t=new fe(
+connect(),this.#s=setInterval(()=>this.#m(),st)}login;state="reconnecting";userId="0";seat;connection;welcomed=new g;ended=new g;#e=M();#t=new fe(
 (t,n)=>this.#h(t,n));#n=new z((t,n)=>this.#h(t,n));#s;#i=0;#r=0;#o=0;#a=0;#u=!0;#d;get eventSeq(){return Math.
 max(this.#o,this.#a)}send(t,n){this.connection.send(t,n)}async request(t,n){return this.#c(t,[n]),await this.#t.
 add(t,n)}async call(t,n,s){return this.#c(t,[n]),nt(s,await this.#n.add(t,[n],!1))}async write(t,n,s){
@@ -668,25 +668,26 @@ ection","closed",s)}}#c(t,n){if(this.state==="closed"||this.#d)throw new m("NOT_
 s=>I(t,s))}async#l(){let t=this.connection.failures;try{let n=await this.login.frame(this.#o,this.#n.
 nextId());t===this.connection.failures&&!this.connection.isAttached&&this.connection.enter(n)}catch(n){
 this.welcomed.reject(n),this.#E(this.userId==="0"?"LOGGED_OUT":"CONNECTION_FAILED",String(n))}}#h(t,n){
-let s=t==="Logout"||t==="Leave"&&this.seat?.isLeaving?this.seat:void 0;return!this.connection.isAttached||
-s?.flush()===!1?!1:(this.connection.send(t,s?{...n,inputSeq:s.inputSeq}:n),!0)}#m(){if(this.seat?.poll(),
-this.#t.send(),this.#n.send(),++this.#r%fn===0){let{call:t}=this.login;t&&(t.attempt=(t.attempt??0)+
-1&127,this.connection.enter(I("LoginAccount",t))),this.emit("second")}this.#d&&performance.now()>this.#d.
-untilMs?this.end("LOGGED_OUT","No session node has confirmed the logout"):this.#d&&!this.#d.isSent&&
-this.#t.isAllSent&&(this.#d.isSent=this.#h("Logout",{}))}#g(t){if("eventSeq"in t&&t.eventSeq>0&&t.message!==
-"Welcome"&&t.message!=="TicketRestored"){let r=t.eventSeq>this.#o;if(this.#o=Math.max(this.#o,t.eventSeq),
-this.send("EventAck",{eventSeq:this.#o}),!r)return}this.#p(t),this.emit(t.message,t),"requestSeq"in t&&
-t.message!=="Welcome"&&t.message!=="Resync"&&"eventSeq"in t&&this.#t.onReply(t);let s="callId"in t?t.
-callId:"queryId"in t?t.queryId:0;s>0&&this.#n.onReply(s,t)}#p(t){switch(t.message){case"Welcome":return this.#f(
-t);case"Resync":return this.#A(t);case"Closing":return this.#E(t.code,t.sentence);case"Refused":return this.
-connection.isAttached?void 0:this.#E(t.code,t.sentence);case"AccountAccepted":return this.login.onAccepted(
-t);case"NameChanged":return this.login.onRenamed(t.name);case"CallRefused":return this.#N(t);case"Se\
-atGranted":return t.eventSeq>this.#a?this.#I(t):void 0;case"SeatClosed":return t.eventSeq>this.#a?this.#b(
-t):void 0;case"Attached":case"Output":case"State":return t.instanceId===this.seat?.instanceId?this.seat.
-onPacket(t):void 0}}#f(t){this.userId!=="0"&&t.userId!==this.userId&&this.#y(new m("USER_UNKNOWN","T\
-he player was disconnected for longer than the grace time")),this.userId=t.userId,this.login.onWelcome(
-t),this.#u&&(this.#u=!1,this.#a=t.eventSeq,(t.instanceId!==this.seat?.instanceId||t.seat!==this.seat.
-index)&&this.#I(t)),this.#d&&(this.#d.isSent=!1),this.#t.onWelcome(t.requestSeq),this.#n.onWelcome(),
+let s=t==="Logout"||t==="Leave"&&this.seat?.isLeaving?this.seat:void 0;if(!this.connection.isAttached||
+s?.flush()===!1)return!1;let r=t==="Logout"&&this.login.tokenToEnd;return r&&this.connection.send("E\
+ndToken",{callId:this.#n.nextId(),token:r}),this.connection.send(t,s?{...n,inputSeq:s.inputSeq}:n),!0}#m(){
+if(this.seat?.poll(),this.#t.send(),this.#n.send(),++this.#r%fn===0){let{call:t}=this.login;t&&(t.attempt=
+(t.attempt??0)+1&127,this.connection.enter(I("LoginAccount",t))),this.emit("second")}this.#d&&performance.
+now()>this.#d.untilMs?this.end("LOGGED_OUT","No session node has confirmed the logout"):this.#d&&!this.#d.
+isSent&&this.#t.isAllSent&&(this.#d.isSent=this.#h("Logout",{}))}#g(t){if("eventSeq"in t&&t.eventSeq>
+0&&t.message!=="Welcome"&&t.message!=="TicketRestored"){let r=t.eventSeq>this.#o;if(this.#o=Math.max(
+this.#o,t.eventSeq),this.send("EventAck",{eventSeq:this.#o}),!r)return}this.#p(t),this.emit(t.message,
+t),"requestSeq"in t&&t.message!=="Welcome"&&t.message!=="Resync"&&"eventSeq"in t&&this.#t.onReply(t);
+let s="callId"in t?t.callId:"queryId"in t?t.queryId:0;s>0&&this.#n.onReply(s,t)}#p(t){switch(t.message){case"\
+Welcome":return this.#f(t);case"Resync":return this.#A(t);case"Closing":return this.#E(t.code,t.sentence);case"\
+Refused":return this.connection.isAttached?void 0:this.#E(t.code,t.sentence);case"AccountAccepted":return this.
+login.onAccepted(t);case"NameChanged":return this.login.onRenamed(t.name);case"CallRefused":return this.#N(
+t);case"SeatGranted":return t.eventSeq>this.#a?this.#I(t):void 0;case"SeatClosed":return t.eventSeq>
+this.#a?this.#b(t):void 0;case"Attached":case"Output":case"State":return t.instanceId===this.seat?.instanceId?
+this.seat.onPacket(t):void 0}}#f(t){this.userId!=="0"&&t.userId!==this.userId&&this.#y(new m("USER_U\
+NKNOWN","The player was disconnected for longer than the grace time")),this.userId=t.userId,this.login.
+onWelcome(t),this.#u&&(this.#u=!1,this.#a=t.eventSeq,(t.instanceId!==this.seat?.instanceId||t.seat!==
+this.seat.index)&&this.#I(t)),this.#d&&(this.#d.isSent=!1),this.#t.onWelcome(t.requestSeq),this.#n.onWelcome(),
 this.seat?.onWelcome(),this.state="online",this.#m(),this.welcomed.resolve(),this.emit("connection",
 "online",void 0)}#I(t){this.#S(),t.instanceId!=="0"&&(this.seat=new Ie(this,t),this.emit("seat",this.
 seat))}#b(t){let{seat:n}=this;n?.instanceId===t.instanceId&&(this.seat=void 0,n.isLeaving=!0,n.emit(
@@ -710,7 +711,7 @@ new ie(e),this.friends=new te(e),this.chat=new Q(e),this.leaderboards=new re(e)}
 on(e,t)}get state(){return this.#e.state}get userId(){return this.#e.userId}get name(){return this.#e.
 login.name}get sessionNodes(){return this.#e.connection.nodes}get roundTripMs(){return this.#e.connection.
 roundTripMs}get serverMs(){return this.#e.connection.serverMs}async room(e){return this.#e.seat?.gameType===
-M(e)?this.#n.latest?.as(e):void 0}rooms(e){return new Z(this.#e,M(e))}async spectate(e,t){return this.
+C(e)?this.#n.latest?.as(e):void 0}rooms(e){return new Z(this.#e,C(e))}async spectate(e,t){return this.
 ask(e,"JoinRoom",{...ve(t),isSpectator:!0})}enter(e,t){return this.ask(e,"Travel",{...t,instanceId:"\
 id"in t?t.id:void 0})}async match(e,t){let{queue:n,signal:s,onStatus:r}=t;s?.throwIfAborted();let o=this.
 tickets.submit([n].flat(),U(t)),a=()=>this.tickets.cancel(),d=this.tickets.on("status",u=>r?.(u));return s?.
@@ -718,4 +719,4 @@ addEventListener("abort",a),await o.finally(()=>{d(),s?.removeEventListener("abo
 this.#n.latest,e)}interrupt(){this.#e.interrupt()}close(){this.#e.end("NOT_LOGGED_IN","The applicati\
 on has closed the client")}async logout(){this.#e.logout(),await this.closed}};async function it(i,e,t){
 if(!e)throw new m("NOT_SEATED");return e.as(t).catch(async n=>{throw n.code==="TYPES_MISMATCH"&&i.state!==
-"closed"&&await e.leave(),n})}export{xt as ABSENT,C as ANY_VERSION,be as Client,m as Refusal,En as connect};
+"closed"&&await e.leave(),n})}export{xt as ABSENT,_ as ANY_VERSION,be as Client,m as Refusal,En as connect};

@@ -111,6 +111,12 @@ export class Login {
         return this.#identity.key !== undefined;
     }
 
+    /** The token that a logout ends. A session node that names no login cannot end a token. */
+    get tokenToEnd(): Uint8Array | undefined {
+        const { token } = this.#identity;
+        return token && this.#loginId !== '0' ? fromBase64(token) : undefined;
+    }
+
     /** Returns the first message of a connection. */
     async frame(eventSeq: number, callId: number): Promise<Uint8Array> {
         const auth = this.#auth;

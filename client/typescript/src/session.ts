@@ -156,6 +156,10 @@ export class Session extends Emitter<SessionEvents> {
         if (!this.connection.isAttached || seat?.flush() === false) {
             return false;
         }
+        const token = name === 'Logout' && this.login.tokenToEnd;
+        if (token) {
+            this.connection.send('EndToken', { callId: this.#calls.nextId(), token });
+        }
         this.connection.send(name, seat ? { ...values, inputSeq: seat.inputSeq } : values);
         return true;
     }

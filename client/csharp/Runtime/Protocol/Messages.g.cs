@@ -4723,6 +4723,27 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class EndToken : Message
+    {
+        public byte[] Token { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 826;
+        internal override int Length => 9;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, (long)Attempt);
+            block.PutData(Token, 8192, nameof(Token));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Attempt = (int)block.Number(8, 1);
+            Token = block.Data();
+        }
+    }
+
     public sealed class BalancesChanged : Message
     {
         public long AccountId { get; set; }
@@ -4876,6 +4897,7 @@ namespace Muster.Protocol
             821 => new CredentialConfirmed(),
             822 => new RenameAccount(),
             825 => new NameChanged(),
+            826 => new EndToken(),
             865 => new BalancesChanged(),
             _ => null,
         };

@@ -52,6 +52,9 @@ namespace Muster
 
         internal bool HasKey => _key.Length > 0;
 
+        /// <summary>The token that a logout ends, or null. A session node that names no login cannot end one.</summary>
+        internal byte[]? TokenToEnd => _loginId > 0 && _token.Length > 0 ? _token : null;
+
         /// <summary>The credential of a guest, which only the SDK has; otherwise null.</summary>
         internal Credential? Device =>
             _auth.Credential == null && !_auth.IsVisitor && !_auth.IsStored ? Credential.Device(_secret) : null;

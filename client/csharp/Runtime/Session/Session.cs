@@ -155,6 +155,10 @@ namespace Muster
             {
                 return false;
             }
+            if (request is Logout && Login.TokenToEnd is byte[] token)
+            {
+                Connection.Send(new EndToken { CallId = Calls.NextId(), Token = token });
+            }
             switch (request)
             {
                 case Logout logout: logout.InputSeq = seat?.InputSeq ?? 0; break;

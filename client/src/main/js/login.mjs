@@ -156,6 +156,12 @@ export class Login
         this.#name = name;
     }
 
+    /** The token that a logout ends. A session node that names no login cannot end a token. */
+    get tokenToEnd()
+    {
+        return this.#loginId > 0n ? this.#token : undefined;
+    }
+
     /** Takes key and token out of the identity. The key still serves to deliver the logout. */
     onLogout()
     {

@@ -240,6 +240,10 @@ export class Player
         {
             return false;
         }
+        if (name === 'Logout' && this.#login.tokenToEnd)
+        {
+            this.#connection.send('EndToken', { callId: this.#calls.nextId(), token: this.#login.tokenToEnd });
+        }
         this.#connection.send(name, { ...values, inputSeq: seat?.inputSeq });
         return true;
     }

@@ -192,6 +192,7 @@ export interface Messages {
     CredentialConfirmed: { callId: number };
     RenameAccount: { callId: number, attempt: number, name: string };
     NameChanged: { eventSeq: number, name: string };
+    EndToken: { callId: number, attempt: number, token: Uint8Array };
     BalancesChanged: { accountId: string };
 }
 
@@ -325,5 +326,6 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     CredentialConfirmed: [821, [8, [['callId', 0, 8, 'int']], [], []]],
     RenameAccount: [822, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], [['name', 256, 1]]]],
     NameChanged: [825, [8, [['eventSeq', 0, 8, 'int']], [], [['name', 32, 1]]]],
+    EndToken: [826, [9, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint']], [], [['token', 8192, 0]]]],
     BalancesChanged: [865, [8, [['accountId', 0, 8, 'id']], [], []]],
 };

@@ -3102,6 +3102,11 @@
         <field name="attempt" id="2" type="uint8"/>
         <data name="name" id="3" type="givenNameString"/>
     </sbe:message>
+    <sbe:message name="EndToken" id="826" semanticType="player>world" sinceVersion="6" description="Makes one token of the account invalid if master.strict is on. A client sends it just before Logout, if Welcome had a loginId. The reply is AccountDescribed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <data name="token" id="3" type="credentialSecret"/>
+    </sbe:message>
     <sbe:message name="RenameUser" id="823" semanticType="world>master" sinceVersion="6" description="Gives the user of an account, if there is one, the name of the account. The reply is UserRenamed">
         <field name="commandId" id="1" type="int64"/>
         <field name="accountId" id="2" type="int64"/>

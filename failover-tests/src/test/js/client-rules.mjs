@@ -110,6 +110,16 @@ test('marks each return as automatic, and forgets the token at a logout', async 
     assert.deepEqual(ada.player.identity, { name: 'Ada', clientId: '7' });
 });
 
+test('ends the token just before a logout', async () =>
+{
+    const node = (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome({ loginId: 4n });
+    const ended = ada.player.logout();
+
+    assert.deepEqual(node.sent.slice(-2).map(sent => sent.message), ['EndToken', 'Logout']);
+    node.reply('Closing', { code: 'LOGGED_OUT' });
+    await ended;
+});
+
 test('keeps a restored seat when events of an earlier seat in the same instance arrive again', async () =>
 {
     const node = (await connect(STORED)).welcome({ ...SEATED, eventSeq: 3n });

@@ -492,12 +492,19 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         }
         if (isLeaving && !isLogoutSent && !player.hasInputsToSend(player.instanceId()))
         {
-            isLogoutSent = publisher.logout(player.lastInputSeq(player.instanceId()));
+            isLogoutSent = endToken() && publisher.logout(player.lastInputSeq(player.instanceId()));
         }
         if (nowNs - publisher.sentNs() >= heartbeatNs / 2)
         {
             publisher.heartbeat();
         }
+    }
+
+    /** A session node that names no login does not know the call. @return false if the caller must retry. */
+    private boolean endToken()
+    {
+        return loginId == 0 || account.token() == null ||
+            publisher.endToken(player.facets().calls.newCallId(), account.token());
     }
 
     private void enter()

@@ -6,6 +6,7 @@ import io.muster.client.wire.Connection;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CheckInEncoder;
+import io.muster.codecs.EndTokenEncoder;
 import io.muster.codecs.EventAckEncoder;
 import io.muster.codecs.InputEncoder;
 import io.muster.codecs.LoginEncoder;
@@ -94,6 +95,19 @@ final class SessionPublisher
         resume.wrapAndApplyHeader(connection.buffer(), at, header).eventSeq(eventSeq)
             .isReturn(isReturn ? BooleanType.TRUE : BooleanType.FALSE).putKey(key, 0, key.length);
         return sent(ResumeEncoder.TEMPLATE_ID, 0);
+    }
+
+    boolean endToken(final long callId, final byte[] token)
+    {
+        final int at = connection.claim(
+            HEADER + EndTokenEncoder.BLOCK_LENGTH + EndTokenEncoder.tokenHeaderLength() + token.length);
+        if (at < 0)
+        {
+            return false;
+        }
+        new EndTokenEncoder().wrapAndApplyHeader(connection.buffer(), at, header).callId(callId).attempt((short)0)
+            .putToken(token, 0, token.length);
+        return sent(EndTokenEncoder.TEMPLATE_ID, 0);
     }
 
     boolean logout(final long inputSeq)

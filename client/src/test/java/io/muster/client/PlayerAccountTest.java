@@ -6,12 +6,16 @@ import io.muster.client.account.PlayerAccount;
 import io.muster.client.fake.FakeWorld;
 import io.muster.client.state.Identity;
 import io.muster.codecs.CredentialKind;
+import io.muster.codecs.EndTokenDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -114,6 +118,21 @@ class PlayerAccountTest
 
         assertFalse(account.resume());
         assertEquals("", fixture.client.identity(fixture.player).key());
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "5, 0", "6, 1" })
+    void shouldEndItsTokenBeforeALogoutIfTheSessionNodeKnowsTheCall(final int version, final int calls)
+    {
+        fixture.servers.version = version;
+        fixture.loginToAccount();
+
+        fixture.player.logout();
+        awaitClosed(RefusalCode.LOGGED_OUT);
+
+        assertEquals(Collections.nCopies(calls, 3), world.calls.stream().map((call) ->
+            new EndTokenDecoder().wrapAndApplyHeader(call.frame(), 0, new MessageHeaderDecoder()).tokenLength())
+            .toList());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.muster.codecs.CountChatDecoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
+import io.muster.codecs.EndTokenDecoder;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FetchChatDecoder;
 import io.muster.codecs.FindProfileDecoder;
@@ -426,7 +427,7 @@ public final class WorldFeatures
             case FindProfileDecoder.TEMPLATE_ID ->
                 profiles.on(caller, new FindProfileDecoder().wrapAndApplyHeader(call, 0, header));
             case DescribeAccountDecoder.TEMPLATE_ID, LinkCredentialDecoder.TEMPLATE_ID,
-                ConfirmCredentialDecoder.TEMPLATE_ID, RenameAccountDecoder.TEMPLATE_ID,
+                ConfirmCredentialDecoder.TEMPLATE_ID, RenameAccountDecoder.TEMPLATE_ID, EndTokenDecoder.TEMPLATE_ID,
                 UnlinkCredentialDecoder.TEMPLATE_ID, ChangePasswordDecoder.TEMPLATE_ID,
                 LogOutEverywhereDecoder.TEMPLATE_ID, DeleteAccountDecoder.TEMPLATE_ID -> accounts.onCall(caller, call);
             default -> outbox.refuse(caller, RefusalCode.TEMPLATE_UNKNOWN);

@@ -12,6 +12,7 @@ import io.muster.codecs.ConfirmCredentialDecoder;
 import io.muster.codecs.CredentialConfirmedEncoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
+import io.muster.codecs.EndTokenDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -200,6 +201,7 @@ final class AccountAdapter implements AccountMessages
                 calls.unlink(caller, new UnlinkCredentialDecoder().wrapAndApplyHeader(call, 0, header).credentialId());
             case ChangePasswordDecoder.TEMPLATE_ID ->
                 on(caller, new ChangePasswordDecoder().wrapAndApplyHeader(call, 0, header));
+            case EndTokenDecoder.TEMPLATE_ID -> on(caller, new EndTokenDecoder().wrapAndApplyHeader(call, 0, header));
             case LogOutEverywhereDecoder.TEMPLATE_ID -> calls.logOutEverywhere(caller);
             case DeleteAccountDecoder.TEMPLATE_ID -> calls.delete(caller);
             default -> CompletableFuture.failedFuture(new AccountRefusal(RefusalCode.TEMPLATE_UNKNOWN));
@@ -219,6 +221,12 @@ final class AccountAdapter implements AccountMessages
     private CompletableFuture<Account> on(final Caller caller, final ChangePasswordDecoder call)
     {
         return calls.changePassword(caller, bytesOf(call::wrapOldPassword), bytesOf(call::wrapNewPassword));
+    }
+
+    /** A released program may keep its token over a logout, also after it has been built with a later SDK. */
+    private CompletableFuture<Account> on(final Caller caller, final EndTokenDecoder call)
+    {
+        return outbox.rules().isStrict() ? calls.endToken(caller, bytesOf(call::wrapToken)) : calls.describe(caller);
     }
 
     /** The reply goes first, because a revocation closes the connection. */

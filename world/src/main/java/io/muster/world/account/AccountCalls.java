@@ -158,6 +158,14 @@ final class AccountCalls
         }));
     }
 
+    /** Ends one token. The row stays, because it shows that the token's network is known to the account. */
+    CompletableFuture<Account> endToken(final Caller call, final byte[] token)
+    {
+        return change(call, (sql, account) -> sql.update(
+            "UPDATE account_tokens SET expires_ms = 0 WHERE account_id = ? AND hash = ?",
+            account.id(), Digests.sha256(token)));
+    }
+
     CompletableFuture<Account> logOutEverywhere(final Caller call)
     {
         return once(call,

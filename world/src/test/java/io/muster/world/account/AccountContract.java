@@ -256,6 +256,24 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldEndOneOwnTokenOnlyInAStrictCluster()
+    {
+        final Answer phone = expect(NONE, world.signUp("Ada"));
+        final Answer desktop = expect(NONE, world.password("Ada", PASSWORD));
+        final Answer bob = expect(NONE, world.device("tablet", "Bob"));
+        expect(NONE, world.endToken(phone, phone.token()));
+        expect(NONE, world.token(phone));
+
+        node.becomeStrict();
+        expect(NONE, world.endToken(phone, phone.token()));
+        expect(NONE, world.endToken(phone, bob.token()));
+
+        expect(TOKEN_EXPIRED, world.token(phone));
+        expect(NONE, world.describe(expect(NONE, world.token(desktop))));
+        expect(NONE, world.token(bob));
+    }
+
+    @Test
     void shouldLogOutEverywhereWhenThePasswordChanges()
     {
         final Answer ada = expect(NONE, world.signUp("Ada"));

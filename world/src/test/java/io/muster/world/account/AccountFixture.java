@@ -5,6 +5,7 @@ import io.muster.codecs.ConfirmCredentialEncoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DeleteAccountEncoder;
 import io.muster.codecs.DescribeAccountEncoder;
+import io.muster.codecs.EndTokenEncoder;
 import io.muster.codecs.LinkCredentialEncoder;
 import io.muster.codecs.LogOutEverywhereEncoder;
 import io.muster.codecs.RenameAccountEncoder;
@@ -174,6 +175,13 @@ final class AccountFixture implements AutoCloseable
             .wrapAndApplyHeader(buffer, 0, header).callId(++lastId)
             .putOldPassword(from.getBytes(StandardCharsets.US_ASCII), 0, from.length())
             .putNewPassword(to.getBytes(StandardCharsets.US_ASCII), 0, to.length()).limit());
+    }
+
+    Outbox.Encoding endToken(final Answer login, final String token)
+    {
+        return AccountNode.call(login, network, (buffer, header) -> new EndTokenEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).callId(++lastId)
+            .putToken(token.getBytes(StandardCharsets.US_ASCII), 0, token.length()).limit());
     }
 
     Outbox.Encoding logOutEverywhere(final Answer login)

@@ -140,6 +140,11 @@ final class AccountNode implements WorldBackend, EventIntake
         return sweep();
     }
 
+    void becomeStrict()
+    {
+        agent.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, true));
+    }
+
     /** Confirms the next RenameUser, and returns its name and whether it is final. */
     String confirmRename()
     {
