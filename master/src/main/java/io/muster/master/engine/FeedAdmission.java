@@ -25,6 +25,9 @@ final class FeedAdmission
     private final StreamEvents stream;
     private final Leaderboards leaderboards;
 
+    /** The scores of the present batch so far. */
+    private int scores;
+
     FeedAdmission(final Feed feed, final StreamEvents stream, final Leaderboards leaderboards)
     {
         this.feed = feed;
@@ -41,19 +44,12 @@ final class FeedAdmission
         }
 
         long room = feed.roomForGames();
-        int scores = 0;
+        scores = 0;
         batch.rewind();
         for (long seq = batch.firstCommandSeq(); seq <= batch.lastCommandSeq(); seq++)
         {
             batch.next();
-            // Each player takes a byte of a ReportResult or more, and less than half a record of the feed.
-            final int records = seq <= from.commandSeq() ? 0 :
-                switch (FrameSchema.templateId(batch.buffer(), batch.offset()))
-                {
-                    case ReportScoreDecoder.TEMPLATE_ID -> leaderboards.hasRoomFor(++scores) ? 0 : SCORE_RECORDS;
-                    case ReportResultDecoder.TEMPLATE_ID -> stream.isOn() ? batch.length() : 0;
-                    default -> 0;
-                };
+            final int records = seq <= from.commandSeq() ? 0 : recordsOf(batch);
             if (records > 0 && room <= 0)
             {
                 return seq - 1;
@@ -61,6 +57,17 @@ final class FeedAdmission
             room -= records;
         }
         return batch.lastCommandSeq();
+    }
+
+    /** Returns the most records that a command adds. A player has a byte of a result, and less than half a record. */
+    private int recordsOf(final CommandBatchReader command)
+    {
+        return switch (FrameSchema.templateId(command.buffer(), command.offset()))
+        {
+            case ReportScoreDecoder.TEMPLATE_ID -> leaderboards.hasRoomFor(++scores) ? 0 : SCORE_RECORDS;
+            case ReportResultDecoder.TEMPLATE_ID -> stream.isOn() ? command.length() : 0;
+            default -> 0;
+        };
     }
 
     /** Returns the time after which a node sends the held commands again: 0 if only the estimate was too high. */
