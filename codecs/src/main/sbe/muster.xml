@@ -617,7 +617,7 @@
             <validValue name="NAME_TOO_LONG" description="A name has at most 16 characters and 32 bytes of UTF-8">11</validValue>
             <validValue name="NAME_MALFORMED" description="A name must be valid UTF-8 text without control characters and invisible characters">12</validValue>
             <validValue name="NAME_TAKEN" description="Another player uses this name">13</validValue>
-            <validValue name="USER_UNKNOWN" description="The user is not logged in. A player whose own grace time has ended logs in again">14</validValue>
+            <validValue name="USER_UNKNOWN" description="The user was disconnected for longer than the grace time; log in again">14</validValue>
             <validValue name="USERS_FULL" description="The limit of users is reached">15</validValue>
             <validValue name="NAME_TOO_SHORT" description="A name has at least 2 characters">16</validValue>
             <validValue name="NAME_SYMBOL" description="A name contains only letters, digits, spaces and the characters - _ . '">17</validValue>
