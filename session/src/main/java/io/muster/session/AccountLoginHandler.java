@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.codecs.AuthenticatedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.RefusalCode;
@@ -12,6 +13,7 @@ import io.muster.session.world.WorldNodes;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.session.player.PlayerState.CONNECTED;
@@ -24,6 +26,7 @@ import static io.muster.session.player.PlayerState.CONNECTED;
 final class AccountLoginHandler
 {
     private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
+    private final NameRules anyNames = new NameRules(List.of());
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
 
     private final long loginMaxNs;
@@ -57,8 +60,13 @@ final class AccountLoginHandler
             return;
         }
         final int length = message.getName(givenName, 0, givenName.length);
-        final CheckedName name = length == 0 && message.kind() != CredentialKind.NAME ?
-            CheckedName.NONE : logins.names().check(givenName, length);
+        final boolean isCredential = message.kind() == CredentialKind.NAME;
+        final CheckedName ofNew =
+            length == 0 && !isCredential ? CheckedName.NONE : logins.names().check(givenName, length);
+        // The rules for names concern new accounts. An existing account keeps its name, which may be a reserved one.
+        final CheckedName name =
+            ofNew.refusal() == NONE ? ofNew : isCredential ? anyNames.check(givenName, length) : CheckedName.NONE;
+        final boolean wantsNew = message.mayCreateRaw() == BooleanType.TRUE.value();
         if (name.refusal() != NONE)
         {
             publisher.callRefused(player, name.refusal(), message.callId());
@@ -77,7 +85,8 @@ final class AccountLoginHandler
             {
                 player.login.returnsTo = Math.max(0, message.loginId());
             }
-            world.authenticate(player, message, name);
+            player.name = wantsNew ? ofNew : CheckedName.NONE;
+            world.authenticate(player, message, name, wantsNew && ofNew.refusal() == NONE);
         }
     }
 
@@ -101,7 +110,13 @@ final class AccountLoginHandler
         final byte[] name = new byte[packet.nameLength()];
         packet.getName(name, 0, name.length);
         packet.wrapToken(view);
-        if (packet.code() != NONE)
+        final boolean isUnknown =
+            packet.code() == RefusalCode.ACCOUNT_UNKNOWN || packet.code() == RefusalCode.CREDENTIAL_WRONG;
+        if (isUnknown && player.name != null && player.name.refusal() != NONE)
+        {
+            publisher.callRefused(player, player.name.refusal(), packet.callId());
+        }
+        else if (packet.code() != NONE)
         {
             packet.wrapDetail(view);
             publisher.callRefused(player, packet.code(), packet.callId(), packet.untilMs(), view);

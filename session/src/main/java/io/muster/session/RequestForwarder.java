@@ -154,7 +154,7 @@ final class RequestForwarder implements Feature
             if (!request.isSent)
             {
                 if (!player.isEntered || !commands.hasRoom() ||
-                    !isDisconnected && (player.hasUnconfirmedBlocks || !tryPassBarrier(player, request)))
+                    !isDisconnected && (player.hasUnconfirmedBlocks() || !tryPassBarrier(player, request)))
                 {
                     return;
                 }

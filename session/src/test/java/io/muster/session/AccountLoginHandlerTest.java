@@ -176,15 +176,45 @@ class AccountLoginHandlerTest
     }
 
     @Test
+    void shouldRefuseABadNameOnlyForANewAccount()
+    {
+        world.slots(41);
+        player.sendMessage(loginAccount(1, 0, "Ada!", PASSWORD));
+        final AuthenticateDecoder asked = world.awaitAuthenticate();
+        assertEquals(BooleanType.FALSE, asked.mayCreate());
+        world.authenticated(asked.connectionId(), 1, RefusalCode.CREDENTIAL_WRONG);
+        world.expectCallRefused(player, 1, RefusalCode.NAME_SYMBOL);
+
+        player.sendMessage(loginAccount(2, 0, "Ada!", PASSWORD));
+        world.authenticated(world.awaitAuthenticate().connectionId(), 2, RefusalCode.NONE);
+
+        assertNotEquals(0, fixture.awaitUserEnter().accountId());
+    }
+
+    @Test
+    void shouldAskForTheAccountThatAnOperatorHasGivenAReservedName()
+    {
+        world.slots(41);
+        player.sendMessage(withKind(loginAccount(1, 0, "admin", PASSWORD), CredentialKind.NAME.value()));
+
+        final AuthenticateDecoder asked = world.awaitAuthenticate();
+        assertEquals(List.of(BooleanType.FALSE, "admin"), List.of(asked.mayCreate(), asked.name()));
+    }
+
+    private static byte[] withKind(final byte[] login, final int kind)
+    {
+        login[MessageHeaderEncoder.ENCODED_LENGTH + LoginAccountEncoder.kindEncodingOffset()] = (byte)kind;
+        return login;
+    }
+
+    @Test
     void shouldRefuseBadNamesAndCredentialsWithoutAWorldNode()
     {
         world.slots(41);
-        player.sendMessage(loginAccount(1, 0, "admin", PASSWORD));
-        world.expectCallRefused(player, 1, RefusalCode.NAME_RESERVED);
+        player.sendMessage(withKind(loginAccount(1, 0, "a", PASSWORD), CredentialKind.NAME.value()));
+        world.expectCallRefused(player, 1, RefusalCode.NAME_TOO_SHORT);
 
-        final byte[] unknownKind = loginAccount(2, 0, "", PASSWORD);
-        unknownKind[MessageHeaderEncoder.ENCODED_LENGTH + LoginAccountEncoder.kindEncodingOffset()] = 77;
-        player.sendMessage(unknownKind);
+        player.sendMessage(withKind(loginAccount(2, 0, "", PASSWORD), 77));
 
         world.expectCallRefused(player, 2, RefusalCode.CREDENTIAL_MALFORMED);
         assertEquals(0, fixture.backend.packets.size());

@@ -90,7 +90,7 @@ public final class FriendHandler implements Feature
             state.isMirrored = event.resumed() != BooleanType.TRUE;
             player.awaitsBlocks = hasFairPlay ?
                 player.awaitsBlocks || state.wantedLoadId == 0 : state.wantedLoadId == 0 && !world.isEmpty();
-            player.hasUnconfirmedBlocks |= hasFairPlay && state.isMirrored;
+            player.relations().hasUnconfirmedBlocks |= hasFairPlay && state.isMirrored;
             reload(player, 0, 0);
         }
     }
@@ -258,9 +258,9 @@ public final class FriendHandler implements Feature
     /** Notifies the master if it takes a player to have no blocks, although the store has not confirmed that. */
     public void reportMissingBlocks(final Player player)
     {
-        if (player.hasUnconfirmedBlocks && mirror.sendNotLoaded(player))
+        if (player.hasUnconfirmedBlocks() && mirror.sendNotLoaded(player))
         {
-            player.hasUnconfirmedBlocks = false;
+            player.relations().hasUnconfirmedBlocks = false;
             stateOf(player).isMirrored = false;
             onBlocksChanged.accept(player);
         }
@@ -271,7 +271,7 @@ public final class FriendHandler implements Feature
         if (player.awaitsBlocks)
         {
             player.awaitsBlocks = false;
-            player.hasUnconfirmedBlocks = false;
+            player.relations().hasUnconfirmedBlocks = false;
             onBlocksChanged.accept(player);
         }
     }

@@ -23,9 +23,7 @@ public final class Player
     public long accountId;
     /** True for a moment after the login of an account, until its blocks are loaded. */
     public boolean awaitsBlocks;
-    /** True while the master takes a new user to have no blocks, and the store has yet to confirm that. */
-    public boolean hasUnconfirmedBlocks;
-    /** The name of a login until the master has replied; null if the user is proven. */
+    /** The name of a login until the master has replied, which may be invalid before that; null for a proven user. */
     public CheckedName name;
     public long clientId;
     /** The cluster to which the user belongs, or 0 if the master has not replied yet. */
@@ -132,6 +130,11 @@ public final class Player
         return relations == null ? 0 : relations.guildPermissions;
     }
 
+    public boolean hasUnconfirmedBlocks()
+    {
+        return relations != null && relations.hasUnconfirmedBlocks;
+    }
+
     public long[] blocked()
     {
         return relations == null ? Relations.NO_BLOCKS : relations.blocked;
@@ -172,7 +175,6 @@ public final class Player
         userId = 0;
         accountId = 0;
         awaitsBlocks = false;
-        hasUnconfirmedBlocks = false;
         clientId = 0;
         if (relations != null)
         {

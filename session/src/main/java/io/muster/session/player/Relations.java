@@ -8,6 +8,8 @@ public final class Relations
 
     /** The accounts that the player has blocked, in ascending order. A change replaces the array. */
     public long[] blocked = NO_BLOCKS;
+    /** True while the master takes a new user to have no blocks, and the store has yet to confirm that. */
+    public boolean hasUnconfirmedBlocks;
     /** The party of the user, or 0. */
     public long partyId;
     /** The guild of the user, or 0. */
@@ -18,6 +20,7 @@ public final class Relations
     void clear()
     {
         blocked = NO_BLOCKS;
+        hasUnconfirmedBlocks = false;
         partyId = 0;
         guildId = 0;
         guildPermissions = 0;

@@ -180,7 +180,8 @@ public final class WorldNodes implements Feature
     }
 
     /** Sends the credential of a login. @param message positioned after its name. */
-    public void authenticate(final Player player, final LoginAccountDecoder message, final CheckedName name)
+    public void authenticate(
+        final Player player, final LoginAccountDecoder message, final CheckedName name, final boolean mayCreate)
     {
         authenticate.wrapAndApplyHeader(buffer, 0, header)
             .connectionId(player.connectionId() ^ processMask)
@@ -191,7 +192,7 @@ public final class WorldNodes implements Feature
             .networkLow(player.network)
             .nodeId(nodeId)
             .kind(message.kind())
-            .mayCreate(message.mayCreateRaw() == BooleanType.TRUE.value() ? BooleanType.TRUE : BooleanType.FALSE)
+            .mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
             .name(name.text());
         message.wrapSubject(view);
         authenticate.putSubject(view, 0, view.capacity());
