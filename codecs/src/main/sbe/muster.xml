@@ -2653,6 +2653,7 @@
         <field name="entriesMax" id="11" type="uint8"/>
         <field name="entriesBefore" id="12" type="uint8" description="For AROUND: the entries before that of the account"/>
         <field name="view" id="13" type="LeaderboardView"/>
+        <field name="needsAll" id="16" type="BooleanType" sinceVersion="6" description="TRUE refuses a closed season with parked scores with STORE_AWAY, since only the store gets its final ranks"/>
         <group name="accounts" id="14" dimensionType="groupSizeEncoding" description="For FRIENDS">
             <field name="accountId" id="15" type="int64"/>
         </group>

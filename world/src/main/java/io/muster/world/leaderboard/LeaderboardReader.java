@@ -46,7 +46,7 @@ public final class LeaderboardReader
         final Profiles profiles,
         final boolean showsBanned)
     {
-        ranks = new RankQueries(queries);
+        ranks = new RankQueries(queries, true);
         archive = new SeasonArchive(store);
         closedRanks = new ClosedRanks(archive);
         friends = new FriendLists(store);

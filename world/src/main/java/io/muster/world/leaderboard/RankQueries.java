@@ -22,8 +22,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The queries to the replicas. Each returns what fits into one result. */
-record RankQueries(ReplicaQueries queries)
+/**
+ * The queries to the replicas. Each returns what fits into one result.
+ *
+ * @param needsAll false for a caller that merges the parked scores of a closed season by itself.
+ */
+record RankQueries(ReplicaQueries queries, boolean needsAll)
 {
     /** Accounts that fit into one query. */
     private static final int ACCOUNTS_MAX = 48;
@@ -121,7 +125,8 @@ record RankQueries(ReplicaQueries queries)
                 .queryId(head.queryId()).position(head.position()).userId(0).nodeId(head.nodeId())
                 .season(cursor.season()).board(board).accountId(selection.accountId()).afterValue(cursor.value())
                 .afterSequence(cursor.sequence()).afterSubValue(cursor.subValue()).entriesMax((short)count)
-                .entriesBefore((short)selection.before()).view(selection.view());
+                .entriesBefore((short)selection.before()).view(selection.view())
+                .needsAll(needsAll ? BooleanType.TRUE : BooleanType.FALSE);
             final FindScoresEncoder.AccountsEncoder rows = query.accountsCount(selection.accounts().size());
             selection.accounts().forEach((accountId) -> rows.next().accountId(accountId));
             return query.limit();

@@ -55,7 +55,7 @@ public final class SeasonKeeper
 
     public SeasonKeeper(final Store store, final Outbox outbox, final Debts debts, final Profiles profiles)
     {
-        ranks = new RankQueries(outbox.queries());
+        ranks = new RankQueries(outbox.queries(), false);
         archive = new SeasonArchive(store);
         parked = new ParkedScores(store, outbox);
         this.outbox = outbox;

@@ -5,13 +5,16 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.DefineLeaderboardEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChange;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportScoreEncoder;
 import io.muster.codecs.ScoreOperator;
 import io.muster.codecs.ScoreOrder;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.world.leaderboard.ScoreEntry;
+import io.muster.world.leaderboard.ScorePage;
 import io.muster.world.link.Outbox;
+import io.muster.world.link.ReadRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -64,6 +68,11 @@ class ParkedScoresScenarioTest
         assertEquals("1: 777=1000000", ranks("filler").get(0));
 
         change("filler", LeaderboardChange.CLOSE, 0);
+        world.run(200);
+        final CompletableFuture<ScorePage> early = store.latestWorld().leaderboards().reader().top("filler", 1, "", 9);
+        world.await("Convergence", 10_000, early::isDone, "the read has no result");
+        assertEquals(RefusalCode.STORE_AWAY,
+            early.handle((page, error) -> ReadRefusal.codeOf(error, RefusalCode.NONE)).join());
         store.rows().setAway(false);
         world.await("Convergence", 10_000, () -> isStored("filler"), "the season is not stored");
         world.run(200);

@@ -139,6 +139,10 @@ public final class LeaderboardQueries
         {
             return RefusalCode.SEASON_UNKNOWN;
         }
+        if (season != running && seasons.parkedOf(season) > 0 && query.needsAllRaw() == BooleanType.TRUE.value())
+        {
+            return RefusalCode.STORE_AWAY;
+        }
         if (query.entriesMax() < 1)
         {
             return RefusalCode.LIMIT_OUT_OF_RANGE;
