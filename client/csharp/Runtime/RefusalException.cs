@@ -10,5 +10,14 @@ namespace Muster
             : base(sentence.Length > 0 ? sentence : code.ToString()) => Code = code;
 
         public RefusalCode Code { get; }
+
+        /// <summary>The epoch time at which a ban, a mute or a delay ends; 0 if there is no end.</summary>
+        public long UntilMs { get; internal set; }
+
+        /// <summary>True if the call was sent and has no reply, so that it may have had its effect.</summary>
+        public bool IsOutcomeUnknown { get; internal set; }
+
+        internal RefusalException WithUnknownOutcome() =>
+            new(Code, Message) { UntilMs = UntilMs, IsOutcomeUnknown = true };
     }
 }

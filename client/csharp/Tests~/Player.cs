@@ -56,6 +56,9 @@ namespace Muster.Driver
             "email" => await LogInAsync(Auth.With(Credential.Email(a, b))),
             "password" => await LogInAsync(Auth.With(Credential.Name(a, b))),
             "device" => await LogInAsync(Auth.With(Credential.Device(RandomNumberGenerator.GetBytes(32)), a)),
+            "refusal" => await RefusalAsync(a, b),
+            "awaitEnd" => throw await _client.Closed,
+            "closeDuringCall" => await CloseDuringAsync(_client.Account.DescribeAsync()),
             "stored" => await LogInAsync(Auth.Stored()),
             "sleep" => Done(_client.Interrupt) ?? (_isAsleep = true),
             "wake" => _isAsleep = false,
@@ -219,6 +222,27 @@ namespace Muster.Driver
         {
             await task;
             return null;
+        }
+
+        /// <summary>Runs a verb that is refused.</summary>
+        private async Task<object?> RefusalAsync(string verb, string account)
+        {
+            try
+            {
+                return await RunAsync(verb, account, "hi");
+            }
+            catch (RefusalException refusal)
+            {
+                long leftMs = refusal.UntilMs - DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+                long hours = refusal.UntilMs == 0 ? 0 : (long)Math.Round(leftMs / 3_600_000.0);
+                return new object[] { refusal.Code, hours, refusal.IsOutcomeUnknown };
+            }
+        }
+
+        private Task<object?> CloseDuringAsync(Task call)
+        {
+            _client.Dispose();
+            return DoneAsync(call);
         }
 
         private Task<object?> LogInAsync(Auth auth)

@@ -72,7 +72,10 @@ export class Account {
             if (refusal.code !== 'CREDENTIAL_REQUIRED' || !device) {
                 throw refusal;
             }
-            await this.confirm(device);
+            await this.confirm(device).catch((failure: Refusal) => {
+                // The device has been unlinked, so the application must show another credential.
+                throw failure.code === 'CREDENTIAL_WRONG' ? refusal : failure;
+            });
             return call();
         });
     }

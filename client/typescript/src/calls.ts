@@ -1,7 +1,7 @@
 // Calls to world nodes and queries of the replicas. No node stores one, so each is repeated until it has a reply.
 
 import type { Message, Name, Values } from './codec.js';
-import { Deferred, Refusal, type Code } from './refusal.js';
+import { Deferred, Refusal, withUnknownOutcome, type Code } from './refusal.js';
 
 const CALLS_MAX = 256;
 
@@ -27,6 +27,11 @@ interface Call {
 /** True if a refused call, query or login is repeated. */
 export function isTemporary({ code, untilMs }: { code: Code, untilMs?: number }): boolean {
     return TEMPORARY_CODES.includes(code) || code === 'NO_WORLD_NODE' && Boolean(untilMs);
+}
+
+/** The store may have taken a chat message before it went away. */
+function isUndecided({ name }: Call, code: Code): boolean {
+    return name === 'SendChat' && code === 'STORE_AWAY';
 }
 
 export class Calls {
@@ -58,7 +63,7 @@ export class Calls {
             if (call.dueMs > nowMs) {
                 continue;
             } else if (!call.isWrite && call.attempts === ATTEMPTS_MAX) {
-                this.#take(call).reject(new Refusal('CALL_TIMED_OUT'));
+                this.#take(call).reject(withUnknownOutcome(new Refusal('CALL_TIMED_OUT')));
             } else if (call.parts.every(part => this.transmit(call.name, { ...part, ...head }))) {
                 call.dueMs = nowMs + REPEAT_MS * Math.min(3, 1 + (call.attempts++ >> 1));
             }
@@ -72,7 +77,9 @@ export class Calls {
             this.#take(call).resolve(reply);
         } else if (call && (reply.message === 'Refused' || reply.message === 'CallRefused') &&
             !isTemporary(reply) && !(call.isWrite && reply.code === 'NO_WORLD_NODE')) {
-            this.#take(call).reject(new Refusal(reply.code, 'detail' in reply ? reply.detail : reply.sentence));
+            this.#take(call).reject('detail' in reply ?
+                new Refusal(reply.code, reply.detail, reply.untilMs, isUndecided(call, reply.code)) :
+                new Refusal(reply.code, reply.sentence));
         }
         this.send();
     }
@@ -82,7 +89,8 @@ export class Calls {
     }
 
     onClosed(refusal: Refusal): void {
-        this.#pending.splice(0).forEach(({ reply }) => reply.reject(refusal));
+        this.#pending.splice(0).forEach(({ attempts, reply }) =>
+            reply.reject(attempts > 0 ? withUnknownOutcome(refusal) : refusal));
     }
 
     #take(call: Call): Deferred<Message> {

@@ -1,7 +1,7 @@
 import { bytesOf, decode, textOf, type Bytes, type Message, type Values } from './codec.js';
 import { Emitter } from './emitter.js';
 import type { GuildAction, GuildAdmission, GuildMemberState, GuildPermission, Messages } from './generated/protocol.js';
-import { Deferred, Refusal } from './refusal.js';
+import { Deferred, Refusal, withUnknownOutcome } from './refusal.js';
 import type { Session } from './session.js';
 import { ANY_VERSION, balancesOf, listDocuments, readDocument, type ListedDocument, type StoredDocument }
     from './store.js';
@@ -70,7 +70,7 @@ export class Guild extends Emitter<{
             this.#transferOf(ended).resolve() : this.#transferOf(ended).reject(new Refusal(ended.code)));
         session.on('userGone', refusal => {
             this.membership = undefined;
-            this.#transfers.forEach(transfer => transfer.reject(refusal));
+            this.#transfers.forEach(transfer => transfer.reject(withUnknownOutcome(refusal)));
         });
     }
 
@@ -225,7 +225,7 @@ export class Guild extends Emitter<{
     async #transfer(action: GuildAction, asset: string, amount: number): Promise<void> {
         const result = this.#transferOf(await this.#session.request<'TransferGuildAsset', 'GuildRequestApplied'>(
             'TransferGuildAsset', { guildId: this.#id, action, asset, amount }));
-        const timer = setTimeout(() => result.reject(new Refusal('CALL_TIMED_OUT')), TRANSFER_MS);
+        const timer = setTimeout(() => result.reject(withUnknownOutcome(new Refusal('CALL_TIMED_OUT'))), TRANSFER_MS);
         await result.promise.finally(() => {
             clearTimeout(timer);
             this.#transfers.forEach((it, key) => it === result && this.#transfers.delete(key));

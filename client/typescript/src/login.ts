@@ -107,6 +107,10 @@ export class Login {
         return 'visitor' in this.#auth ? this.#auth.visitor : this.#identity.name ?? '';
     }
 
+    get hasToken(): boolean {
+        return this.#identity.token !== undefined;
+    }
+
     get hasKey(): boolean {
         return this.#identity.key !== undefined;
     }

@@ -7,9 +7,18 @@ export type Code = RefusalCode | 'REPLY_LOST' | 'TYPES_MISMATCH' | 'CONNECTION_F
 export class Refusal extends Error {
     override readonly name = 'Refusal';
 
-    constructor(readonly code: Code, sentence?: string) {
+    /**
+     * @param untilMs the epoch time at which a ban, a mute or a delay ends; 0 if there is no end.
+     * @param isOutcomeUnknown true if the call was sent and has no reply, so that it may have had its effect.
+     */
+    constructor(readonly code: Code, sentence?: string, readonly untilMs = 0, readonly isOutcomeUnknown = false) {
         super(sentence || code);
     }
+}
+
+/** Returns a refusal for a call or request that may have had its effect. */
+export function withUnknownOutcome({ code, message, untilMs }: Refusal): Refusal {
+    return new Refusal(code, message, untilMs, true);
 }
 
 /** A promise with the functions that settle it. Nobody has to wait for it. */

@@ -1,7 +1,7 @@
 // Requests to the master. They are sent in order, and again with the same number, so that each is applied once.
 
 import type { Message, Name, Values } from './codec.js';
-import { Deferred, Refusal, type Code } from './refusal.js';
+import { Deferred, Refusal, withUnknownOutcome, type Code } from './refusal.js';
 
 const SENT_MAX = 8;
 
@@ -71,13 +71,14 @@ export class Requests {
     /** Ends the requests whose replies a full mailbox has dropped. */
     onResync(appliedSeq: number): void {
         const isLost = ({ requestSeq }: Request): boolean => requestSeq > 0 && requestSeq <= appliedSeq;
-        const refusal = new Refusal('REPLY_LOST', 'The request was applied, but its reply is lost');
+        const refusal = withUnknownOutcome(new Refusal('REPLY_LOST', 'The request was applied, but its reply is lost'));
         this.#pending.filter(isLost).forEach(({ reply }) => reply.reject(refusal));
         this.#pending = this.#pending.filter(it => !isLost(it));
     }
 
     onUserGone(refusal: Refusal): void {
         this.#lastSeq = 0;
-        this.#pending.splice(0).forEach(({ reply }) => reply.reject(refusal));
+        this.#pending.splice(0).forEach(({ requestSeq, reply }) =>
+            reply.reject(requestSeq > 0 ? withUnknownOutcome(refusal) : refusal));
     }
 }

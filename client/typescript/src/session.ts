@@ -51,6 +51,8 @@ export class Session extends Emitter<SessionEvents> {
     /** The last event in the Welcome from which the seat was taken. Events up to it do not change the seat. */
     #restoredSeq = 0;
     #isSeatUnknown = true;
+    /** True while a login with the token fetches the reason and the end of a ban, which Closing lacks. */
+    #isBanned = false;
     #logout?: { isSent: boolean, untilMs: number };
 
     constructor(urls: string[], Socket: typeof WebSocket, readonly login: Login) {
@@ -115,9 +117,9 @@ export class Session extends Emitter<SessionEvents> {
         this.#poll();
     }
 
-    end(code: Code, sentence: string): void {
+    end(code: Code, sentence: string, untilMs = 0): void {
         if (this.state !== 'closed') {
-            const refusal = new Refusal(code, sentence);
+            const refusal = new Refusal(code, sentence, untilMs);
             this.state = 'closed';
             clearInterval(this.#timer);
             this.connection.close();
@@ -229,6 +231,7 @@ export class Session extends Emitter<SessionEvents> {
             this.#forgetUser(new Refusal('USER_UNKNOWN', 'The player was disconnected for longer than the grace time'));
         }
         this.userId = welcome.userId;
+        this.#isBanned = false;
         this.login.onWelcome(welcome);
         if (this.#isSeatUnknown) {
             this.#isSeatUnknown = false;
@@ -292,21 +295,27 @@ export class Session extends Emitter<SessionEvents> {
     /** An application that waits for its first login learns of an outage; a later login outlasts it. */
     #onCallRefused(refusal: Message<'CallRefused'>): void {
         if (refusal.callId !== this.login.call?.callId || isTemporary(refusal) ||
-            refusal.code === 'ACCOUNTS_AWAY' && this.userId !== '0') {
+            refusal.code === 'ACCOUNTS_AWAY' && this.userId !== '0' && !this.#isBanned) {
             return;
         }
-        if (this.login.dropToken(refusal.code, Math.max(Date.now(), this.connection.serverMs))) {
+        if (this.#isBanned && refusal.code !== 'ACCOUNT_BANNED') {
+            this.end('ACCOUNT_BANNED', '');
+        } else if (this.login.dropToken(refusal.code, Math.max(Date.now(), this.connection.serverMs))) {
             void this.#enter();
         } else {
-            this.end(refusal.code, refusal.detail);
+            this.end(refusal.code, refusal.detail, refusal.untilMs);
         }
     }
 
     #onLoss(code: Code, sentence: string): void {
         const { connection } = this;
         this.login.onLoss(code);
+        if (this.#isBanned) {
+            return this.end('ACCOUNT_BANNED', '');
+        }
+        this.#isBanned = code === 'ACCOUNT_BANNED' && this.login.hasToken;
         const isRefusedKey = code === 'KICKED' && this.userId === '0' && connection.failures === 0;
-        if (FINAL_CODES.test(code) && !isRefusedKey || this.#logout && !this.login.hasKey ||
+        if (FINAL_CODES.test(code) && !isRefusedKey && !this.#isBanned || this.#logout && !this.login.hasKey ||
             this.userId === '0' && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
             this.end(code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);
         } else {

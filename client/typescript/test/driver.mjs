@@ -52,6 +52,15 @@ class Player {
     device = create => this.#login({ device: crypto.getRandomValues(new Uint8Array(32)), create });
     stored = () => this.#login({ stored: true });
     ended = () => this.#ended;
+    /** Runs a verb that is refused. */
+    refusal = (verb, account) => this[verb](account, 'hi').then(() => '', ({ code, untilMs, isOutcomeUnknown }) =>
+        [code, untilMs && Math.round((untilMs - Date.now()) / 3_600_000), isOutcomeUnknown]);
+    awaitEnd = () => this.#client.closed.then(refusal => Promise.reject(refusal));
+    closeDuringCall = () => {
+        const call = this.#client.account.describe();
+        this.#client.close();
+        return call;
+    };
     logout = () => this.#client?.logout();
     interrupt = () => this.#client.interrupt();
     user = () => this.#client.userId;

@@ -75,7 +75,15 @@ namespace Muster
             catch (RefusalException refusal)
                 when (refusal.Code == RefusalCode.CredentialRequired && _session.Login.Device is Credential device)
             {
-                await ConfirmAsync(device);
+                try
+                {
+                    await ConfirmAsync(device);
+                }
+                catch (RefusalException failure) when (failure.Code == RefusalCode.CredentialWrong)
+                {
+                    // The device has been unlinked, so the application must show another credential.
+                    throw refusal;
+                }
                 return await _session.CallAsync<AccountDescribed>(call);
             }
         }

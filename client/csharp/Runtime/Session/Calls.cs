@@ -58,7 +58,7 @@ namespace Muster
             {
                 if (!call.IsWrite && call.Attempts == AttemptsMax)
                 {
-                    Take(call).Reject(new RefusalException(RefusalCode.CallTimedOut));
+                    Take(call).Reject(new RefusalException(RefusalCode.CallTimedOut).WithUnknownOutcome());
                     continue;
                 }
                 foreach (Message part in call.Parts)
@@ -88,15 +88,20 @@ namespace Muster
             }
             else if (call != null && !IsTemporary(code, untilMs) && !(call.IsWrite && code == RefusalCode.NoWorldNode))
             {
-                Take(call).Reject(new RefusalException(code, sentence));
+                Take(call).Reject(new RefusalException(code, sentence)
+                {
+                    UntilMs = untilMs,
+                    // The store may have taken a chat message before it went away.
+                    IsOutcomeUnknown = call.Parts[0] is SendChat && code == RefusalCode.StoreAway,
+                });
             }
             Send();
         }
 
         internal void OnWelcome() => _pending.ForEach(call => call.DueMs = 0);
 
-        internal void OnClosed(RefusalException refusal) =>
-            _pending.ToList().ForEach(call => Take(call).Reject(refusal));
+        internal void OnClosed(RefusalException refusal) => _pending.ToList()
+            .ForEach(call => Take(call).Reject(call.Attempts > 0 ? refusal.WithUnknownOutcome() : refusal));
 
         private Deferred<Message> Take(Call call)
         {

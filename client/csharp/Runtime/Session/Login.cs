@@ -50,6 +50,8 @@ namespace Muster
 
         internal string Name => _auth.IsVisitor ? _auth.Name! : _name;
 
+        internal bool HasToken => _token.Length > 0;
+
         internal bool HasKey => _key.Length > 0;
 
         /// <summary>The token that a logout ends, or null. A session node that names no login cannot end one.</summary>

@@ -90,7 +90,8 @@ namespace Muster
 
         private void Reject(Predicate<Request> isEnded, RefusalException refusal)
         {
-            _pending.FindAll(isEnded).ForEach(request => request.Reply.Reject(refusal));
+            _pending.FindAll(isEnded).ForEach(request =>
+                request.Reply.Reject(request.Seq > 0 ? refusal.WithUnknownOutcome() : refusal));
             _pending.RemoveAll(isEnded);
         }
 

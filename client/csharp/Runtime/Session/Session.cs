@@ -29,6 +29,9 @@ namespace Muster
         private long _restoredSeq;
         private bool _isSeatUnknown = true;
         private double? _logoutUntilMs;
+
+        /// <summary>True while a login with the token fetches the details of a ban, which Closing lacks.</summary>
+        private bool _isBanned;
         private bool _isLogoutSent;
 
         internal Session(ClientOptions options)
@@ -107,11 +110,11 @@ namespace Muster
             Repeat();
         }
 
-        internal void End(RefusalCode code, string sentence)
+        internal void End(RefusalCode code, string sentence, long untilMs = 0)
         {
             if (State != ConnectionState.Closed)
             {
-                var refusal = new RefusalException(code, sentence);
+                var refusal = new RefusalException(code, sentence) { UntilMs = untilMs };
                 Connection.Close();
                 Become(ConnectionState.Closed, refusal);
                 Calls.OnClosed(refusal);
@@ -195,8 +198,14 @@ namespace Muster
         internal void OnLoss(RefusalCode code, string sentence)
         {
             Login.OnLoss(code);
+            if (_isBanned)
+            {
+                End(RefusalCode.AccountBanned, "");
+                return;
+            }
+            _isBanned = code == RefusalCode.AccountBanned && Login.HasToken;
             bool isRefusedKey = code == RefusalCode.Kicked && UserId == 0 && Connection.Failures == 0;
-            if (IsFinal(code) && !isRefusedKey || _logoutUntilMs != null && !Login.HasKey ||
+            if (IsFinal(code) && !isRefusedKey && !_isBanned || _logoutUntilMs != null && !Login.HasKey ||
                 UserId == 0 && Connection.Failures >= FirstAttempts * Connection.Nodes.Count)
             {
                 End(code == RefusalCode.None ? RefusalCode.ConnectionFailed : code, sentence);
@@ -301,7 +310,7 @@ namespace Muster
                 ForgetUser(new RefusalException(
                     RefusalCode.UserUnknown, "The player was disconnected for longer than the grace time"));
             }
-            UserId = welcome.UserId;
+            (UserId, _isBanned) = (welcome.UserId, false);
             Login.OnWelcome(welcome);
             if (_isSeatUnknown)
             {
@@ -368,14 +377,19 @@ namespace Muster
         private void OnLoginRefused(CallRefused refused)
         {
             double nowMs = Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), Connection.ServerMs);
-            if (Login.DropToken(refused.Code, nowMs))
+            if (_isBanned && refused.Code != RefusalCode.AccountBanned &&
+                !Calls.IsTemporary(refused.Code, refused.UntilMs))
+            {
+                End(RefusalCode.AccountBanned, "");
+            }
+            else if (Login.DropToken(refused.Code, nowMs))
             {
                 OnConnecting();
             }
             else if (!Calls.IsTemporary(refused.Code, refused.UntilMs) &&
                 (refused.Code != RefusalCode.AccountsAway || UserId == 0))
             {
-                End(refused.Code, refused.Detail);
+                End(refused.Code, refused.Detail, refused.UntilMs);
             }
         }
     }

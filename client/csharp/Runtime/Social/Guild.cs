@@ -27,7 +27,7 @@ namespace Muster
             session.UserGone += refusal =>
             {
                 Membership = null;
-                _transfers.Values.ToList().ForEach(transfer => transfer.Reject(refusal));
+                _transfers.Values.ToList().ForEach(transfer => transfer.Reject(refusal.WithUnknownOutcome()));
             };
         }
 
@@ -193,7 +193,7 @@ namespace Muster
             _transfers.Remove((applied.GuildId, applied.Revision));
             if (code != RefusalCode.None)
             {
-                throw new RefusalException(code);
+                throw new RefusalException(code) { IsOutcomeUnknown = code == RefusalCode.CallTimedOut };
             }
         }
 
