@@ -44,7 +44,11 @@ final class PrivateMessages
     CompletableFuture<StoredMessage> send(final long id, final ChatEntry entry, final long nowNs)
     {
         final long recipient = entry.subject();
-        return friends.relationsOf(recipient).thenCompose((relations) ->
+        return friends.blockedBy(entry.accountId()).thenCompose((blocked) ->
+        {
+            Chat.require(blocked.contains(recipient) ? RefusalCode.FRIEND_BLOCKED : RefusalCode.NONE);
+            return friends.relationsOf(recipient);
+        }).thenCompose((relations) ->
         {
             final FriendRelation relation = relations.get(entry.accountId());
             return admit(id, entry, relation == FriendRelation.FRIEND, nowNs).thenCompose((ignored) ->

@@ -227,6 +227,9 @@ class ChatScenarioTest
         ScriptedSanction.BLOCK.impose(world, store, ada.player, bob.player);
         await(ada.chat.sendPrivate(bobId, "after"));
         assertEquals(1, await(bob.chat.history(ChatChannel.INBOX, PlayerChat.NEWEST, 9)).last());
+        assertEquals(RefusalCode.FRIEND_BLOCKED,
+            refusalOf(bob.chat.sendPrivate(store.accountOf(ada.player), "taunt")).code());
+        assertEquals(List.of(), historyOf(ada, ChatChannel.INBOX));
 
         ScriptedSanction.DELETION.impose(world, store, bob.player, ada.player);
         assertEquals(RefusalCode.OWNER_DELETED, refusalOf(ada.chat.sendPrivate(bobId, "too late")).code());
