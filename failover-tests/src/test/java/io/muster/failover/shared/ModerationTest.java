@@ -10,6 +10,7 @@ import io.muster.client.chat.PlayerChat;
 import io.muster.codecs.RefusalCode;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
+import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ class ModerationTest
 
         final long report = resultOf(reporter.reports().report(received.remove(0), "insult"));
         assertTrue(operator.run("reports").contains("<b>rude</b>"));
+        assertTrue(operator.execute("account mute Odo --channel guild --reason x").hasError(ErrorCode.OPTION_INVALID));
         operator.run("account mute Odo --channel town-square --for 1h --reason insults");
         operator.run("reports close " + report + " upheld");
         operator.run("notify --to Petra thanks --key report-" + report);

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import static io.muster.world.operator.OperatorPages.await;
 
@@ -32,6 +33,8 @@ public final class ModerationPages
     private static final int WAIT_S = 12;
     private static final Set<ChatKind> READ_ONLY =
         Set.of(ChatKind.ANNOUNCEMENTS, ChatKind.NOTIFICATIONS, ChatKind.SENT);
+    private static final Pattern KIND =
+        Pattern.compile("guild|party|instance|inbox|sent|notifications|announcements", Pattern.CASE_INSENSITIVE);
     private static final List<String> OUTCOMES = List.of("upheld", "dismissed");
 
     private final Profiles profiles;
@@ -78,6 +81,11 @@ public final class ModerationPages
                 "; a mute without a channel holds everywhere");
         }
         final String given = arguments.path("channel").asText();
+        if (KIND.matcher(given.strip()).matches())
+        {
+            throw ErrorCode.OPTION_INVALID.exception("'" + given + "' is a kind of channel; give one channel, " +
+                "such as guild:7 or named:" + given.strip() + ", or no channel for a mute that holds everywhere");
+        }
         final String channel = bytesOf(given) <= NameStringEncoder.lengthMaxValue() &&
             given.chars().noneMatch(Character::isISOControl) ? given : ChatChannels.text(channelId);
         changedBy(mutes.mute(livingId(arguments), channelId, channel, arguments.path("untilMs").asLong(), reason));
