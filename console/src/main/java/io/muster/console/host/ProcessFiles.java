@@ -7,12 +7,15 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the state of a process from files: those of the operating system, and its log. */
 public final class ProcessFiles
 {
     private static final int LOG_TAIL_BYTES = 16 << 10;
     private static final String ERROR_PREFIX = "muster: ";
+    private static final Pattern RECOVERY = Pattern.compile(ERROR_PREFIX + "(.+) is back");
 
     private ProcessFiles()
     {
@@ -40,8 +43,9 @@ public final class ProcessFiles
     }
 
     /**
-     * Returns the last error that a node has reported since it was ready, without {@code muster:}, or null. It reads
-     * only the end of the log, which may be long, and which may just have been rotated.
+     * Returns the last error that a node has reported since it was ready, without {@code muster:}, or null. An outage
+     * that has ended does not count. It reads only the end of the log, which may be long, and which may just
+     * have been rotated.
      */
     static String lastError(final Path file)
     {
@@ -69,7 +73,9 @@ public final class ProcessFiles
         String error = null;
         for (final String line : log.lines().map(LogFormat::toPlain).toList())
         {
-            if (line.startsWith("ready "))
+            final Matcher recovery = RECOVERY.matcher(line);
+            if (line.startsWith("ready ") ||
+                error != null && recovery.matches() && error.contains(" " + recovery.group(1) + " "))
             {
                 error = null;
             }

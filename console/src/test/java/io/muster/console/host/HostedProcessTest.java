@@ -73,4 +73,13 @@ class HostedProcessTest
             "muster: M0110 a port\nready game 21\nmuster: M0143 a clock\nmuster: M0120 the driver\nhint: restart\n"));
         assertNull(ProcessFiles.lastError("muster: M0110 a port\nready game 21\nmuster: survived\n"));
     }
+
+    @Test
+    void shouldNotBlameAnOutageThatHasEnded()
+    {
+        final String error = "M0505 shard 1 of the store is away: refused";
+
+        assertNull(ProcessFiles.lastError("muster: " + error + "\nmuster: shard 1 of the store is back\n"));
+        assertEquals(error, ProcessFiles.lastError("muster: " + error + "\nmuster: shard 2 of the store is back\n"));
+    }
 }
