@@ -1103,6 +1103,7 @@ paths:
     post:
       operationId: deleteLeaderboard
       summary: Deletes a leaderboard with all its seasons.
+      description: If a game declares the leaderboard, the next start of a game node creates it again.
       x-role: admin
       parameters:
         - {$ref: "#/components/parameters/board"}

@@ -303,6 +303,9 @@ public final class LeaderboardCommand implements MusterCommand
         @Override
         public Integer call()
         {
+            options.warn("If a game declares " + board + ", the next start of a game node creates it again, with " +
+                "the declared rewards. Until then its scores are refused. To end only the rewards: " +
+                "./muster leaderboard put " + board + " --rewards none");
             return change(options, isConfirmed, WorldCall.LEADERBOARD_DELETE,
                 reason.addTo(Cluster.arguments().put("board", board)));
         }

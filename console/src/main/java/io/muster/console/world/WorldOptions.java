@@ -98,6 +98,12 @@ final class WorldOptions
         return agrees;
     }
 
+    void warn(final String sentence)
+    {
+        notes().println(sentence);
+        notes().flush();
+    }
+
     /** Returns the output for text beside the result, which must not spoil JSON. */
     private PrintWriter notes()
     {

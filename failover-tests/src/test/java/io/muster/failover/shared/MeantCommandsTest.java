@@ -23,7 +23,7 @@ class MeantCommandsTest
         assertTrue(changed.contains("\"weekly\" in Europe/Berlin and the rewards \"1:skin:red=1000\""), changed);
         final String removed = operator.run("leaderboard put kept --schedule none");
         assertTrue(removed.contains("no schedule and the rewards \"1:skin:red=1000\""), removed);
-        operator.run("leaderboard delete kept --yes");
+        assertTrue(operator.run("leaderboard delete kept --yes").contains("If a game declares kept"));
     }
 
     @Test
