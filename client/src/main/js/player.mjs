@@ -431,11 +431,11 @@ export class Player
     /** An application that waits for its first login learns of an outage; a later login outlasts it. */
     #onCallRefused(refusal)
     {
-        const { callId, code, detail, untilMs } = refusal;
+        const { callId, code, detail } = refusal;
         this.#calls.onReply(refusal);
         if (this.#login.awaits(callId) && !isTemporary(refusal) && !(code === 'ACCOUNTS_AWAY' && this.userId))
         {
-            this.#end(code, detail || 'The login to the account was refused', Number(untilMs));
+            this.#end(code, detail || 'The login to the account was refused');
         }
     }
 
@@ -466,13 +466,13 @@ export class Player
         }
     }
 
-    #end(code, sentence, untilMs)
+    #end(code, sentence)
     {
         if (this.#isEnded)
         {
             return;
         }
-        const refusal = new Refusal(code, sentence, untilMs);
+        const refusal = new Refusal(code, sentence);
         this.#isEnded = true;
         this.state = 'closed';
         this.seat = null;
