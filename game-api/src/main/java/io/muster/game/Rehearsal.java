@@ -140,6 +140,7 @@ public final class Rehearsal extends LegacyRehearsal
         prepared.load();
         rethrow(prepared.failure());
         runner = new GameRunner(setup, prepared.game(), new Recorder());
+        runner.rehearse();
         runner.init();
         applyEffects();
     }

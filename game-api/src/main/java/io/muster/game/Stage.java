@@ -346,4 +346,13 @@ public interface Stage extends LegacyStage
     {
         return write(player, Change.delete(collection, name));
     }
+
+    /**
+     * Returns 6 if the cluster had feature level 6 or more when this instance started, and otherwise 5. It is the same
+     * on a standby and in a replay. A rehearsal has the newest level.
+     */
+    default int featureLevel()
+    {
+        return 6;
+    }
 }

@@ -60,6 +60,12 @@ public final class GameRunner
         stage = new GameStage(setup, listener);
     }
 
+    /** Gives a game without a key for its random numbers the newest {@link Stage#featureLevel}. */
+    public void rehearse()
+    {
+        stage.isRehearsed = true;
+    }
+
     /** Starts the game. Returns false if it threw. */
     public boolean init()
     {

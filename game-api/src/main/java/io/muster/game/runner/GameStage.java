@@ -37,6 +37,7 @@ final class GameStage implements Stage
     final GameWrites writes;
     final GameRoom room;
     boolean hasResult;
+    boolean isRehearsed;
     /** True while the game decides on a player or a spectator. */
     boolean isDeciding;
     String declineText = "";
@@ -241,6 +242,13 @@ final class GameStage implements Stage
     {
         checkSeat(seat);
         return areDisconnected[seat];
+    }
+
+    /** Exactly the instances of level 6 have a key, which journals and seeds carry. */
+    @Override
+    public int featureLevel()
+    {
+        return isRehearsed || random.key().capacity() > 0 ? 6 : 5;
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 /**
  * Objects by id, for the state of a {@link TypedGame}. Each keeps its place from {@link #put} to {@link #remove}, so
  * players are sent only its changes. The order of iteration is that of the places, and survives a snapshot.
+ * Within a tick there may be more entities than {@link Max}; those that remain then move into the free places.
  *
  * @param <E> a class or a record.
  */
@@ -109,6 +110,20 @@ public final class Entities<E> implements Iterable<E>
     E at(final int place)
     {
         return entities.get(place);
+    }
+
+    /** Moves entities from the places beyond a limit into free places, as far as there are any. */
+    void compact(final int placesMax)
+    {
+        for (int place = placesMax; place < places(); place++)
+        {
+            final int free = entities.get(place) == null ? FREE : ids.indexOf(FREE);
+            if (free != FREE && free < placesMax)
+            {
+                final int id = ids.getInt(place);
+                putAt(free, id, remove(id));
+            }
+        }
     }
 
     void putAt(final int place, final int id, final E entity)

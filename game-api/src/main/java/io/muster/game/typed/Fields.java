@@ -6,7 +6,10 @@ import io.muster.game.typed.wire.Slots;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Copies values to and from the slots of their {@link Shape}. Only generated code calls this class. */
+/**
+ * Copies values to and from the slots of their {@link Shape}. Only generated code calls this class. A value that does
+ * not fit its slots is cut, with a warning. The methods that throw instead serve games that 25af58f2 has compiled.
+ */
 public final class Fields
 {
     /** Writes a value into slots that are zero. */
@@ -47,16 +50,52 @@ public final class Fields
         return size;
     }
 
+    /** Returns true, and warns, if an object or a constant is null. Its slots then stay zero. */
+    public static boolean isMissing(final Object value, final String name)
+    {
+        if (value == null)
+        {
+            Warnings.add(name, "is null, so players see zeros, or the first constant of an enum");
+        }
+
+        return value == null;
+    }
+
+    /** Returns the part of a size that is within its limit, and warns if that is not all. */
+    public static int cut(final int size, final int max, final String name)
+    {
+        if (size > max && !Warnings.has(name))
+        {
+            Warnings.add(name, "has " + size + " elements, and players see the first " + max + "; raise its @Max");
+        }
+
+        return Math.min(size, max);
+    }
+
+    /** Writes null as the empty text, and cuts a long text after a character. */
     public static void putText(final String text, final int[] slots, final int at, final int max, final String name)
     {
-        within(Slots.putText(present(text, name), slots, at, max), max, name);
+        final int chars = text == null ? 0 : text.length() <= max / 3 ? text.length() : Slots.charsWithin(text, max);
+        if (text != null && chars < text.length() && !Warnings.has(name))
+        {
+            Warnings.add(name, "has more than " + max + " bytes, and players see its beginning; raise its @Max");
+        }
+
+        Slots.putText(text, chars, slots, at, max);
     }
 
     public static <T> void putList(
         final List<T> list, final int[] slots, final int at, final int stride, final Writer<T> writer)
     {
-        slots[at] = list.size();
-        for (int i = 0; i < list.size(); i++)
+        putList(list, list.size(), slots, at, stride, writer);
+    }
+
+    /** Writes the first elements of a list. */
+    public static <T> void putList(
+        final List<T> list, final int size, final int[] slots, final int at, final int stride, final Writer<T> writer)
+    {
+        slots[at] = size;
+        for (int i = 0; i < size; i++)
         {
             writer.write(list.get(i), slots, at + 1 + i * stride);
         }
@@ -67,10 +106,34 @@ public final class Fields
         final List<T> into, final int[] slots, final int at, final int stride, final Reader<T> reader)
     {
         final List<T> list = into == null ? new ArrayList<>() : into;
-        list.clear();
+        try
+        {
+            list.clear();
+        }
+        catch (final UnsupportedOperationException fixedSize)
+        {
+            return refill(list, slots, at, stride, reader);
+        }
+
         for (int i = 0; i < slots[at]; i++)
         {
             list.add(reader.read(null, slots, at + 1 + i * stride));
+        }
+
+        return list;
+    }
+
+    /** Fills a list such as that of List.of or Arrays.asList, in a final field. Its size never changes. */
+    private static <T> List<T> refill(
+        final List<T> list, final int[] slots, final int at, final int stride, final Reader<T> reader)
+    {
+        for (int i = 0; i < slots[at]; i++)
+        {
+            final T element = reader.read(list.get(i), slots, at + 1 + i * stride);
+            if (!element.equals(list.get(i)))
+            {
+                list.set(i, element);
+            }
         }
 
         return list;
@@ -91,7 +154,27 @@ public final class Fields
     public static <T> void putEntities(
         final Entities<T> entities, final int[] slots, final int at, final int stride, final Writer<T> writer)
     {
-        for (int place = 0; place < entities.places(); place++)
+        putEntities(entities, entities.places(), slots, at, stride, writer);
+    }
+
+    /** Brings entities into the first places, and returns the number of those places that are to be written. */
+    public static int placesWithin(final Entities<?> entities, final int max, final String name)
+    {
+        entities.compact(max);
+        cut(entities.size(), max, name);
+        return Math.min(entities.places(), max);
+    }
+
+    /** Writes the entities in the first places. */
+    public static <T> void putEntities(
+        final Entities<T> entities,
+        final int places,
+        final int[] slots,
+        final int at,
+        final int stride,
+        final Writer<T> writer)
+    {
+        for (int place = 0; place < places; place++)
         {
             if (entities.idAt(place) >= 0)
             {

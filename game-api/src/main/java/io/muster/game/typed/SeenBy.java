@@ -21,7 +21,7 @@ public @interface SeenBy
         /** That owner, and the players of its {@link io.muster.game.Player#team team}. */
         TEAM,
 
-        /** Only the game, as for a deck of cards. */
+        /** Only the game, as for a deck of cards. In a class, such a field may have any type and needs no limit. */
         NOBODY
     }
 }

@@ -34,15 +34,20 @@ import java.util.stream.Stream;
  */
 public abstract class TypedGame<S> implements Game
 {
+    private static final int OBJECTS_LEVEL = 6;
+
     /** The state of the game. */
     protected S state;
 
     /** The access to everything outside the game, from {@link #start} on. */
     protected Stage stage;
 
+    TypedGameType<?, S> type;
+
     private final RunReader reader = new RunReader();
     private final RunWriter writer = new RunWriter();
-    private TypedGameType<?, S> type;
+    private Class<?> stateType;
+    private SlotFit fit;
     private InputCall inputCall;
     private Publisher publisher;
     private History history;
@@ -65,6 +70,7 @@ public abstract class TypedGame<S> implements Game
         type = newType;
         inputCall = newInputCall;
         state = type.newState();
+        stateType = state.getClass();
     }
 
     /** Starts the instance with every seat free. It is also called before a snapshot is restored. */
@@ -212,7 +218,20 @@ public abstract class TypedGame<S> implements Game
         writer.wrap(buffer, offset).putVarint(type.shape().text().hashCode()).putEnded(capture()).putEnded(seenTicks);
         history.write(writer);
         publisher.write(writer);
+        if (needsObjects())
+        {
+            new ObjectWriter(writer, this).write(state, null);
+        }
+
         return writer.end() - offset;
+    }
+
+    /** An instance that may share its snapshots with a node of 25af58f2 writes them as that does, if it can. */
+    private boolean needsObjects()
+    {
+        fit = fit == null ? new SlotFit(stateType, type.shape().state()) : fit;
+        final SlotFit.Loss loss = fit.lossOf(state);
+        return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && stage.featureLevel() >= OBJECTS_LEVEL;
     }
 
     @Override
@@ -224,10 +243,17 @@ public abstract class TypedGame<S> implements Game
         }
 
         reader.getEnded(slots);
-        type.readState(state, slots);
         reader.getEnded(seenTicks);
         history.read(reader);
         publisher.read(reader);
+        if (reader.hasMore())
+        {
+            new ObjectReader(reader, this).readInto(state);
+        }
+        else
+        {
+            type.readState(state, slots);
+        }
     }
 
     /** Returns the whole state, with its hidden fields, as {@link Values} has it. */

@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class TypedGameTest
 {
@@ -122,15 +121,6 @@ class TypedGameTest
         restored.tick();
 
         assertEquals(List.of(new Mirror.Event("Hit", Map.of("targetX", seen))), restored.eventsOf(2));
-    }
-
-    @Test
-    void shouldNameAFieldThatIsBeyondItsLimit()
-    {
-        test.state().traders.get(0).name = "x".repeat(33);
-
-        assertEquals("Trader.name has the size 33, which is beyond its @Max of 32",
-            assertThrows(IllegalStateException.class, test::tick).getMessage());
     }
 
     @Test

@@ -1,10 +1,14 @@
 package io.muster.game.journal;
 
+import io.muster.game.Game;
 import io.muster.game.InstanceDescription;
 import io.muster.game.Player;
 import io.muster.game.Room;
 import io.muster.game.Stage;
 import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.WrappingGame;
+import io.muster.game.typed.SnapshotDifference;
+import io.muster.game.typed.TypedGame;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -44,8 +48,17 @@ final class StateVerifier
             live.hasRoom ? room(replayed.room()) : null,
             replayed.writeCount() == live.writeCount ? null :
                 "number of writes, live: " + live.writeCount + ", replay: " + replayed.writeCount(),
-            offset < 0 ? null : "state, " + ByteComparison.difference(offset, live.snapshot, snapshot))
+            offset < 0 ? null : state(offset, snapshot))
             .filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private String state(final int offset, final DirectBuffer snapshot)
+    {
+        final Game game = replayed.game() instanceof WrappingGame wrapper ? wrapper.wrapped() : replayed.game();
+        final SnapshotDifference first =
+            game instanceof TypedGame<?> typed ? SnapshotDifference.of(typed, live.snapshot, snapshot) : null;
+        return first == null ? "state, " + ByteComparison.difference(offset, live.snapshot, snapshot) :
+            first.field() + ", live: " + first.one() + ", replay: " + first.other();
     }
 
     private String tags(final long tags)

@@ -31,6 +31,7 @@ import javax.lang.model.util.ElementFilter;
 final class Codecs
 {
     private static final int TEXT_BYTES = 32;
+    private static final String UNLESS_NULL = "if (v == null) return;\n        ";
     private static final Map<String, String> UNBOXED = Map.of(
         "java.lang.Boolean", "boolean", "java.lang.Byte", "byte", "java.lang.Short", "short",
         "java.lang.Integer", "int", "java.lang.Long", "long", "java.lang.Float", "float", "java.lang.Double", "double");
@@ -107,7 +108,7 @@ final class Codecs
             {
                 Mistake.unless(declared != null && !name.startsWith("java.") && declared.getTypeParameters().isEmpty(),
                     variable, type + " cannot be sent; use a number, a boolean, an enum, a String, a class or a" +
-                    " record of such fields, a List, an array or Entities");
+                    " record of such fields, a List, an array or Entities, or hide it with @SeenBy(NOBODY)");
                 requireVisible(declared, variable);
                 yield declared.getKind() == ElementKind.ENUM ? constants(declared, label) :
                     object(declared, variable, use, label);
@@ -125,15 +126,17 @@ final class Codecs
         final String bounds = range == null ? ~limit + " " + limit : range.min() + " " + range.max();
         final String zero = !type.getKind().isPrimitive() ? "null" : kind.equals("boolean") ? "false" :
             kind.equals("int") ? "0" : "(" + kind + ")0";
+        final String unlessNull = type.getKind().isPrimitive() ? "" : UNLESS_NULL;
         return switch (kind)
         {
-            case "boolean" -> add(type, "bool", zero, "s[at] = v ? 1 : 0;", "return s[at] != 0;");
-            case "long" -> add(type, "long", zero, "Slots.putLong(v, s, at);", "return Slots.getLong(s, at);");
-            case "double" -> add(type, "double", zero, "Slots.putLong(Double.doubleToLongBits(v), s, at);",
+            case "boolean" -> add(type, "bool", zero, unlessNull + "s[at] = v ? 1 : 0;", "return s[at] != 0;");
+            case "long" ->
+                add(type, "long", zero, unlessNull + "Slots.putLong(v, s, at);", "return Slots.getLong(s, at);");
+            case "double" -> add(type, "double", zero, unlessNull + "Slots.putLong(Double.doubleToLongBits(v), s, at);",
                 "return Double.longBitsToDouble(Slots.getLong(s, at));");
-            case "float" -> add(type, "float " + bounds, zero, "s[at] = Float.floatToIntBits(v);",
+            case "float" -> add(type, "float " + bounds, zero, unlessNull + "s[at] = Float.floatToIntBits(v);",
                 "return Float.intBitsToFloat(s[at]);");
-            default -> add(type, "int " + bounds, zero, "s[at] = v;",
+            default -> add(type, "int " + bounds, zero, unlessNull + "s[at] = v;",
                 "return " + (kind.equals("int") ? "" : "(" + kind + ")") + "s[at];");
         };
     }
@@ -152,7 +155,7 @@ final class Codecs
         source.append(
             String.format(Locale.ROOT, "    private static final %s[] C%d = %1$s.values();\n\n", type, count));
         return add(type, "enum " + names.size() + " " + String.join(" ", names), "null",
-            "s[at] = Fields.present(v, " + label + ").ordinal();", "return C" + count + "[s[at]];");
+            "if (!Fields.isMissing(v, " + label + ")) s[at] = v.ordinal();", "return C" + count + "[s[at]];");
     }
 
     private Codec collection(
@@ -162,8 +165,7 @@ final class Codecs
             List.of(array.getComponentType()) : ((DeclaredType)type).getTypeArguments();
         Mistake.unless(!inner.isEmpty(), variable, "name the type of the elements");
         final Codec element = of(inner.get(0), variable, use, false);
-        final String present = "Fields.present(v, " + label + ")";
-        final String limit = ", " + max + ", " + label + ");\n        ";
+        final String limit = ", " + max + ", " + label + ")";
         final String stride = "s, at, " + element.slots() + ", Codecs::";
         final String shape = max + " " + element.shape;
         Mistake.unless((long)max * (1 + element.slots()) <= Shape.SLOTS_MAX, variable,
@@ -172,23 +174,23 @@ final class Codecs
         if (type instanceof ArrayType)
         {
             final String slot = "s, at + 1 + i * " + element.slots() + ");";
-            codec = add(type, "list " + shape, "null", "s[at] = Fields.within(" + present + ".length" + limit +
-                "for (int i = 0; i < v.length; i++) w" + element.number + "(v[i], " + slot,
+            codec = add(type, "list " + shape, "null", UNLESS_NULL + "s[at] = Fields.cut(v.length" + limit +
+                ";\n        for (int i = 0; i < s[at]; i++) w" + element.number + "(v[i], " + slot,
                 "final var v = old != null && old.length == s[at] ? old : new " + inner.get(0) + "[s[at]];\n        " +
                 "for (int i = 0; i < v.length; i++) v[i] = r" + element.number + "(" + element.zero + ", " + slot +
                 "\n        return v;");
         }
         else if (type.toString().startsWith("java.util.List"))
         {
-            codec = add(type, "list " + shape, "null", "Fields.within(" + present + ".size()" + limit +
-                "Fields.putList(v, " + stride + "w" + element.number + ");",
+            codec = add(type, "list " + shape, "null", UNLESS_NULL + "Fields.putList(v, Fields.cut(v.size()" + limit +
+                ", " + stride + "w" + element.number + ");",
                 "return Fields.getList(old, " + stride + "r" + element.number + ");");
         }
         else
         {
             Mistake.unless(use != Use.INPUT, variable, "an input cannot have Entities; use a List");
-            codec = add(type, "map " + shape, "null", "Fields.within(Fields.placesOf(" + present + ")" + limit +
-                "Fields.putEntities(v, " + stride + "w" + element.number + ");",
+            codec = add(type, "map " + shape, "null", UNLESS_NULL + "Fields.putEntities(v, Fields.placesWithin(v" +
+                limit + ", " + stride + "w" + element.number + ");",
                 String.format(Locale.ROOT, "return Fields.getEntities(old, s, at, %d, %d, Codecs::r%d);",
                 max, element.slots(), element.number));
         }
@@ -206,23 +208,22 @@ final class Codecs
             .filter((it) -> !it.getModifiers().contains(Modifier.STATIC)).toList();
         final boolean isOwned = fields.stream().anyMatch((it) -> it.getAnnotation(Owner.class) != null);
         final Use use = outerUse == Use.STATE && isOwned ? Use.OWNED_STATE : outerUse;
-        final StringBuilder shape = new StringBuilder("record " + fields.size());
-        final StringBuilder write = new StringBuilder("Fields.present(v, " + label + ");");
+        final StringBuilder shape = new StringBuilder();
+        final StringBuilder write = new StringBuilder("if (Fields.isMissing(v, " + label + ")) return;");
         final List<String> reads = new ArrayList<>();
         int offset = 0;
         open.push(type);
         for (final VariableElement field : fields)
         {
-            final Codec codec = of(field, use);
+            final Codec codec = ofField(field, use, isRecord);
+            if (codec == null)
+            {
+                continue;
+            }
+
             final String name = field.getSimpleName().toString();
             final String at = ", s, at + " + offset + ")";
             final boolean isFinal = !isRecord && field.getModifiers().contains(Modifier.FINAL);
-            Mistake.unless(!isFinal || codec.isFilled, field, name + " must not be final, so that it can be restored");
-            if (!isRecord)
-            {
-                requireVisible(field, field);
-            }
-
             shape.append(String.join(" ", "", name, roleOf(field, codec, use), codec.shape));
             write.append("\n        w").append(codec.number).append("(v.").append(name).append(isRecord ? "()" : "")
                 .append(at).append(';');
@@ -232,11 +233,47 @@ final class Codecs
         }
 
         open.pop();
-        final Codec codec = add(type, shape.toString(), "null", write.toString(), isRecord ?
+        final Codec codec = add(type, "record " + reads.size() + shape, "null", write.toString(), isRecord ?
             "return new " + type + "(" + String.join(", ", reads) + ");" :
             "final var v = old != null ? old : new " + type + "();" +
             reads.stream().map((it) -> "\n        " + it + ";").collect(Collectors.joining()) + "\n        return v;");
         return new Codec(codec.number, codec.shape, codec.zero, !isRecord);
+    }
+
+    /** Returns null for a field that stays on the server and cannot have slots. Snapshots keep it as an object. */
+    private Codec ofField(final VariableElement field, final Use use, final boolean isInRecord)
+    {
+        final int sourceLength = source.length();
+        final int depth = open.size();
+        try
+        {
+            final Codec codec = of(field, use);
+            if (!isInRecord)
+            {
+                Mistake.unless(!field.getModifiers().contains(Modifier.FINAL) || codec.isFilled, field,
+                    field + " must not be final, so that it can be restored");
+                requireVisible(field, field);
+            }
+
+            return codec;
+        }
+        catch (final Mistake mistake)
+        {
+            final SeenBy seenBy = field.getAnnotation(SeenBy.class);
+            if (seenBy == null || seenBy.value() != SeenBy.Audience.NOBODY || isInRecord || use == Use.INPUT ||
+                use == Use.EVENT)
+            {
+                throw mistake;
+            }
+
+            source.setLength(sourceLength);
+            while (open.size() > depth)
+            {
+                open.pop();
+            }
+
+            return null;
+        }
     }
 
     /** True if generated code can create objects of a class, and the class declares all their fields. */

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -27,6 +28,8 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Types;
+import javax.tools.Diagnostic;
 
 /** Checks one game with {@link Rules}, and generates the source of its game type. */
 final class TypeSource
@@ -136,9 +139,21 @@ final class TypeSource
             Mistake.unless(field.getModifiers().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL)) ||
                 field.getModifiers().contains(Modifier.TRANSIENT), field, "a snapshot would lack " + field +
                 "; move it into the state, with @SeenBy(NOBODY) if it is secret, or mark a mere buffer as transient");
+            if (!field.getModifiers().contains(Modifier.STATIC) && isCollection(field.asType()))
+            {
+                environment.getMessager().printMessage(Diagnostic.Kind.NOTE, field + " is empty again after a move" +
+                    " or a takeover; to keep it, move it into the state with @SeenBy(NOBODY)", field);
+            }
         }
 
         return parent.getTypeArguments().get(0);
+    }
+
+    private boolean isCollection(final TypeMirror type)
+    {
+        final Types types = environment.getTypeUtils();
+        return Stream.of(Iterable.class, Map.class).anyMatch((it) -> types.isAssignable(types.erasure(type),
+            types.erasure(environment.getElementUtils().getTypeElement(it.getName()).asType())));
     }
 
     private String settings()

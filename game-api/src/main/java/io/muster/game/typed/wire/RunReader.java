@@ -27,6 +27,12 @@ public final class RunReader
         return isMalformed;
     }
 
+    /** True if bytes remain. */
+    public boolean hasMore()
+    {
+        return at < end;
+    }
+
     public int getByte()
     {
         isMalformed |= at >= end;

@@ -24,12 +24,17 @@ public final class Slots
     /** Writes at most so many bytes into slots that are zero, and returns the whole length. Allocates nothing. */
     public static int putText(final String text, final int[] slots, final int at, final int bytesMax)
     {
+        return putText(text, text.length(), slots, at, bytesMax);
+    }
+
+    /** Writes the first chars of a text, as {@link #putText(String, int[], int, int)} does. */
+    public static int putText(final String text, final int chars, final int[] slots, final int at, final int bytesMax)
+    {
         int length = 0;
-        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i)))
+        for (int i = 0; i < chars; i += Character.charCount(text.codePointAt(i)))
         {
-            final int read = text.codePointAt(i);
-            final int point = read >= Character.MIN_SURROGATE && read <= Character.MAX_SURROGATE ? '?' : read;
-            final int more = point < 0x80 ? 0 : point < 0x800 ? 1 : point < 0x1_0000 ? 2 : 3;
+            final int point = pointAt(text, i);
+            final int more = bytesOf(point) - 1;
             for (int left = more; left >= 0; left--, length++)
             {
                 final int bits = more == 0 ? point :
@@ -43,6 +48,31 @@ public final class Slots
 
         slots[at] = length;
         return length;
+    }
+
+    /** Returns the length in chars of the longest beginning of a text whose whole characters fit into some bytes. */
+    public static int charsWithin(final String text, final int bytesMax)
+    {
+        int chars = 0;
+        for (int left = bytesMax; chars < text.length() && bytesOf(pointAt(text, chars)) <= left;)
+        {
+            left -= bytesOf(pointAt(text, chars));
+            chars += Character.charCount(text.codePointAt(chars));
+        }
+
+        return chars;
+    }
+
+    /** UTF-8 cannot encode half of a surrogate pair. */
+    private static int pointAt(final String text, final int index)
+    {
+        final int point = text.codePointAt(index);
+        return point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE ? '?' : point;
+    }
+
+    private static int bytesOf(final int point)
+    {
+        return point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x1_0000 ? 3 : 4;
     }
 
     public static String getText(final int[] slots, final int at)

@@ -1,0 +1,118 @@
+package io.muster.game.typed;
+
+import io.muster.game.typed.wire.Shape;
+import io.muster.game.typed.wire.Slots;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds out if the slots of a state give the same objects back. Allocates nothing once the state has its size. */
+final class SlotFit
+{
+    /** In ascending order of loss. */
+    enum Loss
+    {
+        NONE,
+        /** An object is in two places, or of a subclass. Below feature level 6 a snapshot makes plain copies. */
+        IDENTITY,
+        /** A value is null, beyond its limit, or in a field that has no slots. */
+        VALUES
+    }
+
+    private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Use root;
+    private Loss loss;
+
+    /**
+     * A use of a type in the state.
+     *
+     * @param shape null for a field without slots.
+     * @param parts of a record those of its fields that are no primitives; of a collection its element, if it is none.
+     */
+    private record Use(Field field, Class<?> type, Shape shape, Use[] parts)
+    {
+        static Use of(final Field field, final Type generic, final Shape shape)
+        {
+            final Type raw = generic instanceof ParameterizedType it ? it.getRawType() : generic;
+            final Class<?> type = raw instanceof Class<?> it ? it : Object.class;
+            final Stream<Use> parts = shape == null ? Stream.empty() : switch (shape.kind())
+            {
+                case RECORD -> Stream.of(ObjectFields.of(type).fields()).map((it) -> of(it, it.getGenericType(),
+                    shape.member(it.getName()) == null ? null : shape.member(it.getName()).shape()));
+                case LIST, MAP -> Stream.of(of(null, generic instanceof ParameterizedType it ?
+                    it.getActualTypeArguments()[0] : type.getComponentType(), shape.element()));
+                default -> Stream.empty();
+            };
+            return new Use(field, type, shape,
+                parts.filter((it) -> it.shape == null || !it.type.isPrimitive()).toArray(Use[]::new));
+        }
+    }
+
+    SlotFit(final Class<?> stateType, final Shape shape)
+    {
+        root = Use.of(null, stateType, shape);
+    }
+
+    Loss lossOf(final Object state)
+    {
+        loss = Loss.NONE;
+        visit(root, state);
+        visited.clear();
+        return loss;
+    }
+
+    private void visit(final Use use, final Object value)
+    {
+        if (value == null || use.shape == null)
+        {
+            loss = Loss.VALUES;
+        }
+        else if (value instanceof String text)
+        {
+            note(Slots.charsWithin(text, use.shape.max()) < text.length(), Loss.VALUES);
+        }
+        else if (use.shape.kind() == Shape.ValueKind.RECORD)
+        {
+            note(value.getClass() != use.type || !(value instanceof Record) && !visited.add(value), Loss.IDENTITY);
+            for (final Use part : use.parts)
+            {
+                visit(part, part.shape == null ? null : ObjectFields.valueOf(part.field, value));
+            }
+        }
+        else if (use.shape.element() != null)
+        {
+            note(!visited.add(value), Loss.IDENTITY);
+            visitElements(use, value);
+        }
+    }
+
+    private void visitElements(final Use use, final Object all)
+    {
+        final int count = all instanceof Entities<?> entities ? Fields.placesOf(entities) :
+            all instanceof List<?> list ? list.size() : Array.getLength(all);
+        note(count > use.shape.max(), Loss.VALUES);
+        for (int i = 0; i < count && use.parts.length > 0 && loss != Loss.VALUES; i++)
+        {
+            if (!(all instanceof Entities<?> entities))
+            {
+                visit(use.parts[0], all instanceof List<?> list ? list.get(i) : ((Object[])all)[i]);
+            }
+            else if (entities.at(i) != null)
+            {
+                visit(use.parts[0], entities.at(i));
+            }
+        }
+    }
+
+    private void note(final boolean isLost, final Loss kind)
+    {
+        loss = isLost && kind.compareTo(loss) > 0 ? kind : loss;
+    }
+}
