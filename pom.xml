@@ -65,6 +65,8 @@
         <jmustache.version>1.16</jmustache.version>
         <!-- The prompt of muster replay: history, completion, editing. The bundle of all its modules needs JDK 22. -->
         <jline.version>4.5.0</jline.version>
+        <!-- Adds the checks that stop an endless step to the classes of games. The JDK has such an API only from 24 on. -->
+        <asm.version>9.10.1</asm.version>
         <!-- Latency percentiles without allocation. -->
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- The error function, exact in its tails, for team ratings. -->
@@ -265,6 +267,11 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm</artifactId>
+                <version>${asm.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.hdrhistogram</groupId>

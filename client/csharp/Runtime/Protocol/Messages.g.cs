@@ -338,6 +338,8 @@ namespace Muster.Protocol
         CodeUnknown = 204,
         CodesTooMany = 205,
         CreateForbidden = 420,
+        GameBlocked = 490,
+        PlayerStopsGames = 491,
         SpectatorsFull = 206,
         Spectating = 207,
         WatchesTooMany = 208,

@@ -758,6 +758,8 @@
             <validValue name="CODE_UNKNOWN" description="No room or party has this code">204</validValue>
             <validValue name="CODES_TOO_MANY" description="Too many codes were wrong; wait before the next one">205</validValue>
             <validValue name="CREATE_FORBIDDEN" sinceVersion="6" description="Only queues and areas create instances of this game">420</validValue>
+            <validValue name="GAME_BLOCKED" sinceVersion="6" description="The game is in a step that has not ended">490</validValue>
+            <validValue name="PLAYER_STOPS_GAMES" sinceVersion="6" description="Inputs of the player have stopped several games; retry in ten minutes">491</validValue>
             <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206</validValue>
             <validValue name="SPECTATING" description="A spectator cannot send inputs">207</validValue>
             <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
@@ -4234,6 +4236,10 @@
     <sbe:message name="PrimarySilent" id="760" semanticType="game>master" sinceVersion="5" description="The standby receives nothing from its primary, and asks to take over">
         <field name="instanceId" id="1" type="int64"/>
         <field name="epoch" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="InstanceBlocked" id="940" semanticType="game>master" sinceVersion="6" description="A step of an instance takes so long that it may never end. Its standby would repeat that step, so it does not take over meanwhile">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="isBlocked" id="2" type="BooleanType" description="FALSE when the step has ended"/>
     </sbe:message>
     <sbe:message name="CommandsCounted" id="761" semanticType="master>game" sinceVersion="5" description="Tells a standby how many commands of its primary were applied since StandbyReady, so that it need not keep them">
         <field name="instanceId" id="1" type="int64"/>

@@ -10,6 +10,7 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * The resources that a node has opened. They are closed in the reverse order, so that each one can still use those that
@@ -42,11 +43,12 @@ public final class NodeResources implements AutoCloseable
      * Runs an agent that may call code which never returns. If the agent does not stop in time, its thread is
      * abandoned, so the agent must not use the other resources.
      */
-    public void runAbandonable(final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler onFailure)
+    public void runAbandonable(
+        final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler onFailure, final ThreadFactory threads)
     {
         final AgentRunner runner = new AgentRunner(idleStrategy, onFailure, null, agent);
         opened.addFirst(() -> abandon(runner));
-        AgentRunner.startOnThread(runner);
+        AgentRunner.startOnThread(runner, threads);
     }
 
     /** Closes all resources, even if some of them throw; the first exception is thrown at the end. */

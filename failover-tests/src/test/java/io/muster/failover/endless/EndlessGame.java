@@ -5,11 +5,11 @@ import io.muster.game.GameType;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 
-/** A game that never returns from its first input. The test that uses it packs it into a jar. */
+import java.util.concurrent.Semaphore;
+
+/** A game that waits for ever in its first input, where no check reaches it. Its test packs it into a jar. */
 public final class EndlessGame implements GameType
 {
-    private static volatile boolean isEndless = true;
-
     @Override
     public String name()
     {
@@ -39,10 +39,7 @@ public final class EndlessGame implements GameType
         @Override
         public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
         {
-            while (isEndless)
-            {
-                Thread.onSpinWait();
-            }
+            new Semaphore(0).acquireUninterruptibly();
         }
     }
 }

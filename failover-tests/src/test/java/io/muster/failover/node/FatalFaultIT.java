@@ -13,7 +13,10 @@ import io.muster.failover.shared.PuppetJar;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +29,12 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A game that ends its node: the node names the instance, and exits with a status that restarts it. */
+/**
+ * A game that would end its node. The node stops the step if it can. Otherwise it names the instance, and exits with a
+ * status that restarts it.
+ */
 @Tag("nodes")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FatalFaultIT
 {
     private static final int COMMAND_S = 120;
@@ -43,7 +50,7 @@ class FatalFaultIT
         processes = new LocalCluster(ClusterPlan.temporary().capturing().games(PuppetJar.writeTo(dir).toString())
             .with(ProcessKind.MASTER, "master.leaderTimeout", "5s")
             .with(ProcessKind.MASTER, "master.canvassTimeout", "10s")
-            .with(ProcessKind.MASTER, "master.lease", "60s"), true);
+            .with(ProcessKind.MASTER, "master.lease", "60s").with(ProcessKind.MASTER, "master.strict", "true"), true);
         processes.start();
         cluster = new TestCluster(processes);
     }
@@ -54,7 +61,30 @@ class FatalFaultIT
         CloseHelper.closeAll(cluster, processes);
     }
 
+    @Order(1)
+    @ParameterizedTest
+    @CsvSource({"spin, the step has not ended after", "quit, the game has called exit(0)"})
+    void shouldEndOnlyTheInstanceOfAStoppedStepAndReplayIt(final String order, final String cause)
+    {
+        final TestPlayer player = cluster.login(order);
+        player.player().create(Puppet.NAME, 0);
+        cluster.await(player::isSeated, player);
+        final long instanceId = player.player().instanceId();
+
+        player.player().input(Puppet.bytesOf(order), 0, order.length());
+
+        final CrashReader crashes = new CrashReader(processes);
+        cluster.await(() -> !player.isSeated() && !crashes.newest("id=" + instanceId, 1).isEmpty(), player);
+        final JsonNode crash = crashes.of(instanceId);
+        assertContains(CrashesCommand.textOf(crash), cause, "Puppet.input(",
+            "in input 1 of user " + player.player().userId() + " in seat 0");
+        assertTrue(processes.nodes(ProcessKind.GAME).stream().allMatch(LocalNode::isAlive));
+        final MusterProcess replay = run(crash.path("replay").asText().replace("./muster ", ""));
+        assertContains(replay.out(), cause, "the crash is reproduced");
+    }
+
     /** Each case ends one of the two game nodes. */
+    @Order(2)
     @ParameterizedTest
     @CsvSource({"exit, System.exit was called", "hoard, java.lang.OutOfMemoryError"})
     void shouldNameTheInstanceInTheLogTheListAndTheReplay(final String order, final String cause)

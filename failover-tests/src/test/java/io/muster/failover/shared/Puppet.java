@@ -9,14 +9,15 @@ import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A game that does what its players order, and sends nothing else. An input is a text with orders, separated by
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
  *   whisper SPECTATOR TEXT, dismiss SPECTATOR TEXT    send to a spectator, or release it
  *   services                                     send "[puppet]" if ServiceLoader finds this game type, else "[]"
  *   release SEAT TEXT, end, throw TEXT
- *   exit, hoard                                  end the node: call System.exit(0), or fill the heap for good
+ *   spin, quit                                   be stopped: broadcast in an endless loop, or call System.exit(0)
+ *   exit, hoard                                  end the node from code of the JDK: exit, or fill the heap for good
  *   decline TEXT, accept                         decline all who want to enter, or accept them again
  *   lock, unlock, unlist, list, label TEXT, map WORD
  *   result RANK..., rank USER_ID=RANK...         report a result by seat, or by player
@@ -79,7 +81,7 @@ public final class Puppet implements Game
     }
 
     private static final String DECLINE = "decline ";
-    private static final List<byte[]> HOARD = new LinkedList<>();
+    private static final List<ByteBuffer> HOARD = new LinkedList<>();
 
     private Stage stage;
     private String farewell;
@@ -185,8 +187,11 @@ public final class Puppet implements Game
             case "release" -> stage.releaseSeat(number(rest), tail(rest));
             case "end" -> stage.end();
             case "throw" -> throw new IllegalStateException(rest);
-            case "exit" -> System.exit(0);
-            case "hoard" -> Stream.generate(() -> new byte[4096]).forEach(HOARD::add);
+            case "spin" -> spin();
+            case "quit" -> System.exit(0);
+            case "exit" -> IntStream.of(0).forEach(System::exit);
+            case "hoard" -> Collections.nCopies(Integer.MAX_VALUE, 4096).stream().map(ByteBuffer::allocate)
+                .forEach(HOARD::add);
             case "decline" -> declineText = rest;
             case "accept" -> declineText = null;
             case "lock", "unlock" -> stage.room().lock(verb.equals("lock"));
@@ -197,6 +202,19 @@ public final class Puppet implements Game
             case "rank" -> stage.result(Arrays.stream(rest.split(" ")).map((it) -> it.split("=")).collect(
                 Collectors.toMap((it) -> new Player(Long.parseLong(it[0]), ""), (it) -> Integer.valueOf(it[1]))));
             default -> announce(verb.isEmpty() ? null : "unknown " + verb);
+        }
+    }
+
+    private void spin()
+    {
+        while (true)
+        {
+            final long endNs = System.nanoTime() + 50_000_000;
+            while (System.nanoTime() - endNs < 0)
+            {
+                Thread.onSpinWait();
+            }
+            broadcast("spinning");
         }
     }
 

@@ -24,15 +24,14 @@ class DivergingStandbyTest implements SimulatedFeature, GameType
     private final SimulatedWorld world = SimulatedWorld.scripted(1, this);
     private final TableScan standbys = new TableScan(world.checker().model().engine(), "standbys");
     private boolean isDeterministic = true;
+    private boolean isGreedy;
     private int games;
+    private int greedySteps;
 
     @Test
     void shouldPlayOnAloneAndSeedAgain()
     {
-        final SimulatedPlayer player = world.players().add();
-        await(player::isFree);
-        player.create(GameTypes.bytesOf(name()));
-        await(() -> player.instanceId() != 0);
+        final SimulatedPlayer player = seatAPlayer();
         final long id = player.instanceId();
         final int nodeId = world.checker().model().instance(id).nodeId();
 
@@ -43,6 +42,29 @@ class DivergingStandbyTest implements SimulatedFeature, GameType
 
         assertEquals(3, games);
         assertEquals(nodeId, world.checker().model().instance(player.instanceId()).nodeId());
+    }
+
+    @Test
+    void shouldNotSendItsStandbyAStepThatHasAskedForTooMuchMemory()
+    {
+        final SimulatedPlayer player = seatAPlayer();
+        world.run(500);
+        assertEquals(2, games);
+
+        isGreedy = true;
+        await(() -> player.instanceId() == 0);
+        world.run(2_000);
+
+        assertEquals(1, greedySteps);
+    }
+
+    private SimulatedPlayer seatAPlayer()
+    {
+        final SimulatedPlayer player = world.players().add();
+        await(player::isFree);
+        player.create(GameTypes.bytesOf(name()));
+        await(() -> player.instanceId() != 0);
+        return player;
     }
 
     private void await(final BooleanSupplier condition)
@@ -104,6 +126,11 @@ class DivergingStandbyTest implements SimulatedFeature, GameType
             public void tick(final long tick)
             {
                 sum += isDeterministic ? 1 : copy;
+                if (isGreedy)
+                {
+                    greedySteps++;
+                    sum += new long[Integer.MAX_VALUE].length;
+                }
             }
 
             @Override

@@ -31,7 +31,7 @@ import java.util.function.ObjLongConsumer;
  * While a method of the game runs, the thread's context class loader is that of the game.
  * <p>
  * A game that has thrown is not called any more; {@link #failure} returns the cause. Errors of the JVM are rethrown,
- * except a {@link StackOverflowError}.
+ * except a {@link StackOverflowError} and an {@link OutOfMemoryError} for one large array.
  */
 public final class GameRunner
 {
@@ -424,6 +424,15 @@ public final class GameRunner
         {
             call(game::terminate);
             isOver = true;
+        }
+    }
+
+    /** Ends a running game as if it had thrown. To be called when no method of the game runs. */
+    public void abort(final Throwable cause)
+    {
+        if (isRunning())
+        {
+            fail(cause);
         }
     }
 

@@ -82,6 +82,12 @@ public final class PreparedGame
         }
     }
 
+    /** Forgets a game that has failed, so that its memory is free. */
+    public void release()
+    {
+        game = null;
+    }
+
     public GameSetup setup()
     {
         return setup;

@@ -42,6 +42,13 @@ public record Crash(long instanceId, String gameType, long tick, CrashKind kind,
         return new Crash(instanceId, gameType, tick, kind, String.valueOf(thrown), trace);
     }
 
+    /** Returns this crash with a further line below its stack trace. */
+    public Crash withNote(final String line)
+    {
+        return new Crash(
+            instanceId, gameType, tick, kind, exception, Stream.concat(trace.stream(), Stream.of(line)).toList());
+    }
+
     /** Omits the frames of the node below its call of the game. */
     private static void addFrames(final List<String> trace, final StackTraceElement[] stack, final int framesMax)
     {

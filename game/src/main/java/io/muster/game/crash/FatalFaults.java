@@ -7,6 +7,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
 
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 
 /**
@@ -21,12 +22,18 @@ public final class FatalFaults
     private final AtomicReference<byte[]> reserve = new AtomicReference<>();
     private final CrashQueue crashes;
     private final ToLongFunction<Thread> instanceOf;
+    private final LongConsumer endInstance;
 
     private CodedException first;
 
-    /** @param instanceOf returns the instance whose game a thread is calling, or 0. */
-    public FatalFaults(final CrashQueue crashes, final ToLongFunction<Thread> instanceOf)
+    /**
+     * @param instanceOf  returns the instance whose game a thread is calling, or 0.
+     * @param endInstance ends that instance, so that its standby does not repeat the fault.
+     */
+    public FatalFaults(
+        final CrashQueue crashes, final ToLongFunction<Thread> instanceOf, final LongConsumer endInstance)
     {
+        this.endInstance = endInstance;
         this.crashes = crashes;
         this.instanceOf = instanceOf;
         reserve.set(new byte[RESERVE_BYTES]);
@@ -49,6 +56,7 @@ public final class FatalFaults
             if (instanceId != 0)
             {
                 crashes.add(Crash.of(instanceId, "", 0, CrashKind.FATAL, failure));
+                endInstance.accept(instanceId);
             }
         }
         return first;

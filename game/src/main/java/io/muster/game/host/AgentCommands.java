@@ -1,6 +1,8 @@
 package io.muster.game.host;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeCapacityEncoder;
+import io.muster.codecs.InstanceBlockedEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LocateNodeEncoder;
@@ -17,21 +19,24 @@ import java.util.List;
 
 /**
  * The game agent's own commands to the master, which precede those of the workers: declarations of games, the node's
- * capacity, crashes, and instances that were abandoned. Each is retained until the link has accepted it.
+ * capacity, crashes, and instances that are blocked or were abandoned. Each is retained until the link has accepted it.
  */
 final class AgentCommands
 {
     private static final int ZONES_LEVEL = 5;
 
-    final CrashSender crashes;
     final SampleSwitch samples;
 
+    private final CrashSender crashes;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ChangeCapacityEncoder changeCapacity = new ChangeCapacityEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
+    private final InstanceBlockedEncoder instanceBlocked = new InstanceBlockedEncoder();
     private final ReportDrainEncoder reportDrain = new ReportDrainEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
     private final LongArrayList abandoned = new LongArrayList();
+    /** In their order: the id of an instance that is blocked, and its negative when the step has ended. */
+    private final LongArrayList blocked = new LongArrayList();
 
     private final GameTypeDeclarations declarations;
     private final CollectionDeclarations collections;
@@ -98,6 +103,7 @@ final class AgentCommands
         collections.linkDown();
         leaderboards.linkDown();
         abandoned.clear();
+        blocked.clear();
         isLinkUp = false;
     }
 
@@ -142,6 +148,22 @@ final class AgentCommands
         abandoned.addLong(instanceId);
     }
 
+    /** Queues the command that keeps a standby from taking over, or lets it again. */
+    void setBlocked(final long instanceId, final boolean isBlocked)
+    {
+        if (isLinkUp && level >= ClusterRules.FAIR_PLAY)
+        {
+            blocked.addLong(isBlocked ? instanceId : -instanceId);
+        }
+    }
+
+    /** Sends the commands that explain the end of the node. */
+    void sendLast(final MasterPort master)
+    {
+        crashes.send(master);
+        sendAbandoned(master);
+    }
+
     /** Sends all pending commands. Returns false when the link's window is full; the caller retries later. */
     boolean send(final MasterPort master)
     {
@@ -151,7 +173,8 @@ final class AgentCommands
         }
         return declarations.sendPending(master) && samples.sendPending(master) && collections.sendPending(master) &&
             leaderboards.sendPending(master) && sendZone(master) && sendCapacity(master) &&
-            (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master);
+            (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master) &&
+            sendBlocked(master);
     }
 
     private void selectDeclarations()
@@ -184,6 +207,17 @@ final class AgentCommands
             sentCapacity = capacity;
         }
         return true;
+    }
+
+    private boolean sendBlocked(final MasterPort master)
+    {
+        while (!blocked.isEmpty() && master.send(buffer, 0, instanceBlocked.wrapAndApplyHeader(buffer, 0, header)
+            .instanceId(Math.abs(blocked.getLong(0)))
+            .isBlocked(blocked.getLong(0) > 0 ? BooleanType.TRUE : BooleanType.FALSE).limit()))
+        {
+            blocked.removeAt(0);
+        }
+        return blocked.isEmpty();
     }
 
     private boolean sendAbandoned(final MasterPort master)

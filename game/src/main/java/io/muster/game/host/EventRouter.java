@@ -26,6 +26,7 @@ import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.VacateSeatDecoder;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.guard.StepLimits;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.node.link.ClusterRules;
@@ -56,13 +57,15 @@ final class EventRouter implements LinkListener
     private final EventSender events;
     private final AgentCommands commands;
     private final HostCounters counters;
+    private final StepLimits stepLimits;
 
     EventRouter(
         final WorkerPool workers,
         final WorkerWatchdog watchdog,
         final HostEnvironment environment,
         final AgentCommands commands,
-        final HostCounters counters)
+        final HostCounters counters,
+        final StepLimits stepLimits)
     {
         this.workers = workers;
         this.watchdog = watchdog;
@@ -71,6 +74,7 @@ final class EventRouter implements LinkListener
         events = environment.events();
         this.commands = commands;
         this.counters = counters;
+        this.stepLimits = stepLimits;
     }
 
     @Override
@@ -86,6 +90,7 @@ final class EventRouter implements LinkListener
     public void onRules(final ClusterRules rules)
     {
         commands.onRules(rules);
+        stepLimits.setStrict(rules.isStrict());
     }
 
     /** True if every worker has room for more events. */

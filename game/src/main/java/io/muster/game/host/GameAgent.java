@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.game.GameType;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
@@ -17,6 +18,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The duty cycle of the game agent. It alone communicates with the master and the session nodes, on behalf of the
@@ -37,6 +39,7 @@ public final class GameAgent implements Agent
     private final NanoClock clock;
     private final WorkerPool workers;
     private final WorkerWatchdog watchdog;
+    private final BlockedSteps blockedSteps;
     private final AgentCommands commands;
     private final PacketRouter packets;
     private final InputDeferral deferral;
@@ -46,6 +49,8 @@ public final class GameAgent implements Agent
     private final EventSender events;
     private final ControlledMessageHandler toMaster = this::onCommand;
     private final MessageHandler toPlayers = this::onPacket;
+    /** The instance whose game ends the node, until the master is told. */
+    private final AtomicLong fatalInstanceId = new AtomicLong();
     /** The worker whose commands are being read. */
     private WorkerHandle sender;
     private long spoolWaitEndNs;
@@ -58,7 +63,8 @@ public final class GameAgent implements Agent
         final List<GameType> types,
         final GameSettings settings,
         final HostEnvironment environment,
-        final HostCounters counters)
+        final HostCounters counters,
+        final StepLimits stepLimits)
     {
         this.clock = clock;
         this.counters = counters;
@@ -66,12 +72,14 @@ public final class GameAgent implements Agent
         commands = new AgentCommands(
             types, settings, new CrashSender(environment.reports()::nextCrash));
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
+        blockedSteps = new BlockedSteps(workers, commands, settings.limits.standbyTimeoutNs());
         store = environment.store();
         events = environment.events();
         packets = new PacketRouter(workers, store, events, counters);
         deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
-        master = environment.linkOf().apply(new EventRouter(workers, watchdog, environment, commands, counters));
+        master = environment.linkOf()
+            .apply(new EventRouter(workers, watchdog, environment, commands, counters, stepLimits));
     }
 
     /** True while this node is registered at the master. Thread-safe. */
@@ -101,6 +109,12 @@ public final class GameAgent implements Agent
         isStopping = true;
     }
 
+    /** Ends an instance whose game ends the node, before its standby can repeat that step. Thread-safe. */
+    void endFatal(final long instanceId)
+    {
+        fatalInstanceId.set(instanceId);
+    }
+
     /** Returns the time for which packets may wait in their socket. Called by this agent's thread. */
     long deferNs()
     {
@@ -112,6 +126,7 @@ public final class GameAgent implements Agent
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
+        queueFatal();
         if (isStopping)
         {
             commands.acceptInstances(false);
@@ -119,8 +134,17 @@ public final class GameAgent implements Agent
             return master.poll(nowNs) + players.poll(packets, PACKET_LIMIT) + sendToWorld(nowNs);
         }
         watchdog.check(nowNs);
+        blockedSteps.check(nowNs);
         return sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
             players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs);
+    }
+
+    private void queueFatal()
+    {
+        if (fatalInstanceId.get() != 0)
+        {
+            commands.endInstance(fatalInstanceId.getAndSet(0));
+        }
     }
 
     private int sendToWorld(final long nowNs)
@@ -188,7 +212,8 @@ public final class GameAgent implements Agent
     @Override
     public void onClose()
     {
-        commands.crashes.send(master);
+        queueFatal();
+        commands.sendLast(master);
         master.close();
         players.close();
     }

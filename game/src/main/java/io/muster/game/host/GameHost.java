@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.game.GameType;
+import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.store.StoreClient;
@@ -20,6 +21,7 @@ public final class GameHost implements AutoCloseable
 {
     private final List<WorkerAgent> workers = new ArrayList<>();
     private final InstanceCounters counted;
+    private final StepLimits stepLimits;
     private final GameAgent agent;
 
     public GameHost(
@@ -30,18 +32,20 @@ public final class GameHost implements AutoCloseable
         final HostEnvironment environment)
     {
         counted = new InstanceCounters(counters);
+        stepLimits = new StepLimits(clock, settings.stepMaxNs, settings.stuckMaxNs);
         final List<WorkerChannel> channels = new ArrayList<>();
         for (int i = 0; i < settings.workers; i++)
         {
             final WorkerChannel channel = WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes);
             channels.add(channel);
-            workers.add(new WorkerAgent(i, clock, channel, types, new InstanceHost(settings.limits,
+            workers.add(new WorkerAgent(i, clock, channel, types, new InstanceHost(settings.limits, stepLimits,
                 channel.commands(), channel.toPlayers(), environment.journals().get(),
                 new StoreClient(environment.store(), i), environment.events().newRecorder(), counted,
                 environment.reports()),
                 environment.loader(), environment.secrets(), counters));
         }
-        agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted));
+        agent = new GameAgent(
+            clock, channels, types, settings, environment, new HostCounters(counters, counted), stepLimits);
     }
 
     public GameAgent agent()
@@ -52,6 +56,12 @@ public final class GameHost implements AutoCloseable
     public List<WorkerAgent> workers()
     {
         return workers;
+    }
+
+    /** Returns the budget for the threads of the workers. */
+    public StepLimits stepLimits()
+    {
+        return stepLimits;
     }
 
     /** Returns the counters of all workers. */

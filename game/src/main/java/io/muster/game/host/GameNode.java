@@ -6,6 +6,7 @@ import io.muster.codecs.StreamIds;
 import io.muster.game.GameType;
 import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
+import io.muster.game.guard.GameThread;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
@@ -109,7 +110,8 @@ public final class GameNode implements Node
             new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
-            .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)));
+            .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),
+            host.agent()::endFatal);
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
@@ -117,7 +119,8 @@ public final class GameNode implements Node
         resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
         host.workers().forEach((worker) ->
-            resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs, worker::hasUrgent), onFailure));
+            resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs, worker::hasUrgent), onFailure,
+                (work) -> new GameThread(work, host.stepLimits())));
         resources.add(host.agent()::beginStop);
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
         new StorePages(spool.channel())

@@ -26,6 +26,7 @@ public final class GameSettings
     public final int packetRingBytes;
     public final int eventRingBytes;
     public final int loaders;
+    public final long stepMaxNs;
     public final long stuckMaxNs;
     /** Directory for thread dumps of stuck workers. */
     public final Path dumpDir;
@@ -74,6 +75,8 @@ public final class GameSettings
         eventRingBytes = (int)settings.bytes("game.eventRing", "8m", "64k", "256m",
             "events of games that wait for a world node; further events are dropped; a power of two");
         loaders = settings.count("game.loaders", 4, 1, 64, "threads that load games");
+        stepMaxNs = settings.durationNs("game.stepMax", "2s", "200ms", "24h",
+            "processor time after which a step ends its instance, if that has a standby or master.strict is on");
         stuckMaxNs = settings.durationNs(
             "game.stuckMax", "30s", "3s", "24h", "the instances of a stuck worker are ended after this time");
         dumpDir = Path.of(settings.text(

@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.game.guard.GameThread;
 import io.muster.game.instance.LoadTask;
 
 import java.util.Map;
@@ -31,6 +32,7 @@ final class LoaderThreads implements Executor, AutoCloseable
         threads.execute(() ->
         {
             running.put(Thread.currentThread(), task);
+            GameThread.beginStep();
             task.run();
             // After a fatal error the entry stays, so that the report can name the instance.
             running.remove(Thread.currentThread());
@@ -50,9 +52,12 @@ final class LoaderThreads implements Executor, AutoCloseable
         threads.shutdownNow();
     }
 
+    /** A load may take any time, until its instance is given up and the task is cancelled. */
     private static Thread threadOf(final Runnable work)
     {
-        final Thread thread = new Thread(work, "game-loader");
+        final Thread thread = new GameThread(
+            work, (entry, hasStandby, processorNs, elapsedNs) -> Thread.currentThread().isInterrupted());
+        thread.setName("game-loader");
         thread.setDaemon(true);
         return thread;
     }

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Detects workers that are blocked in a game. While one is stuck, the node accepts no new instances, and those already
- * on their way go to other workers. After {@code game.stuckMax} the instances of the stuck worker are abandoned.
+ * on their way go to other workers. After {@code game.stuckMax} the instances of the stuck worker are abandoned,
+ * and the other workers take new instances again.
  * <p>
  * The node also accepts no new instances while half of the memory for unacknowledged outputs is used.
  */
@@ -59,12 +60,18 @@ final class WorkerWatchdog
             checkedNs = nowNs;
             // After a suspension of the whole process the interval says nothing about its workers, so it is capped.
             final long countedNs = Math.min(elapsedNs, 2 * CHECK_NS);
+            int lost = 0;
             for (int i = 0; i < workers.count(); i++)
             {
                 check(workers.at(i), countedNs);
+                lost += idleNs[i] >= stuckMaxNs ? 1 : 0;
             }
             isHalfUsed = isHalfUsed ? !memory.isAmple() : !memory.hasRoomForInstances();
-            commands.acceptInstances(counters.workersStuck.get() == 0 && !isHalfUsed);
+            commands.acceptInstances(counters.workersStuck.get() == lost && lost < workers.count() && !isHalfUsed);
+            if (lost == workers.count())
+            {
+                reports.onAllWorkersLost();
+            }
         }
     }
 

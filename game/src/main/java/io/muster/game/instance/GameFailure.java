@@ -1,6 +1,5 @@
 package io.muster.game.instance;
 
-import io.muster.codecs.CrashKind;
 import io.muster.game.crash.Crash;
 
 /**
@@ -12,11 +11,12 @@ public final class GameFailure extends Exception
 
     private final transient Crash crash;
 
-    GameFailure(
-        final String gameType, final long instanceId, final long tick, final CrashKind kind, final Throwable cause)
+    /** @param input in which the game has failed, or null. */
+    GameFailure(final Crash crash, final PlayerInputs.FailedInput input, final Throwable cause)
     {
-        super("instance " + instanceId + " of " + gameType + " ended at tick " + tick + ": " + cause, cause);
-        crash = Crash.of(instanceId, gameType, tick, kind, cause);
+        super("instance " + crash.instanceId() + " of " + crash.gameType() + " ended at tick " + crash.tick() + ": " +
+            crash.exception() + (input == null ? "" : ", in " + input), cause);
+        this.crash = input == null ? crash : crash.withNote("in " + input);
     }
 
     /** Returns the entry for the list of crashes. */

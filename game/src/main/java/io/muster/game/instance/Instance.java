@@ -14,6 +14,9 @@ import io.muster.game.GameRandom;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
+import io.muster.game.crash.Crash;
+import io.muster.game.guard.GameThread;
+import io.muster.game.guard.StepStopped;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.progress.TickHistogram;
@@ -162,6 +165,10 @@ public final class Instance implements InstanceAccounts.JoinListener
         if (taken != null && (taken.isSpectator ? offer.isSpectator() : taken.number == offer.seat()))
         {
             host.master().seatAccepted(id, userId, offer.eventSeq());
+        }
+        else if (host.stepLimits().refuses(offer.player()) && !offer.isSpectator())
+        {
+            decline(offer, RefusalCode.PLAYER_STOPS_GAMES);
         }
         else if (type.requiresAccount() && !offer.player().hasAccount() && !offer.isSpectator())
         {
@@ -447,6 +454,12 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         seats.flush(id, nowNs);
         steps.onTicked();
+        // The runner survives an error in a snapshot, but an endless snapshot would hold up the worker again and again.
+        if (GameThread.stopOfStep() != null && runner.isRunning())
+        {
+            runner.abort(GameThread.stopOfStep());
+            applyEffects(nowNs);
+        }
     }
 
     /** Applies the actions of the game, and advances the seats that end. To be called when no method of it runs. */
@@ -492,6 +505,10 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         else
         {
+            if (StepStopped.isCostly(runner.failure()))
+            {
+                onStopped();
+            }
             reportFailure(CrashKind.THREW, runner.failure());
             endReason = SeatReason.GAME_FAILED;
             endText = "";
@@ -499,6 +516,18 @@ public final class Instance implements InstanceAccounts.JoinListener
         state = State.LINGERING;
         closing.closeAll(endReason, endText, nowNs);
         inputs.clear();
+    }
+
+    /** The instance lingers for its players, but its game may hold most of the heap. */
+    private void onStopped()
+    {
+        game.release();
+        prepared.release();
+        steps.onStopped();
+        if (inputs.failed != null)
+        {
+            host.stepLimits().onStopped(inputs.failed.player());
+        }
     }
 
     /** Most games that end have nobody to wait for. Then one command to the master is enough. */
@@ -563,6 +592,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     private void reportFailure(final CrashKind kind, final Throwable failure)
     {
         host.counters().gamesFailed.increment();
-        host.failures().onError(new GameFailure(type.name(), id, runner.stage().tick(), kind, failure));
+        host.failures().onError(
+            new GameFailure(Crash.of(id, type.name(), runner.stage().tick(), kind, failure), inputs.failed, failure));
     }
 }

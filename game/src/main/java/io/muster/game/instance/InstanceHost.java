@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.game.guard.StepLimits;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
@@ -16,6 +17,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 public final class InstanceHost
 {
     private final InstanceLimits limits;
+    private final StepLimits stepLimits;
     private final BufferPool pool;
     private final StoreClient store;
     private Ports ports;
@@ -41,6 +43,7 @@ public final class InstanceHost
      */
     public InstanceHost(
         final InstanceLimits limits,
+        final StepLimits stepLimits,
         final RingBuffer commands,
         final RingBuffer toPlayers,
         final Journal journal,
@@ -49,12 +52,13 @@ public final class InstanceHost
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
-        this(limits, new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())), store,
+        this(limits, stepLimits,
+            new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())), store,
             new Ports(new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, events, counters,
             failures));
     }
 
-    /** Creates the context of a worker without a store and without an event stream. */
+    /** Creates the context of a worker without a store, an event stream and limits of steps. */
     public InstanceHost(
         final InstanceLimits limits,
         final RingBuffer commands,
@@ -63,13 +67,19 @@ public final class InstanceHost
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
-        this(limits, commands, toPlayers, journal, new StoreClient(new StoreChannel(), 0), EventRecorder.OFF, counters,
-            failures);
+        this(limits, new StepLimits(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE), commands, toPlayers, journal,
+            new StoreClient(new StoreChannel(), 0), EventRecorder.OFF, counters, failures);
     }
 
-    private InstanceHost(final InstanceLimits limits, final BufferPool pool, final StoreClient store, final Ports ports)
+    private InstanceHost(
+        final InstanceLimits limits,
+        final StepLimits stepLimits,
+        final BufferPool pool,
+        final StoreClient store,
+        final Ports ports)
     {
         this.limits = limits;
+        this.stepLimits = stepLimits;
         this.pool = pool;
         this.store = store;
         this.ports = ports;
@@ -78,7 +88,7 @@ public final class InstanceHost
     /** Returns a context for one instance. */
     public InstanceHost copy(final Ports newPorts)
     {
-        return new InstanceHost(limits, pool, store, newPorts);
+        return new InstanceHost(limits, stepLimits, pool, store, newPorts);
     }
 
     void connect(final Ports newPorts)
@@ -94,6 +104,11 @@ public final class InstanceHost
     public InstanceLimits limits()
     {
         return limits;
+    }
+
+    StepLimits stepLimits()
+    {
+        return stepLimits;
     }
 
     public BufferPool pool()

@@ -52,6 +52,11 @@ public interface InstanceSteps
     {
     }
 
+    /** The last step has ended the game at a cost that no standby shall pay again. */
+    default void onStopped()
+    {
+    }
+
     /** True while the instance must not tick. */
     default boolean isStalled()
     {

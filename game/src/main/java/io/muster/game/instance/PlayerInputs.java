@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatInputDecoder;
+import io.muster.game.Player;
 import io.muster.game.runner.GameRunner;
 
 import static io.muster.codecs.RefusalCode.INPUTS_TOO_MANY;
@@ -18,6 +19,19 @@ final class PlayerInputs
     private final Seats seats;
     private final InstanceHost host;
     private final InputQueue queued;
+
+    /** The input in which the game has failed, or null. */
+    FailedInput failed;
+
+    /** @param number among the inputs of the player's seat, from 1. */
+    record FailedInput(Player player, int seat, long number)
+    {
+        @Override
+        public String toString()
+        {
+            return "input " + number + " of user " + player.userId() + " in seat " + seat;
+        }
+    }
 
     PlayerInputs(final long instanceId, final int inputBytesMax, final Seats seats, final InstanceHost host)
     {
@@ -85,6 +99,10 @@ final class PlayerInputs
             {
                 seat.appliedInputSeq++;
                 host.counters().inputsApplied.increment();
+                if (runner.failure() != null)
+                {
+                    failed = new FailedInput(runner.occupant(seat.number), seat.number, seat.appliedInputSeq);
+                }
             }
             seat.inputBytesQueued -= queued.length();
             queued.removeNext();

@@ -2,17 +2,26 @@ package io.muster.game.jar;
 
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.guard.StepChecks;
 
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.security.CodeSource;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipFile;
 
-/** The class loader of one version of a jar. Equal files have equal checksums on all nodes. */
+/**
+ * The class loader of one version of a jar, which adds {@link StepChecks} to its classes. Equal files have equal
+ * checksums on all nodes.
+ */
 public final class JarVersion extends URLClassLoader
 {
     static
@@ -20,14 +29,45 @@ public final class JarVersion extends URLClassLoader
         registerAsParallelCapable();
     }
 
+    private final JarFile classes;
     private final long checksum;
 
     JarVersion(final File jar) throws IOException
     {
         super(new URL[]{jar.toURI().toURL()}, GameType.class.getClassLoader());
+        classes = new JarFile(jar, true, ZipFile.OPEN_READ, Runtime.version());
         try (CheckedInputStream in = new CheckedInputStream(new FileInputStream(jar), new CRC32C()))
         {
             checksum = in.transferTo(OutputStream.nullOutputStream()) << Integer.SIZE | in.getChecksum().getValue();
+        }
+    }
+
+    @Override
+    protected Class<?> findClass(final String name) throws ClassNotFoundException
+    {
+        final JarEntry entry = classes.getJarEntry(name.replace('.', '/') + ".class");
+        if (entry == null)
+        {
+            return super.findClass(name);
+        }
+        try (InputStream in = classes.getInputStream(entry))
+        {
+            final byte[] checked = StepChecks.addTo(in.readAllBytes());
+            describePackage(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
+            return defineClass(name, checked, 0, checked.length, new CodeSource(getURLs()[0], entry.getCodeSigners()));
+        }
+        catch (final IOException ex)
+        {
+            throw new ClassNotFoundException(name, ex);
+        }
+    }
+
+    /** Libraries read their version from their package, which has it from the manifest. */
+    private synchronized void describePackage(final String name) throws IOException
+    {
+        if (getDefinedPackage(name) == null && classes.getManifest() != null)
+        {
+            definePackage(name, classes.getManifest(), getURLs()[0]);
         }
     }
 

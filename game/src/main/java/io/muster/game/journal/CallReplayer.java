@@ -24,6 +24,7 @@ import io.muster.game.GameParameters;
 import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
+import io.muster.game.guard.GameThread;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
@@ -89,6 +90,7 @@ final class CallReplayer
             runner.advance(tick);
         }
         count++;
+        GameThread.beginStep();
         return switch (templateId)
         {
             case GameBegunDecoder.TEMPLATE_ID -> on(begun.wrapAndApplyHeader(buffer, offset, header));

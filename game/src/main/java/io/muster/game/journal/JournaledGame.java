@@ -23,7 +23,7 @@ import org.agrona.MutableDirectBuffer;
 public final class JournaledGame implements WrappingGame
 {
     private final JournalCursor cursor;
-    private final Game game;
+    private Game game;
     private Journal journal;
     private int ticksPerState;
     private Stage stage;
@@ -137,6 +137,12 @@ public final class JournaledGame implements WrappingGame
     public void recordFailure(final Throwable thrown)
     {
         journal.outputs.threw(cursor, thrown);
+    }
+
+    /** Forgets a game that has failed, so that its memory is free. */
+    public void release()
+    {
+        game = null;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.muster.codecs.Keyword;
 import io.muster.game.Destination;
 import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
+import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameWrite;
 import org.agrona.DirectBuffer;
@@ -189,6 +190,10 @@ final class OutputVerifier implements GameListener
     {
         final Throwable replayed = thrown;
         thrown = null;
+        if (replayed instanceof StepStopped)
+        {
+            outputs.clear();
+        }
         if (replayed == null)
         {
             return "live: threw " + live + ", replay: no exception";
@@ -203,12 +208,14 @@ final class OutputVerifier implements GameListener
         return outputs.isEmpty() ? null : "live: no further output, replay: " + outputs.peek().describe(seatsMax);
     }
 
+    /** An endless step is stopped at another point in each run, so the number of its actions does not count. */
     private String compare(final Output live)
     {
         final Output replayed = outputs.poll();
         if (replayed == null)
         {
-            return "live: " + live.describe(seatsMax) + ", replay: no further output";
+            return thrown instanceof StepStopped ? null :
+                "live: " + live.describe(seatsMax) + ", replay: no further output";
         }
         if (!replayed.isLike(live))
         {

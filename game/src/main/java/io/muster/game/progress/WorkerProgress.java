@@ -1,5 +1,7 @@
 package io.muster.game.progress;
 
+import io.muster.game.guard.GameThread;
+
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -9,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class WorkerProgress
 {
     private final AtomicLong cycles = new AtomicLong();
+    private final AtomicLong steps = new AtomicLong();
     private final AtomicLong instanceId = new AtomicLong();
     private final AtomicLong nextTickNs = new AtomicLong();
 
@@ -16,6 +19,12 @@ public final class WorkerProgress
     public long cycles()
     {
         return cycles.get();
+    }
+
+    /** Returns a number that changes with each step. */
+    public long steps()
+    {
+        return steps.get();
     }
 
     /** Returns the instance that the worker called last in the current cycle, or 0. */
@@ -37,13 +46,19 @@ public final class WorkerProgress
 
     public void startCycle()
     {
-        instanceId.setRelease(0);
         cycles.setRelease(cycles.getPlain() + 1);
     }
 
-    /** Sets the instance whose game may be called until the next call of this method or the next cycle. */
+    public void endCycle()
+    {
+        startCall(0);
+    }
+
+    /** Begins a step: sets the instance whose game may be called until the next step or the end of the cycle. */
     public void startCall(final long newInstanceId)
     {
+        steps.setRelease(steps.getPlain() + 1);
         instanceId.setRelease(newInstanceId);
+        GameThread.beginStep();
     }
 }

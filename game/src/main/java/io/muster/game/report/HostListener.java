@@ -22,6 +22,11 @@ public interface HostListener extends ErrorHandler
     /** The instances of a stuck worker have been ended. */
     void onInstancesAbandoned(int worker, int instances);
 
+    /** All workers are stuck, and their instances have been ended. Only a restart can make the node useful again. */
+    default void onAllWorkersLost()
+    {
+    }
+
     /** Removes and returns the next report for the master's list of crashes, or returns null. */
     default CrashCommands nextCrash()
     {

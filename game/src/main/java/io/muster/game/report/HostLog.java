@@ -103,6 +103,13 @@ public final class HostLog implements HostListener
         }
     }
 
+    /** Ends the node, so that its service manager restarts it. */
+    @Override
+    public void onAllWorkersLost()
+    {
+        throw ErrorCode.GAME_FATAL.exception("the node ends, since all its workers are stuck: " + problem());
+    }
+
     @Override
     public CrashCommands nextCrash()
     {

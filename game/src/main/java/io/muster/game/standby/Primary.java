@@ -6,6 +6,7 @@ import io.muster.codecs.StandbyAckDecoder;
 import io.muster.codecs.StepKind;
 import io.muster.game.BalanceChange;
 import io.muster.game.WriteOutcome;
+import io.muster.game.guard.GameThread;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceSteps;
 import io.muster.game.instance.Replica;
@@ -43,6 +44,8 @@ final class Primary implements InstanceSteps
 
     private final StandbyContext context;
     private final HeldOutput held;
+    /** False for an instance that only moves. */
+    private final boolean wantsStandby;
     /** These three are null before {@link #pairWith}. */
     private Pair pair;
     private StepSender sender;
@@ -64,6 +67,7 @@ final class Primary implements InstanceSteps
     private int ticksToCheck;
     private boolean hasTicked;
     private boolean isStateSent;
+    private boolean isStopped;
 
     /** @param isNew true if the instance has just started. */
     Primary(final Instance instance, final boolean isNew, final StandbyContext context, final long nowNs)
@@ -72,6 +76,7 @@ final class Primary implements InstanceSteps
         this.nowNs = nowNs;
         replica = new Replica(instance, context.scratch);
         held = new HeldOutput(context);
+        wantsStandby = context.instances.wantsStandby(instance);
         replica.recordTo(this);
         startNs = nowNs;
         holdsFirstSeats = isNew;
@@ -101,6 +106,10 @@ final class Primary implements InstanceSteps
     {
         context.switchTo(this);
         nowNs = timeNs;
+        if (wantsStandby)
+        {
+            GameThread.noteStandby();
+        }
         if (isRecording() && timeNs != stepNs)
         {
             stepNs = timeNs;
@@ -170,6 +179,17 @@ final class Primary implements InstanceSteps
             seed();
         }
         hasTicked = true;
+    }
+
+    /** The standby has not been sent that step yet, and never is. */
+    @Override
+    public void onStopped()
+    {
+        if (isRecording())
+        {
+            isStopped = true;
+            fail(RefusalCode.GAME_FAILED);
+        }
     }
 
     @Override
@@ -382,12 +402,12 @@ final class Primary implements InstanceSteps
 
     private void countAlone(final int change)
     {
-        context.host.counters().instancesAlone.getAndAdd(context.instances.wantsStandby(replica.instance) ? change : 0);
+        context.host.counters().instancesAlone.getAndAdd(wantsStandby ? change : 0);
     }
 
     private boolean isRecording()
     {
-        return state == PairState.SEEDING || state == PairState.HOLDING || state == PairState.READY;
+        return !isStopped && (state == PairState.SEEDING || state == PairState.HOLDING || state == PairState.READY);
     }
 
     private boolean isHolding()

@@ -71,11 +71,11 @@ final class Standby
 
     private void applySteps()
     {
-        context.instances.startCall(pair.instanceId());
         RefusalCode code = RefusalCode.NONE;
         for (int length = stream.firstLength(); length >= 0 && code == RefusalCode.NONE && !follower.isLoading();
             length = stream.firstLength())
         {
+            context.instances.startCall(pair.instanceId());
             code = follower.apply(stream.buffer(), stream.indexOf(stream.start()) + StepBuffer.PREFIX_BYTES, length);
             stream.removeUpTo(stream.start() + StepBuffer.PREFIX_BYTES + length);
             context.muted().drain(keepCommand);

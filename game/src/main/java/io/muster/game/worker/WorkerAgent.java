@@ -140,7 +140,9 @@ public final class WorkerAgent implements Agent
     {
         final long nowNs = clock.nanoTime();
         progress.startCycle();
-        return toMaster.sendWaiting() ? fromMaster.poll(nowNs) + fromPlayers.poll(nowNs) + tick(nowNs) : 0;
+        final int work = toMaster.sendWaiting() ? fromMaster.poll(nowNs) + fromPlayers.poll(nowNs) + tick(nowNs) : 0;
+        progress.endCycle();
+        return work;
     }
 
     private int tick(final long nowNs)

@@ -77,7 +77,8 @@ class CrashQueueTest
     @Test
     void shouldNameTheInstanceOfTheFirstFatalFault()
     {
-        final FatalFaults faults = new FatalFaults(queue, (thread) -> 42);
+        final List<Long> ended = new ArrayList<>();
+        final FatalFaults faults = new FatalFaults(queue, (thread) -> 42, ended::add);
         final Throwable other = new IllegalStateException();
         assertSame(other, faults.explain(Thread.currentThread(), other));
 
@@ -86,6 +87,7 @@ class CrashQueueTest
         assertEquals(ErrorCode.GAME_FATAL, CodedException.of(fatal).error());
         assertTrue(fatal.getMessage().contains("in the game of instance 42"), fatal::getMessage);
         assertSame(fatal, faults.explain(Thread.currentThread(), new InternalError()));
+        assertEquals(List.of(42L), ended);
         assertEquals(CrashKind.FATAL, new ReportCrashDecoder().wrapAndApplyHeader(commands().get(0), 0, header).kind());
     }
 

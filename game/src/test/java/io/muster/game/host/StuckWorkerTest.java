@@ -50,11 +50,12 @@ class StuckWorkerTest
         final long ended = count("ended ");
         assertTrue(ended > 0 && ended < INSTANCES, ended + " of " + INSTANCES);
         assertEquals("abandoned " + ended, fixture.reports.workers.get(1));
+        assertEquals(1, count("capacity 1000"), "for the other worker");
 
         fixture.master.received.clear();
         fixture.stuckWorker = -1;
         fixture.advance(200);
-        assertEquals(List.of("capacity 1000"), fixture.master.received, "and no command of the abandoned instances");
+        assertEquals(List.of(), fixture.master.received, "no command of the abandoned instances");
         assertEquals("returned", fixture.reports.workers.get(2));
         assertEquals(INSTANCES - ended, fixture.counted.instances.get());
 

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.spi.ToolProvider;
 
 import static io.muster.game.GameParameters.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -88,22 +87,9 @@ class GameJarTest
     /** Builds the jar and sets a unique time, since two builds within a millisecond would look the same. */
     private Path build(final String code) throws IOException
     {
-        final Path classes = Files.createDirectories(folder.resolve("classes"));
-        final Path source = Files.writeString(folder.resolve("Toy.java"), code);
-        run("javac", "-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"),
-            source.toString());
-        final Path services = Files.createDirectories(classes.resolve("META-INF/services"));
-        Files.writeString(services.resolve(GameType.class.getName()), "author.Toy$Type\n");
-        Files.writeString(services.resolve("author.Toy$Rules"), "author.Toy$Classic\n");
-        final Path jar = folder.resolve("toy.jar");
-        run("jar", "--create", "--file", jar.toString(), "-C", classes.toString(), ".");
+        final Path jar = ToyJar.build(folder, code);
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000_000L * ++builds));
         return jar;
-    }
-
-    private static void run(final String tool, final String... arguments)
-    {
-        assertEquals(0, ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments));
     }
 
     private void reload(final GameJar jar)

@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeCapacityDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
+import io.muster.codecs.InstanceBlockedDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
@@ -51,6 +52,12 @@ public final class MessageSummary
                 "ended " + new InstanceEndedDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId();
             case InstanceOverDecoder.TEMPLATE_ID ->
                 "over " + new InstanceOverDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId();
+            case InstanceBlockedDecoder.TEMPLATE_ID ->
+            {
+                final InstanceBlockedDecoder it =
+                    new InstanceBlockedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield "blocked " + it.instanceId() + " " + it.isBlocked();
+            }
             case ReportResultDecoder.TEMPLATE_ID -> "result";
             case SeatFlushedDecoder.TEMPLATE_ID -> "flushed";
             case DeclareGameTypeDecoder.TEMPLATE_ID ->

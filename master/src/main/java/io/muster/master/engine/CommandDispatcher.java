@@ -16,6 +16,7 @@ import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.EndTicketDecoder;
+import io.muster.codecs.InstanceBlockedDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
@@ -143,6 +144,7 @@ final class CommandDispatcher
     private final StandbyReadyDecoder standbyReady = new StandbyReadyDecoder();
     private final StandbyFailedDecoder standbyFailed = new StandbyFailedDecoder();
     private final PrimarySilentDecoder primarySilent = new PrimarySilentDecoder();
+    private final InstanceBlockedDecoder instanceBlocked = new InstanceBlockedDecoder();
     private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
     private final SeatHandedOverDecoder seatHandedOver = new SeatHandedOverDecoder();
     private final NodeCommands nodes;
@@ -328,6 +330,8 @@ final class CommandDispatcher
                 standbys.on(from, standbyFailed.wrapAndApplyHeader(buffer, offset, header));
             case PrimarySilentDecoder.TEMPLATE_ID ->
                 standbys.on(from, primarySilent.wrapAndApplyHeader(buffer, offset, header));
+            case InstanceBlockedDecoder.TEMPLATE_ID ->
+                standbys.on(from, instanceBlocked.wrapAndApplyHeader(buffer, offset, header));
             case RequestTransferDecoder.TEMPLATE_ID ->
                 on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));
             case SeatHandedOverDecoder.TEMPLATE_ID ->

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.ArgumentChecks;
 import io.muster.game.GameType;
+import io.muster.game.guard.GameThread;
 import io.muster.game.jar.GameJar;
 import io.muster.game.journal.JournalReplay;
 import io.muster.node.ExitCall;
@@ -25,6 +26,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The command {@code replay instance}. */
@@ -45,6 +49,8 @@ public final class InstanceCommand implements Callable<Integer>
 {
     /** The heap that the report gets after an OutOfMemoryError. */
     private static final int RESERVE_BYTES = 4 << 20;
+    /** The processor time after which a step that was stopped live counts as endless again. */
+    private static final long STOPPED_STEP_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final List<String> storeSteps = new ArrayList<>();
@@ -116,8 +122,27 @@ public final class InstanceCommand implements Callable<Integer>
             spec.commandLine().getErr().println(fatal(replay, call).report());
             Runtime.getRuntime().halt(ErrorCode.GAME_FATAL.exitStatus());
         }));
-        final AtomicReference<byte[]> reserve = new AtomicReference<>(new byte[RESERVE_BYTES]);
         Runtime.getRuntime().addShutdownHook(hook);
+        try
+        {
+            CompletableFuture.runAsync(() -> runNamingFaults(replay), (work) -> new GameThread(work,
+                (entry, hasStandby, processorNs, elapsedNs) ->
+                (processorNs >= STOPPED_STEP_NS || elapsedNs >= 30 * STOPPED_STEP_NS) && replay.isAtStoppedStep())
+                .start()).join();
+        }
+        catch (final CompletionException ex)
+        {
+            throw ex.getCause() instanceof RuntimeException cause ? cause : ex;
+        }
+        finally
+        {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        }
+    }
+
+    private void runNamingFaults(final InstanceReplay replay)
+    {
+        final AtomicReference<byte[]> reserve = new AtomicReference<>(new byte[RESERVE_BYTES]);
         try
         {
             replay.run();
@@ -126,10 +151,6 @@ public final class InstanceCommand implements Callable<Integer>
         {
             reserve.set(null);
             throw fatal(replay, error);
-        }
-        finally
-        {
-            Runtime.getRuntime().removeShutdownHook(hook);
         }
     }
 

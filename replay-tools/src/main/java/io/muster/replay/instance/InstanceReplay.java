@@ -1,7 +1,11 @@
 package io.muster.replay.instance;
 
+import io.muster.codecs.GameThrewDecoder;
 import io.muster.codecs.GameTickedDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.GameType;
+import io.muster.game.guard.StepStopped;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
 import io.muster.game.typed.TypedGame;
@@ -45,6 +49,8 @@ public final class InstanceReplay
     private long messages;
     private boolean isPassed;
     private long firstTick;
+    /** The tick in which the live run was stopped, or -1; null until it is needed. */
+    private Long stoppedTick;
 
     /** Uses the games on the class path. */
     public InstanceReplay(final Path capture, final long instanceId)
@@ -126,6 +132,7 @@ public final class InstanceReplay
     private void runPart()
     {
         messages = 0;
+        stoppedTick = null;
         rerun = new JournalReplay(types, storeSteps);
         read(this::take);
         if (messages == 0 && isPassed)
@@ -220,6 +227,31 @@ public final class InstanceReplay
             determinismCheck = isSalvaged ? determinismCheck.restarted() : determinismCheck;
             return isSalvaged && determinismCheck.apply(reader.buffer(), reader.offset());
         }
+    }
+
+    /** True if the node has stopped the live run in the tick that is being replayed. */
+    boolean isAtStoppedStep()
+    {
+        if (stoppedTick == null)
+        {
+            stoppedTick = -1L;
+            try (CaptureReader ahead = new CaptureReader(part.capture(), isSalvaged))
+            {
+                part.read(ahead, instanceId, this::findStop);
+            }
+        }
+        return rerun.tick() == stoppedTick;
+    }
+
+    private boolean findStop(final CaptureReader reader)
+    {
+        if (FrameSchema.templateId(reader.buffer(), reader.offset()) == GameThrewDecoder.TEMPLATE_ID)
+        {
+            final GameThrewDecoder threw =
+                new GameThrewDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), new MessageHeaderDecoder());
+            stoppedTick = threw.exception().startsWith(StepStopped.class.getName()) ? threw.tick() : -1;
+        }
+        return true;
     }
 
     private static CodedException refusal(final JournalException ex)

@@ -127,7 +127,7 @@ public final class Moves
             stop(record);
         }
         else if (seats.hasOffers(pairs.instanceOf(record)) && waited < OFFER_TICKS_MAX ||
-            pairs.standbyOf(record).isSuspended())
+            pairs.standbyOf(record).isSuspended() || !pairs.mayTakeOver(record))
         {
             standbys.put(record, ATTEMPTS, Math.min(OFFER_TICKS_MAX, waited + 1));
             standbys.put(record, DUE_MS, clock.nowMs() + 1);

@@ -11,6 +11,7 @@ import io.muster.master.engine.seat.SeatAssigner;
 
 import static io.muster.master.engine.standby.StandbyDirectory.ALONE;
 import static io.muster.master.engine.standby.StandbyDirectory.ATTEMPTS;
+import static io.muster.master.engine.standby.StandbyDirectory.CODE;
 import static io.muster.master.engine.standby.StandbyDirectory.COMMANDS;
 import static io.muster.master.engine.standby.StandbyDirectory.DUE_MS;
 import static io.muster.master.engine.standby.StandbyDirectory.ENDED;
@@ -21,6 +22,7 @@ import static io.muster.master.engine.standby.StandbyDirectory.IS_WANTED;
 import static io.muster.master.engine.standby.StandbyDirectory.MOVE;
 import static io.muster.master.engine.standby.StandbyDirectory.NODE;
 import static io.muster.master.engine.standby.StandbyDirectory.PHASE;
+import static io.muster.master.engine.standby.StandbyDirectory.READY;
 import static io.muster.master.engine.standby.StandbyDirectory.SEEDING;
 import static io.muster.master.engine.standby.StandbyDirectory.TO;
 
@@ -90,6 +92,12 @@ final class Pairs
         standbys.put(record, NODE, 0);
         standbys.put(record, PHASE, ALONE);
         standbys.put(record, DUE_MS, needsStandby ? clock.nowMs() + delayMs : 0);
+    }
+
+    /** True if the standby is ready, and would not repeat a step that has blocked the primary. */
+    boolean mayTakeOver(final int record)
+    {
+        return standbys.get(record, PHASE) == READY && standbys.get(record, CODE) != RefusalCode.GAME_BLOCKED.value();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.muster.master.engine.standby;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.InstanceBlockedDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LocateNodeDecoder;
@@ -143,11 +144,20 @@ public final class Standbys implements Feature
     public void on(final Node from, final PrimarySilentDecoder command)
     {
         final int record = pairOf(command.instanceId(), command.epoch());
-        if (record != NONE && standbys.get(record, PHASE) == READY && pairs.standbyOf(record) == from)
+        if (record != NONE && pairs.mayTakeOver(record) && pairs.standbyOf(record) == from)
         {
             final Node silent = pairs.primaryOf(record);
             pairs.takeOver(record);
             suspensions.suspect(silent);
+        }
+    }
+
+    public void on(final Node from, final InstanceBlockedDecoder command)
+    {
+        final int record = command.instanceId() > 0 ? standbys.table.find(command.instanceId()) : NONE;
+        if (record != NONE && standbys.get(record, PHASE) == READY && pairs.primaryOf(record) == from)
+        {
+            standbys.put(record, CODE, command.isBlocked() == BooleanType.TRUE ? RefusalCode.GAME_BLOCKED.value() : 0);
         }
     }
 
@@ -202,11 +212,11 @@ public final class Standbys implements Feature
         standbys.removeIfIdle(record);
     }
 
-    /** Handles an instance whose node is down. Without a standby that is ready, the instance is lost. */
+    /** Handles an instance whose node is down. Without a standby that may take over, the instance is lost. */
     public void onPrimaryLost(final int instance)
     {
         final int record = standbys.table.find(instances.id(instance));
-        if (record != NONE && standbys.get(record, PHASE) == READY)
+        if (record != NONE && pairs.mayTakeOver(record))
         {
             pairs.takeOver(record);
         }
