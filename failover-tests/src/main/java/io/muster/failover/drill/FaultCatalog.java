@@ -19,6 +19,7 @@ import io.muster.failover.fault.edge.SuspendedMachine;
 import io.muster.failover.fault.game.KillsDuringTransfers;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.MoveInstances;
+import io.muster.failover.fault.game.PoisonInput;
 import io.muster.failover.fault.game.SuspendGameNode;
 import io.muster.failover.fault.hostile.Churn;
 import io.muster.failover.fault.hostile.FrameFloods;
@@ -68,6 +69,9 @@ final class FaultCatalog
         LoseGameNode.killed(),
         LoseGameNode.withoutPower(),
         LoseGameNode.withoutCable(),
+        PoisonInput.loop(),
+        PoisonInput.memory(),
+        PoisonInput.exit(),
         new PauseNode(ProcessKind.SESSION),
         new PauseNode(ProcessKind.GAME),
         SuspendGameNode.paused(),

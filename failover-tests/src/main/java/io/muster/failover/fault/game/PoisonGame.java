@@ -1,0 +1,79 @@
+package io.muster.failover.fault.game;
+
+import io.muster.game.Game;
+import io.muster.game.GameType;
+import io.muster.game.Stage;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/** A game with a standby and with the defects of {@link PoisonInput}. The first byte of an input selects a defect. */
+public final class PoisonGame implements GameType, Game
+{
+    static final String NAME = "poison";
+    static final byte LOOP = 1;
+    static final byte MEMORY = 2;
+    static final byte EXIT = 3;
+
+    private final List<byte[]> hoard = new ArrayList<>();
+
+    @Override
+    public String name()
+    {
+        return NAME;
+    }
+
+    @Override
+    public int seatsMax()
+    {
+        return 1;
+    }
+
+    @Override
+    public boolean wantsStandby()
+    {
+        return true;
+    }
+
+    @Override
+    public Game newGame()
+    {
+        return new PoisonGame();
+    }
+
+    @Override
+    public void init(final Stage stage)
+    {
+    }
+
+    @Override
+    public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        final byte defect = payload.getByte(offset);
+        while (defect == LOOP)
+        {
+            Thread.onSpinWait();
+        }
+        while (defect == MEMORY)
+        {
+            hoard.add(new byte[64 << 10]);
+        }
+        // The node cannot replace a call through a method reference, so this ends the process.
+        final IntConsumer exit = System::exit;
+        exit.accept(0);
+    }
+
+    @Override
+    public int snapshot(final MutableDirectBuffer buffer, final int offset)
+    {
+        return 0;
+    }
+
+    @Override
+    public void restore(final DirectBuffer buffer, final int offset, final int length)
+    {
+    }
+}
