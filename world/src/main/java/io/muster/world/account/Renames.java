@@ -74,7 +74,8 @@ final class Renames
         {
             return CompletableFuture.completedFuture(null);
         }
-        return database.read((sql) -> sql.list(
+        // A node learns of the level before the master has accepted its database, which gets no step until then.
+        return database.read((sql) -> !sql.has(AccountTables.RENAMES) ? List.<RenameCommand>of() : sql.list(
             "SELECT a.*, r.renamed_ms FROM account_renames r JOIN accounts a ON a.id = r.account_id " +
             "ORDER BY r.renamed_ms DESC LIMIT " + COMMANDS_MAX, (row) -> new RenameCommand(row, clock.time())))
             .thenAccept(this::enqueue);

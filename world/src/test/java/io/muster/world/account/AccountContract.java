@@ -675,6 +675,14 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldReportNoOutageWhileTheDatabaseLacksTheStepsOfTheLevel()
+    {
+        node.becomeStrict();
+
+        assertEquals(List.of(), node.sweep().sweep().warnings);
+    }
+
+    @Test
     void shouldLinkAChosenNameOrNothing()
     {
         final Answer guest = expect(NONE, world.device("phone", ""));
