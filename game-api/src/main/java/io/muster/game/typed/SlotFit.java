@@ -27,7 +27,7 @@ final class SlotFit
     }
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Use root;
+    private final TypeUse root;
     private Loss loss;
 
     /**
@@ -36,13 +36,13 @@ final class SlotFit
      * @param shape null for a field without slots.
      * @param parts of a record those of its fields that are no primitives; of a collection its element, if it is none.
      */
-    private record Use(Field field, Class<?> type, Shape shape, Use[] parts)
+    private record TypeUse(Field field, Class<?> type, Shape shape, TypeUse[] parts)
     {
-        static Use of(final Field field, final Type generic, final Shape shape)
+        static TypeUse of(final Field field, final Type generic, final Shape shape)
         {
             final Type raw = generic instanceof ParameterizedType it ? it.getRawType() : generic;
             final Class<?> type = raw instanceof Class<?> it ? it : Object.class;
-            final Stream<Use> parts = shape == null ? Stream.empty() : switch (shape.kind())
+            final Stream<TypeUse> parts = shape == null ? Stream.empty() : switch (shape.kind())
             {
                 case RECORD -> Stream.of(ObjectFields.of(type).fields()).map((it) -> of(it, it.getGenericType(),
                     shape.member(it.getName()) == null ? null : shape.member(it.getName()).shape()));
@@ -50,14 +50,14 @@ final class SlotFit
                     it.getActualTypeArguments()[0] : type.getComponentType(), shape.element()));
                 default -> Stream.empty();
             };
-            return new Use(field, type, shape,
-                parts.filter((it) -> it.shape == null || !it.type.isPrimitive()).toArray(Use[]::new));
+            return new TypeUse(field, type, shape,
+                parts.filter((it) -> it.shape == null || !it.type.isPrimitive()).toArray(TypeUse[]::new));
         }
     }
 
     SlotFit(final Class<?> stateType, final Shape shape)
     {
-        root = Use.of(null, stateType, shape);
+        root = TypeUse.of(null, stateType, shape);
     }
 
     Loss lossOf(final Object state)
@@ -68,7 +68,7 @@ final class SlotFit
         return loss;
     }
 
-    private void visit(final Use use, final Object value)
+    private void visit(final TypeUse use, final Object value)
     {
         if (value == null || use.shape == null)
         {
@@ -81,7 +81,7 @@ final class SlotFit
         else if (use.shape.kind() == Shape.ValueKind.RECORD)
         {
             note(value.getClass() != use.type || !(value instanceof Record) && !visited.add(value), Loss.IDENTITY);
-            for (final Use part : use.parts)
+            for (final TypeUse part : use.parts)
             {
                 visit(part, part.shape == null ? null : ObjectFields.valueOf(part.field, value));
             }
@@ -93,7 +93,7 @@ final class SlotFit
         }
     }
 
-    private void visitElements(final Use use, final Object all)
+    private void visitElements(final TypeUse use, final Object all)
     {
         final int count = all instanceof Entities<?> entities ? Fields.placesOf(entities) :
             all instanceof List<?> list ? list.size() : Array.getLength(all);
