@@ -8,6 +8,7 @@ import io.muster.game.output.BufferPool;
 import io.muster.game.output.CurrentStates;
 import io.muster.game.output.OutputLimits;
 import io.muster.game.output.ResendTimer;
+import io.muster.game.output.StateWindow;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
 import org.agrona.DirectBuffer;
@@ -15,8 +16,11 @@ import org.agrona.DirectBuffer;
 /** One seat, or the place of a spectator: its user, the user's session node, and the numbers of its traffic. */
 final class Seat
 {
-    /** Limit for one flush. The rest follows at later ticks, so that a reconnect does not cause a burst. */
+    /** Limit for the outputs of one flush. The rest follows later, so that a reconnect does not cause a burst. */
     static final int FLUSH_BYTES_MAX = 16 * 1024;
+
+    /** The states of a typed game are parts of one delta, which is useless unless all of them are of the same tick. */
+    private static final int STATES_BYTES_MAX = 128 * 1024;
 
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
     private static final int RESTARTS_SINCE_VERSION = Causes.SINCE_VERSION;
@@ -62,6 +66,7 @@ final class Seat
     private final BufferBudget memory;
     private final ResendTimer outputsTimer = new ResendTimer();
     private final ResendTimer statesTimer = new ResendTimer();
+    private final StateWindow window = new StateWindow();
 
     Seat(
         final int number,
@@ -100,6 +105,7 @@ final class Seat
         isOverrun = false;
         outputs.reset();
         states.reset();
+        window.reset();
         currentStates.reset();
         end.reset();
     }
@@ -129,6 +135,7 @@ final class Seat
         outputsTimer.restart(nowNs);
         states.rewind();
         statesTimer.restart(nowNs);
+        window.reset();
     }
 
     /** True unless the session node repeats the present attachment. */
@@ -177,23 +184,24 @@ final class Seat
         else if (states.ack(stateSeq))
         {
             statesTimer.restart(nowNs);
+            window.onAcked(stateSeq, nowNs);
         }
     }
 
     /** Sends unsent outputs and states, and all unacknowledged ones again after a time without acknowledgement. */
     void flush(final long instanceId, final long nowNs, final InstanceHost host)
     {
-        flush(instanceId, nowNs, host, FLUSH_BYTES_MAX);
+        flush(instanceId, nowNs, host, false);
     }
 
     /** Sends everything that is unsent, since the seat ends. Returns false if the ring buffer had no room for all. */
     boolean flushAll(final long instanceId, final long nowNs, final InstanceHost host)
     {
-        flush(instanceId, nowNs, host, Integer.MAX_VALUE);
+        flush(instanceId, nowNs, host, true);
         return !isAttached() || !outputs.hasUnsent() && !states.hasUnsent();
     }
 
-    private void flush(final long instanceId, final long nowNs, final InstanceHost host, final int bytesMax)
+    private void flush(final long instanceId, final long nowNs, final InstanceHost host, final boolean isAll)
     {
         if (isAttached() && !isFullyAcked())
         {
@@ -201,10 +209,10 @@ final class Seat
             {
                 convertStatesToOutputs();
             }
-            final int room = flushOutputs(instanceId, nowNs, host, bytesMax);
-            if (supportsStates)
+            final int room = flushOutputs(instanceId, nowNs, host, isAll ? Integer.MAX_VALUE : FLUSH_BYTES_MAX);
+            if (supportsStates && (isAll || room > 0 && window.isOpen(nowNs, host.limits().resendNs())))
             {
-                flushStates(instanceId, nowNs, host, room);
+                flushStates(instanceId, nowNs, host, isAll ? Integer.MAX_VALUE : STATES_BYTES_MAX);
             }
         }
     }
@@ -311,7 +319,7 @@ final class Seat
         return room;
     }
 
-    private void flushStates(final long instanceId, final long nowNs, final InstanceHost host, final int initialRoom)
+    private void flushStates(final long instanceId, final long nowNs, final InstanceHost host, final int bytesMax)
     {
         if (statesTimer.isDue(states.awaitsAck(), nowNs, host.limits().resendNs()))
         {
@@ -319,11 +327,17 @@ final class Seat
             host.counters().stateResends.increment();
         }
 
-        int room = initialRoom;
-        while (room > 0 && states.hasUnsent() && host.players().seatState(instanceId, this))
+        int bytes = 0;
+        long lastSeq = 0;
+        while (bytes < bytesMax && states.hasUnsent() && host.players().seatState(instanceId, this))
         {
-            room -= states.unsentLength();
+            bytes += states.unsentLength();
+            lastSeq = states.unsentSeq();
             states.sent();
+        }
+        if (bytes > 0)
+        {
+            window.onSent(bytes, lastSeq, nowNs);
         }
     }
 }

@@ -6,9 +6,12 @@ import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.util.stream.IntStream;
+
 /**
  * A game that sends a state of 600 bytes at each of 30 ticks a second. After an input that begins with "e" it sends
- * events instead, and after one with "n" nothing. The bytes begin with the number of the tick.
+ * events instead, after one with "n" nothing, and after "p" and a count so many large states. The bytes begin with the
+ * number of the tick.
  */
 final class StateSendingGame implements Game
 {
@@ -45,12 +48,15 @@ final class StateSendingGame implements Game
         }
     }
 
+    static final int PART_BYTES = 4_000;
+
     private static final int BYTES = 600;
 
-    private final ExpandableArrayBuffer state = new ExpandableArrayBuffer(BYTES);
+    private final ExpandableArrayBuffer state = new ExpandableArrayBuffer(PART_BYTES);
     private Stage stage;
     private char mode = 's';
     private int inputBytes;
+    private int parts;
 
     @Override
     public void init(final Stage newStage)
@@ -62,6 +68,7 @@ final class StateSendingGame implements Game
     public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
         mode = (char)payload.getByte(offset);
+        parts = payload.getByte(offset + length - 1);
         inputBytes += length;
     }
 
@@ -74,6 +81,7 @@ final class StateSendingGame implements Game
         {
             case 'e' -> stage.broadcast(state, 0, BYTES);
             case 'n' -> inputBytes = 0;
+            case 'p' -> IntStream.range(0, parts).forEach((key) -> stage.broadcastState(key, state, 0, PART_BYTES));
             default -> stage.broadcastState(5, state, 0, BYTES);
         }
     }
