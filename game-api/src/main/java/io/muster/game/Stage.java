@@ -3,6 +3,7 @@ package io.muster.game;
 import org.agrona.DirectBuffer;
 
 import java.util.Map;
+import java.util.function.IntConsumer;
 
 /**
  * The only access of a {@link Game} to everything outside itself. To be used only within the game's own methods.
@@ -354,5 +355,13 @@ public interface Stage extends LegacyStage
     default int featureLevel()
     {
         return 6;
+    }
+
+    /**
+     * Sets an action that {@link #releaseSeat} and {@link #releaseSpectator} run first, while outputs still reach that
+     * user. The action gets the seat, or {@link #seatsMax} plus the number of the spectator. A typed game has its own.
+     */
+    default void beforeRelease(final IntConsumer action)
+    {
     }
 }

@@ -9,6 +9,7 @@ import io.muster.client.PlayerListener;
 import io.muster.client.state.Identity;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.game.typed.wire.Mirror;
 
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class TestPlayer implements PlayerListener
     private List<FoundInstance> found;
     private RefusalCode refused;
     private RefusalCode requestRefused;
+    private Mirror mirror;
 
     public TestPlayer(final Client client, final String name)
     {
@@ -56,6 +58,13 @@ public final class TestPlayer implements PlayerListener
     public Player player()
     {
         return player;
+    }
+
+    /** Returns a mirror that gets all later states, for a typed game. */
+    public Mirror mirrorStates()
+    {
+        mirror = new Mirror();
+        return mirror;
     }
 
     public boolean isWelcome()
@@ -175,6 +184,10 @@ public final class TestPlayer implements PlayerListener
     public void onState(final Player ignored, final int key, final Output state)
     {
         states.put(key, state.payload().getStringWithoutLengthUtf8(0, state.payload().capacity()));
+        if (mirror != null)
+        {
+            mirror.onState(key, state.payload());
+        }
     }
 
     @Override

@@ -38,7 +38,7 @@ final class SharedCluster implements AutoCloseable
         operator = new Operator(Files.createTempDirectory("muster-shared-"));
         puppetJar = PuppetJar.writeTo(operator.folder());
         tavernJar = TavernJar.writeTo(operator.folder());
-        operator.up(ports, SETTINGS, puppetJar, tavernJar);
+        operator.up(ports, SETTINGS, puppetJar, tavernJar, TavernJar.writeTo(operator.folder(), "swarm", "Swarm.java"));
         players = new TestCluster(operator.cluster());
     }
 

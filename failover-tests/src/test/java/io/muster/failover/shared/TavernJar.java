@@ -9,11 +9,10 @@ import java.util.spi.ToolProvider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Builds the typed game Tavern as its author would, with the compiler and the annotation processor. */
+/** Builds a typed game, such as Tavern, as its author would: with the compiler and the annotation processor. */
 public final class TavernJar
 {
-    private static final Path SOURCE =
-        Path.of(System.getProperty("muster.root"), "failover-tests/src/test/tavern/Tavern.java");
+    private static final Path SOURCES = Path.of(System.getProperty("muster.root"), "failover-tests/src/test");
 
     private TavernJar()
     {
@@ -22,10 +21,16 @@ public final class TavernJar
     /** Writes {@code tavern.jar} into a folder, and returns the file. */
     public static Path writeTo(final Path folder) throws IOException
     {
-        final String classes = Files.createDirectory(folder.resolve("tavern")).toString();
-        final Path jar = folder.resolve("tavern.jar");
+        return writeTo(folder, "tavern", "Tavern.java");
+    }
+
+    static Path writeTo(final Path folder, final String game, final String source) throws IOException
+    {
+        final String classes = Files.createDirectory(folder.resolve(game)).toString();
+        final Path jar = folder.resolve(game + ".jar");
         run("javac", "-processor", "io.muster.game.typed.processor.RulesCompiler", "-implicit:none",
-            "-cp", System.getProperty("java.class.path"), "-d", classes, SOURCE.toString());
+            "-cp", System.getProperty("java.class.path"), "-d", classes,
+            SOURCES.resolve(game + "/" + source).toString());
         run("jar", "--create", "--file", jar.toString(), "-C", classes, ".");
         return jar;
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 
 /**
  * The stage of a game, the same for every host. It stores the state that the host keeps for the game, and validates all
@@ -38,6 +39,7 @@ final class GameStage implements Stage
     final GameRoom room;
     boolean hasResult;
     boolean isRehearsed;
+    IntConsumer beforeRelease;
     /** True while the game decides on a player or a spectator. */
     boolean isDeciding;
     String declineText = "";
@@ -345,8 +347,19 @@ final class GameStage implements Stage
         release(placeOf(spectator), text);
     }
 
+    @Override
+    public void beforeRelease(final IntConsumer action)
+    {
+        beforeRelease = action;
+    }
+
     private void release(final int place, final String text)
     {
+        if (beforeRelease != null && canReceive(place))
+        {
+            beforeRelease.accept(place);
+        }
+
         final String cut = text.isEmpty() ? text : Texts.cut(text, TEXT_BYTES_MAX);
         if (canReceive(place))
         {

@@ -131,6 +131,17 @@ final class Publisher
         }
     }
 
+    /** Sends the whole state to a player or a spectator that gets no further delta, and whose client may restart. */
+    void sendLast(final int place, final int tick, final int[] state)
+    {
+        if (place < players.length)
+        {
+            stage.sendState(place, GameShape.SHAPE_KEY, shape, 0, shape.capacity());
+        }
+
+        sendDelta(place, views.visibleTo(place < players.length ? place : Views.SPECTATOR, state), null, tick, 0);
+    }
+
     private void publishToSpectators(final int tick)
     {
         int sum = 0;
@@ -152,15 +163,25 @@ final class Publisher
 
     private void sendDelta(final int receiver, final View view, final int tick, final int base)
     {
+        sendDelta(receiver, view.slots, view.stamps, tick, base);
+    }
+
+    /** @param stamps may be null with the base 0. */
+    private void sendDelta(final int receiver, final int[] slots, final int[] stamps, final int tick, final int base)
+    {
         final int start = writer.wrap(buffer, 0).putByte(GameShape.EVENT_MARK).putByte(GameShape.DELTA_EVENT).end();
-        for (int part = 0, slot = 0; part == 0 || slot < view.slots.length; part++)
+        for (int part = 0, slot = 0; part == 0 || slot < slots.length; part++)
         {
             slot = writer.wrap(buffer, start).putByte(part).putVarint(tick).putVarint(tick - base)
-                .putRuns(view.slots, view.stamps, base, slot, view.slots.length, Stage.OUTPUT_BYTES_MAX);
-            buffer.putByte(start, (byte)(slot < view.slots.length ? part : part | GameShape.LAST_PART));
+                .putRuns(slots, stamps, base, slot, slots.length, Stage.OUTPUT_BYTES_MAX);
+            buffer.putByte(start, (byte)(slot < slots.length ? part : part | GameShape.LAST_PART));
             if (receiver == SPECTATORS)
             {
                 sendToSpectators();
+            }
+            else if (receiver >= players.length)
+            {
+                stage.sendToSpectator(receiver - players.length, buffer, 0, writer.end());
             }
             else if (receiver == EVERYBODY)
             {

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  */
 public abstract class TypedGame<S> implements Game
 {
-    private static final int OBJECTS_LEVEL = 6;
+    /** Below it, snapshots and outputs are those of 25af58f2, whose standbys and captures compare them. */
+    private static final int EXACT_LEVEL = 6;
 
     /** The state of the game. */
     protected S state;
@@ -153,6 +154,11 @@ public abstract class TypedGame<S> implements Game
         seenTicks = new int[stage.seatsMax()];
         history = new History(type.rewindTicks, slots.length);
         publisher = new Publisher(shape, stage, type.spectatorsMax());
+        if (stage.featureLevel() >= EXACT_LEVEL)
+        {
+            stage.beforeRelease((place) -> publisher.sendLast(place, Math.toIntExact(stage.tick() + 1), capture()));
+        }
+
         start();
     }
 
@@ -196,7 +202,15 @@ public abstract class TypedGame<S> implements Game
     public final void terminate()
     {
         finish();
-        publish(Math.toIntExact(stage.tick() + 1));
+        final int tick = Math.toIntExact(stage.tick() + 1);
+        publish(tick);
+        for (int seat = 0; seat < stage.seatsMax() && stage.featureLevel() >= EXACT_LEVEL; seat++)
+        {
+            if (stage.player(seat) != null && stage.isDisconnected(seat))
+            {
+                publisher.sendLast(seat, tick, slots);
+            }
+        }
     }
 
     private void publish(final int tick)
@@ -231,7 +245,7 @@ public abstract class TypedGame<S> implements Game
     {
         fit = fit == null ? new SlotFit(stateType, type.shape().state()) : fit;
         final SlotFit.Loss loss = fit.lossOf(state);
-        return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && stage.featureLevel() >= OBJECTS_LEVEL;
+        return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && stage.featureLevel() >= EXACT_LEVEL;
     }
 
     @Override

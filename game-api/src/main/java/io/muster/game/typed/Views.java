@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Decides what each player sees. Unless a field depends on the player, all share the view of the spectators. */
 final class Views
 {
-    private static final int SPECTATOR = -1;
+    static final int SPECTATOR = -1;
 
     final View common;
 
@@ -95,7 +95,8 @@ final class Views
         }
     }
 
-    private int[] visibleTo(final int seat, final int[] state)
+    /** Returns the slots that a seat may see; valid until the next call. */
+    int[] visibleTo(final int seat, final int[] state)
     {
         if (rule == null)
         {

@@ -1,0 +1,83 @@
+package io.muster.game.typed;
+
+import io.muster.game.Rehearsal;
+import io.muster.game.Stage;
+import io.muster.game.typed.wire.GameShape;
+import io.muster.game.typed.wire.Mirror;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A user whose seat ends gets the state of that moment, also with a client that has just restarted. */
+class LastStateTest
+{
+    private final TypedRehearsal<Bazaar.World> test = new TypedRehearsal<>(new BazaarType(), 1);
+    private final Rehearsal rehearsal = test.rehearsal();
+    private final Stage stage = ((Bazaar)rehearsal.game()).stage;
+
+    LastStateTest()
+    {
+        rehearsal.join(0, "ann");
+        rehearsal.join(1, "bob");
+        rehearsal.spectate(0, "eve");
+        test.tick();
+        test.input(0, "shoot", Map.of("power", 1));
+        test.tick();
+    }
+
+    @Test
+    void shouldSendTheEndOfTheGameToAPlayerThatIsAway()
+    {
+        rehearsal.disconnect(0);
+        test.state().clock = 77;
+        stage.end();
+
+        test.tick();
+
+        assertEquals(77, restartedClientOf(0).state().get("clock"));
+    }
+
+    @Test
+    void shouldSendAReleasedPlayerItsOwnViewOfTheLastChange()
+    {
+        test.state().clock = 77;
+
+        stage.releaseSeat(0);
+
+        final Map<String, Object> seen = restartedClientOf(0).state();
+        assertEquals(List.of(77, 0), List.of(seen.get("clock"), seen.get("secret")));
+        assertEquals(List.of(2, 0), Stream.of(0, 1).map((seat) -> handOf(seen, seat).size()).toList());
+    }
+
+    @Test
+    void shouldSendAReleasedSpectatorTheLastChange()
+    {
+        test.state().clock = 77;
+
+        stage.releaseSpectator(0, "");
+
+        final Mirror mirror = new Mirror();
+        mirror.onState(GameShape.SHAPE_KEY, rehearsal.stateOfSpectator(0, GameShape.SHAPE_KEY));
+        rehearsal.outputsToSpectator(0).forEach(mirror::onEvent);
+        assertEquals(77, mirror.state().get("clock"));
+        assertEquals(List.of(), handOf(mirror.state(), 0));
+    }
+
+    private Mirror restartedClientOf(final int seat)
+    {
+        final Mirror mirror = new Mirror();
+        IntStream.range(0, Stage.STATE_KEYS_MAX).filter((key) -> rehearsal.stateOf(seat, key) != null)
+            .forEach((key) -> mirror.onState(key, rehearsal.stateOf(seat, key)));
+        return mirror;
+    }
+
+    private static List<?> handOf(final Map<String, Object> state, final int seat)
+    {
+        return (List<?>)((Map<?, ?>)((Map<?, ?>)state.get("traders")).get(seat)).get("hand");
+    }
+}
