@@ -101,14 +101,14 @@ public final class AssetFeature implements SimulatedFeature
         }
     }
 
-    /** Sets {@code master.strict}, and repeats that until the log has the change. */
+    /** Sets {@code master.strict} once the feature level has it, and repeats that until the log has the change. */
     void becomeStrict()
     {
         if (isStrict())
         {
             return;
         }
-        if (world.cluster().leader() != null)
+        if (world.cluster().leader() != null && world.checker().model().engine().settings().level().hasFairPlay())
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
             final ChangeSettingsEncoder change = new ChangeSettingsEncoder()
