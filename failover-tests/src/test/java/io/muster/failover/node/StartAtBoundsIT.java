@@ -91,7 +91,7 @@ class StartAtBoundsIT
             {
                 started++;
             }
-            else if (!isShortOfMemory(run))
+            else if (!isShortOfMemory(run) && !isShortAtItsLevel(run))
             {
                 failures.add(valuesOf(row) + "\n" + run.text());
             }
@@ -105,6 +105,13 @@ class StartAtBoundsIT
     {
         return run.err().replaceFirst("^muster: " + ErrorCode.OPEN_FILES_LOW.code() + " .*\nhint: .*\n", "")
             .startsWith("muster: " + ErrorCode.MEMORY_SHORT.code());
+    }
+
+    /** A master learns its feature level from the log, so this refusal races with the stop that follows "ready". */
+    private static boolean isShortAtItsLevel(final MusterProcess run)
+    {
+        return run.err().matches("(?s)muster: " + ErrorCode.SETTINGS_CONTRADICT.code() +
+            " [^\\n]* MiB outside the heap at feature level .*");
     }
 
     private List<SettingBound> bounds()

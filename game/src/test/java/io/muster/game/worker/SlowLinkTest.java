@@ -25,7 +25,7 @@ class SlowLinkTest
     private static final int RUN_MS = 20_000;
 
     private final WorkerFixture fixture = new WorkerFixture(LIMITS, new StateSendingGame.Type());
-    private final Queue<Part> link = new ArrayDeque<>();
+    private final Queue<InTransit> link = new ArrayDeque<>();
     /** Of each state whose parts have all arrived. */
     private final List<Long> agesMs = new ArrayList<>();
     private long nowMs;
@@ -34,7 +34,7 @@ class SlowLinkTest
     private long receivedTick;
     private int receivedParts;
 
-    private record Part(long seq, long previousSeq, long tick, long arrivalMs)
+    private record InTransit(long seq, long previousSeq, long tick, long arrivalMs)
     {
     }
 
@@ -95,11 +95,11 @@ class SlowLinkTest
     private void transmit(final String[] words, final int kilobitsPerSecond)
     {
         linkFreeMs = Math.max(linkFreeMs, nowMs) + 8L * PART_BYTES / kilobitsPerSecond;
-        link.add(new Part(Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[7]),
+        link.add(new InTransit(Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[7]),
             linkFreeMs + ROUND_TRIP_MS));
     }
 
-    private void receive(final Part part, final int parts)
+    private void receive(final InTransit part, final int parts)
     {
         receivedSeq = part.previousSeq <= receivedSeq ? Math.max(receivedSeq, part.seq) : receivedSeq;
         receivedParts = part.tick == receivedTick ? receivedParts + 1 : 1;
