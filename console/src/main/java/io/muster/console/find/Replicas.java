@@ -37,18 +37,25 @@ public final class Replicas implements UnaryOperator<byte[]>
     @Override
     public byte[] apply(final byte[] query)
     {
-        final List<Reply> ofUnready = new ArrayList<>();
+        final List<LocalNode> unready = new ArrayList<>();
         for (final LocalNode replica : replicas)
         {
+            // The probe comes first, since a replica may become ready just after it has replied with an old state.
+            if (!cluster.probe(replica, "/readyz"))
+            {
+                unready.add(replica);
+                continue;
+            }
+
             final Optional<Reply> reply = send(replica, query);
-            if (reply.isPresent() && cluster.probe(replica, "/readyz"))
+            if (reply.isPresent())
             {
                 return accept(reply.get());
             }
-            reply.ifPresent(ofUnready::add);
         }
 
-        return ofUnready.stream().max(Comparator.comparingLong(Reply::position)).map(this::accept)
+        return unready.stream().flatMap((replica) -> send(replica, query).stream())
+            .max(Comparator.comparingLong(Reply::position)).map(this::accept)
             .orElseThrow(() -> new CodedException(ErrorCode.REPLICAS_UNREACHABLE, "no master replies"));
     }
 

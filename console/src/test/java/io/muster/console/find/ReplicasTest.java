@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -54,6 +55,15 @@ class ReplicasTest
     }
 
     @Test
+    void shouldSkipAReplicaThatBecomesReadyJustAfterItsReply() throws IOException
+    {
+        serve(0, NOT_READY, OK, 100);
+        serve(1, OK, 900);
+
+        expectReply(1, 900);
+    }
+
+    @Test
     void shouldTakeTheLatestStateWhileNoMasterLeads() throws IOException
     {
         serve(0, NOT_READY, 100);
@@ -77,13 +87,24 @@ class ReplicasTest
 
     private void serve(final int memberId, final int readiness, final long position) throws IOException
     {
+        serve(memberId, readiness, readiness, position);
+    }
+
+    private void serve(final int memberId, final int beforeQuery, final int afterQuery, final long position)
+        throws IOException
+    {
+        final AtomicInteger readiness = new AtomicInteger(beforeQuery);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
         final int end = new QueryExplainedEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .position(position).text("a plan").limit();
         final LocalNode master = cluster.nodes().get(memberId);
         final HttpServer page = HttpServer.create(new InetSocketAddress("127.0.0.1", master.spec().statusPort()), 0);
-        page.createContext("/readyz", (exchange) -> reply(exchange, readiness, new byte[1]));
-        page.createContext("/query", (exchange) -> reply(exchange, OK, Arrays.copyOf(buffer.byteArray(), end)));
+        page.createContext("/readyz", (exchange) -> reply(exchange, readiness.get(), new byte[1]));
+        page.createContext("/query", (exchange) ->
+        {
+            readiness.set(afterQuery);
+            reply(exchange, OK, Arrays.copyOf(buffer.byteArray(), end));
+        });
         page.start();
         pages.add(page);
     }
