@@ -58,7 +58,7 @@ class ScenarioCoverageTest
             call.getOrigin() instanceof JavaMethod caller && !caller.equals(method) && isCalled(caller));
     }
 
-    /** {@link LossyGame} has the verbs of the mirror. */
+    /** {@link LossyGame} has the verbs of the mirror. The verb "refusal" runs the verb that follows it. */
     @ParameterizedTest
     @ValueSource(strings = {
         "src/test/java/io/muster/failover/sdk/JavaPlayer.java", "../client/csharp/Tests~/Player.cs",
@@ -67,8 +67,8 @@ class ScenarioCoverageTest
     {
         final String steps = Scenario.all().stream().filter((it) -> it.isFor(driver.endsWith(".cs") ? "cs" : "java"))
             .flatMap((it) -> it.steps().stream()).collect(Collectors.joining("\n"));
-        final Set<String> used = Pattern.compile("(?m)(?:^\\w+ |\\$[a-z]+\\.)([\\w.]+)").matcher(steps).results()
-            .map((it) -> it.group(1)).collect(Collectors.toSet());
+        final Set<String> used = Pattern.compile("(?m)(?:^\\w+ |\\$[a-z]+\\.|(?<= refusal) )([\\w.]+)")
+            .matcher(steps).results().map((it) -> it.group(1)).collect(Collectors.toSet());
         final List<String> verbs =
             VERB.matcher(Files.readString(Path.of(driver))).results().map((it) -> it.group(1)).toList();
 
