@@ -18,6 +18,12 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
     /** The amounts that the limits of an owner apply to. They are kept so that a write need not count rows. */
     record Usage(int documents, int bytes, int balances)
     {
+        /** Ratings and friends do not count, so a full owner still gets its results and can block others. */
+        static boolean counts(final long collection)
+        {
+            return collection != StoreLimits.RATINGS && collection != StoreLimits.FRIENDS;
+        }
+
         Usage plus(final int moreDocuments, final int moreBytes, final int moreBalances)
         {
             return new Usage(documents + moreDocuments, bytes + moreBytes, balances + moreBalances);

@@ -8,6 +8,7 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 
 import java.util.Base64;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 
 /** The rows of an owner as JSON. Couchbase stores this format, so a change of it needs a new version of the schema. */
@@ -68,9 +69,11 @@ final class OwnerJson
         }
         rows.ledger.addAll(entriesOf(json));
 
-        final int bytes = rows.documents.values().stream().mapToInt(DocumentRow::length).sum();
+        final IntSummaryStatistics counted = rows.documents.entrySet().stream()
+            .filter((it) -> OwnerHead.Usage.counts(it.getKey().collection()))
+            .mapToInt((it) -> it.getValue().length()).summaryStatistics();
         rows.head = new OwnerHead(number(json, "version"), number(json, "entries"),
-            new OwnerHead.Usage(rows.documents.size(), bytes, rows.balances.size()),
+            new OwnerHead.Usage((int)counted.getCount(), (int)counted.getSum(), rows.balances.size()),
             new OwnerHead.Holder(
                 number(json, "fence"), json.required("isHeld").asBoolean(), number(json, "waitingSinceMs")),
             json.required("isErased").asBoolean());

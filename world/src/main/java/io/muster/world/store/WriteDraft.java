@@ -133,13 +133,10 @@ final class WriteDraft
         return RefusalCode.NONE;
     }
 
-    /**
-     * Ratings and friends do not count, so a full owner still gets its results and can block others. Release 25af58f2
-     * has counted them, and such a document stays in the usage with the size that it had then.
-     */
+    /** A rating or a friend that 25af58f2 has counted stays in the usage, with the size that it had then. */
     private void count(final Change change, final int moreDocuments, final int moreBytes)
     {
-        if (change.collection() != StoreLimits.RATINGS && change.collection() != StoreLimits.FRIENDS)
+        if (OwnerHead.Usage.counts(change.collection()))
         {
             usage = usage.plus(moreDocuments, moreBytes, 0);
         }
