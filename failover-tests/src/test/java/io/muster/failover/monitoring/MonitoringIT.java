@@ -2,12 +2,14 @@ package io.muster.failover.monitoring;
 
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.codecs.RefusalCode;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
+import io.muster.node.metrics.RareRefusals;
 import io.muster.node.status.AccessToken;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -92,7 +95,8 @@ class MonitoringIT
         for (final String selector : MonitoringFiles.selectors(false))
         {
             // The page names histograms without the suffixes of their samples.
-            prometheus.await(selector.endsWith("_seconds") ? selector + " or " + selector + "_count" : selector);
+            prometheus.await(selector.endsWith("_seconds") ? selector + " or " + selector + "_count" :
+                withoutRareCodes(selector));
         }
         // The admin process has found no backup.
         for (final String selector : MonitoringFiles.selectors(true))
@@ -109,6 +113,14 @@ class MonitoringIT
                 prometheus.await(query.replace("> 0", ">= 0"));
             }
         }
+    }
+
+    /** The series of a rare code begin with its first refusal, so only the metric and the names can be checked. */
+    private static String withoutRareCodes(final String selector)
+    {
+        final Matcher codes = Pattern.compile("(\\w+_refusals_total)\\{\\s*code=~\"([A-Z_|]+)\"}").matcher(selector);
+        return codes.matches() && Stream.of(codes.group(2).split("\\|")).map(RefusalCode::valueOf)
+            .allMatch(RareRefusals::has) ? codes.group(1) : selector;
     }
 
     private static void guessTokens(final AdminProcess admin, final PrometheusServer prometheus)
