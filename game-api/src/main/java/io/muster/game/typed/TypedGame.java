@@ -276,6 +276,12 @@ public abstract class TypedGame<S> implements Game
         return Values.readRecord(type.shape().state(), capture(), 0);
     }
 
+    /** Returns the state as a player may see it now, as {@link Values} has it. @param seat -1 for the spectators. */
+    public final Map<String, Object> fieldsVisibleTo(final int seat)
+    {
+        return Values.readRecord(type.shape().state(), publisher.views.visibleTo(seat, capture()), 0);
+    }
+
     @Override
     public String toString()
     {
