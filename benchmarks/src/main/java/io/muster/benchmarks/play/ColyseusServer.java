@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Installs the arena for Colyseus in a cache directory, and reserves seats with its matchmaker. */
+/** Installs the arena and the herd for Colyseus in a cache directory, and reserves seats with its matchmaker. */
 final class ColyseusServer
 {
     private static final List<String> PACKAGES = List.of("@colyseus/core@0.18.17", "@colyseus/ws-transport@0.18.4",
         "@colyseus/schema@5.0.34", "express@5.3.0", "ws@8.23.4");
-    private static final String SCRIPT = "colyseus-arena.mjs";
+    private static final String ARENA = "colyseus-arena.mjs";
+    private static final String HERD = "colyseus-herd.mjs";
     private static final int NODE_VERSION_MIN = 22;
     private static final int INSTALL_TIMEOUT_S = 180;
     private static final int RESERVE_TIMEOUT_MS = 30_000;
@@ -61,9 +62,12 @@ final class ColyseusServer
             run(command);
             Files.writeString(installed, packages);
         }
-        try (InputStream script = ColyseusServer.class.getResourceAsStream(SCRIPT))
+        for (final String name : List.of(ARENA, HERD))
         {
-            Files.write(folder.resolve(SCRIPT), script.readAllBytes());
+            try (InputStream script = ColyseusServer.class.getResourceAsStream(name))
+            {
+                Files.write(folder.resolve(name), script.readAllBytes());
+            }
         }
         return "Node.js " + version + " " + packages;
     }
@@ -83,7 +87,13 @@ final class ColyseusServer
 
     ProcessBuilder command()
     {
-        return builder(List.of(node.toString(), SCRIPT));
+        return builder(List.of(node.toString(), ARENA));
+    }
+
+    /** Returns the command for the herd, without arguments. Parallel collections would cost more processor time. */
+    ProcessBuilder herdCommand()
+    {
+        return builder(new ArrayList<>(List.of(node.toString(), "--single-threaded-gc", HERD)));
     }
 
     private ProcessBuilder builder(final List<String> command)

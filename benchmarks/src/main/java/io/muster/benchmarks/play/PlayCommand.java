@@ -6,7 +6,11 @@ import io.muster.console.command.OptionRange;
 import io.muster.node.machine.OpenFileLimit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +26,8 @@ import java.util.List;
     },
     footer = {
         "  ./muster bench play --json play.json",
-        "  ./muster bench play --servers muster,floor --players 1000"
+        "  ./muster bench play --servers muster,floor --players 1000",
+        "  ./muster bench play --servers typed,colyseus --entities 100,1000"
     })
 public final class PlayCommand implements MusterCommand
 {
@@ -47,6 +52,14 @@ public final class PlayCommand implements MusterCommand
             "and typed is muster with the typed arena")
     private List<PlayServer> servers;
 
+    @Option(
+        names = "--entities",
+        paramLabel = "N",
+        split = ",",
+        description = "measure instead a tick of one room with " + Herd.SEATS + " seats and so many entities, on " +
+            "typed and colyseus (" + Herd.SEATS + " to " + Herd.MOBS_MAX + ")")
+    private List<Integer> entities;
+
     @Option(names = "--node", paramLabel = "FILE", defaultValue = "node", description = "Node.js, 22 or later")
     private Path node;
 
@@ -60,6 +73,9 @@ public final class PlayCommand implements MusterCommand
     @Mixin
     private JsonFileOption json;
 
+    @Spec
+    private CommandSpec spec;
+
     @Override
     public String parent()
     {
@@ -69,11 +85,37 @@ public final class PlayCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        final ColyseusServer colyseus = new ColyseusServer(node, cache.resolve("colyseus"));
+        if (entities != null)
+        {
+            json.write(new EntitiesBenchmark(warmUpSeconds, seconds).run(serversForEntities(), entities, colyseus));
+            return 0;
+        }
         OpenFileLimit.ofThisProcess().require(players);
-        final PlayReport report = new PlayBenchmark(players, warmUpSeconds, seconds)
-            .run(servers, new ColyseusServer(node, cache.resolve("colyseus")));
+        final PlayReport report = new PlayBenchmark(players, warmUpSeconds, seconds).run(servers, colyseus);
         report.print(System.out);
         json.write(report.json());
         return 0;
+    }
+
+    /** @throws ParameterException if the options do not fit {@code --entities}. */
+    private List<PlayServer> serversForEntities()
+    {
+        final ParseResult given = spec.commandLine().getParseResult();
+        final List<PlayServer> possible = List.of(PlayServer.TYPED, PlayServer.COLYSEUS);
+        final List<PlayServer> chosen = given.hasMatchedOption("--servers") ? servers : possible;
+        require(possible.containsAll(chosen), "--entities runs only on the servers typed and colyseus");
+        require(!given.hasMatchedOption("--players"), "--entities has " + Herd.SEATS + " players; omit --players");
+        entities.forEach((count) -> require(count >= Herd.SEATS && count <= Herd.MOBS_MAX,
+            "--entities is from " + Herd.SEATS + " to " + Herd.MOBS_MAX + ", not " + count));
+        return chosen;
+    }
+
+    private void require(final boolean holds, final String message)
+    {
+        if (!holds)
+        {
+            throw new ParameterException(spec.commandLine(), message);
+        }
     }
 }

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  */
 final class TypedArenaSeat
 {
-    private static final int ENVELOPE_BYTES =
+    static final int ENVELOPE_BYTES =
         MessageHeaderDecoder.ENCODED_LENGTH + StateDecoder.BLOCK_LENGTH + StateDecoder.payloadHeaderLength();
 
     private final Mirror mirror = new Mirror();

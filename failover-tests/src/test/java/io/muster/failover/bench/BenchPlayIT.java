@@ -6,9 +6,12 @@ import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,6 +23,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class BenchPlayIT
 {
     private static final int ENDS_S = 400;
+    private static final String NODE = System.getenv().getOrDefault("BENCH_NODE", "node");
 
     @TempDir
     private Path folder;
@@ -27,7 +31,7 @@ class BenchPlayIT
     @Test
     void shouldCompareAllServersAcrossTheEndOfARound() throws IOException
     {
-        final JsonNode json = run("muster,colyseus,floor", System.getenv().getOrDefault("BENCH_NODE", "node"), "7");
+        final JsonNode json = run("muster,colyseus,floor", NODE, "7");
 
         assertPositive(json, "usPerPacket", "masterCores", "floorUsPerPacket", "ratioToFloor", "p50Ms", "p99Ms",
             "bytesPerOutput", "playerCores", "packetsPerSecond", "captureMessages");
@@ -50,10 +54,40 @@ class BenchPlayIT
         assertFalse(json.has("colyseusUsPerPacket"));
     }
 
+    /** The command fails unless the players of both servers decode the same mobs. */
+    @Test
+    void shouldCompareTheTicksOfRoomsWithManyEntities() throws IOException
+    {
+        final JsonNode json = bench("--entities 100,1000 --warm-up 1 --seconds 1", NODE);
+        final JsonNode room = json.get("rooms").get(1);
+
+        assertEquals(1_000, room.get("entities").asInt());
+        assertPositive(room, "typedUsPerTick", "typedSentBytesPerTick", "seenPerSeat", "ratioToFirst");
+
+        assumeTrue(json.has("colyseusVersions"), json.get("notes")::toString);
+        assertPositive(room, "colyseusUsPerTick", "colyseusAllocatedBytesPerTick", "colyseusSentBytesPerTick",
+            "ratioToColyseus");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "1000,99", "10001", "1000 --servers floor", "1000 --players 16" })
+    void shouldRejectOptionsThatDoNotFitEntities(final String options)
+    {
+        final MusterProcess bench = MusterProcess.run(folder, ENDS_S, ("bench play --entities " + options).split(" "));
+
+        assertEquals(2, bench.exitStatus(), bench::text);
+    }
+
     private JsonNode run(final String servers, final String node, final String seconds) throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S, "bench", "play", "--players", "32", "--servers",
-            servers, "--node", node, "--cache", "cache", "--warm-up", "8", "--seconds", seconds, "--json", "play.json");
+        return bench("--players 32 --servers " + servers + " --warm-up 8 --seconds " + seconds, node);
+    }
+
+    private JsonNode bench(final String options, final String node) throws IOException
+    {
+        final MusterProcess bench = MusterProcess.run(folder, ENDS_S, Stream.concat(
+            Stream.of("bench", "play", "--node", node, "--cache", "cache", "--json", "play.json"),
+            Stream.of(options.split(" "))).toArray(String[]::new));
 
         assertEquals(0, bench.exitStatus(), bench::text);
         return new ObjectMapper().readTree(folder.resolve("play.json").toFile());
