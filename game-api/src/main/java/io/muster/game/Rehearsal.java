@@ -6,6 +6,7 @@ import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -68,7 +69,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final Map<Integer, Destination> transfers = new HashMap<>();
     private final List<Score> scores = new ArrayList<>();
     private final DirectBuffer[][] states;
-    private final DirectBuffer[] broadcastStates = new DirectBuffer[Stage.STATE_KEYS_MAX];
+    private final DirectBuffer[] broadcastStates = new DirectBuffer[GameShape.KEYS_MAX];
     private final List<RecordedEvent> recordedEvents = new ArrayList<>();
     private final List<Output> spectatorOutputs = new ArrayList<>();
     private final String[] releaseTexts;
@@ -134,7 +135,7 @@ public final class Rehearsal extends LegacyRehearsal
         GameTypeValidator.check(type);
         check(seatsMax >= type.seatsMin() && seatsMax <= type.seatsMax(), "the game does not allow that many seats");
         setup = new GameSetup(type, new AttributeSchema(type), seatsMax, seed, parameters, origin);
-        states = new DirectBuffer[setup.placesMax()][Stage.STATE_KEYS_MAX];
+        states = new DirectBuffer[setup.placesMax()][GameShape.KEYS_MAX];
         releaseTexts = new String[setup.placesMax()];
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();

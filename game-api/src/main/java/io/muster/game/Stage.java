@@ -364,4 +364,27 @@ public interface Stage extends LegacyStage
     default void beforeRelease(final IntConsumer action)
     {
     }
+
+    /** Sets an action that gets each place, as in {@link #beforeRelease}, before the game learns of its new user. */
+    default void beforeJoin(final IntConsumer action)
+    {
+    }
+
+    /**
+     * Sends a state as a typed game needs to: also to one spectator, and under a key up to 254.
+     *
+     * @param place a seat, {@link #seatsMax} plus the number of a spectator, or -1 for all.
+     */
+    default void sendTypedState(
+        final int place, final int key, final DirectBuffer payload, final int offset, final int length)
+    {
+        if (place < 0)
+        {
+            broadcastState(key, payload, offset, length);
+        }
+        else
+        {
+            sendState(place, key, payload, offset, length);
+        }
+    }
 }

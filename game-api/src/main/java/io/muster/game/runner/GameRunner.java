@@ -115,6 +115,7 @@ public final class GameRunner
             stage.writes.outcomes.removeIf((it) -> it instanceof GameWrites.QueuedChange old && old.seat() == seat);
         }
         stage.setSeat(seat, player, false);
+        call(() -> stage.beforeJoin.accept(seat));
         call(isSpectator(seat) ?
             () -> game.spectatorJoined(seat - setup.seatsMax(), player) : () -> game.join(seat, player));
     }

@@ -12,6 +12,7 @@ import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Room;
 import io.muster.game.Stage;
+import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 
 import java.util.Arrays;
@@ -40,6 +41,7 @@ final class GameStage implements Stage
     boolean hasResult;
     boolean isRehearsed;
     IntConsumer beforeRelease;
+    IntConsumer beforeJoin = (place) -> {};
     /** True while the game decides on a player or a spectator. */
     boolean isDeciding;
     String declineText = "";
@@ -285,6 +287,18 @@ final class GameStage implements Stage
     }
 
     @Override
+    public void sendTypedState(
+        final int place, final int key, final DirectBuffer payload, final int offset, final int length)
+    {
+        if (place < GameListener.ALL_SEATS || place >= players.length || key < 0 || key >= GameShape.KEYS_MAX)
+        {
+            throw new IllegalArgumentException("there is no place " + place + ", or no state key " + key);
+        }
+        checkPayload(payload, offset, length);
+        listener.onStateSent(place, key, payload, offset, length);
+    }
+
+    @Override
     public void setTimer(final int timer, final int ticks)
     {
         checkTimer(timer);
@@ -351,6 +365,12 @@ final class GameStage implements Stage
     public void beforeRelease(final IntConsumer action)
     {
         beforeRelease = action;
+    }
+
+    @Override
+    public void beforeJoin(final IntConsumer action)
+    {
+        beforeJoin = action;
     }
 
     private void release(final int place, final String text)

@@ -1,13 +1,16 @@
 package io.muster.game.typed;
 
+import io.muster.game.typed.wire.Mirror.Life;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.IntArrayList;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -28,7 +31,23 @@ public final class Entities<E> implements Iterable<E>
     private final List<E> entities = new ArrayList<>();
     private final Deque<Cursor> cursors = new ArrayDeque<>();
 
-    /** Adds or replaces an entity, and returns it. @param id not negative. */
+    /** By place, as {@link Life} describes them. */
+    private final IntArrayList lives = new IntArrayList();
+
+    /** Null until a reference is looked up. */
+    private Map<E, Integer> idByEntity;
+
+    /** No place before this place is free. */
+    private int freeFrom;
+    private int births;
+    private boolean hasJumps;
+
+    /**
+     * Adds or replaces an entity, and returns it. For players of {@link Rules#format format} 2, another object of a
+     * class is another entity. Another record or number under the same id is a change of the entity.
+     *
+     * @param id not negative.
+     */
     public E put(final int id, final E entity)
     {
         if (id < 0 || id == Integer.MAX_VALUE)
@@ -37,9 +56,41 @@ public final class Entities<E> implements Iterable<E>
         }
 
         final int known = placeById.get(id);
-        final int free = known == FREE ? ids.indexOf(FREE) : known;
-        putAt(free < 0 ? ids.size() : free, id, Objects.requireNonNull(entity, "entity"));
+        final boolean isSame = known != FREE && (entity == entities.get(known) || isValue(entity));
+        putAt(known == FREE ? freePlace() : known, id, Objects.requireNonNull(entity, "entity"),
+            isSame ? lives.getInt(known) : ++births << Life.JUMP_BITS);
         return entity;
+    }
+
+    private static boolean isValue(final Object entity)
+    {
+        return entity instanceof Record || entity instanceof Number || entity instanceof String ||
+            entity instanceof Boolean || entity instanceof Enum<?>;
+    }
+
+    private int freePlace()
+    {
+        while (freeFrom < places() && ids.getInt(freeFrom) != FREE)
+        {
+            freeFrom++;
+        }
+
+        return freeFrom;
+    }
+
+    /**
+     * Tells the players that an entity has jumped in this tick, as in a teleport, so that they do not interpolate its
+     * move. Does nothing without such an entity. It needs {@link Rules#format format} 2.
+     */
+    public void jump(final int id)
+    {
+        final int place = placeById.get(id);
+        if (place != FREE)
+        {
+            final int mask = (1 << Life.JUMP_BITS) - 1;
+            lives.setInt(place, lives.getInt(place) & ~mask | lives.getInt(place) + 1 & mask);
+            hasJumps = true;
+        }
     }
 
     /** Returns the entity with an id, or null. */
@@ -51,12 +102,15 @@ public final class Entities<E> implements Iterable<E>
     /** Removes the entity with an id, and returns it or null. May be called during an iteration. */
     public E remove(final int id)
     {
-        final int place = placeById.remove(id);
+        final int place = placeById.get(id);
         if (place == FREE)
         {
             return null;
         }
 
+        forget(place);
+        placeById.remove(id);
+        freeFrom = Math.min(freeFrom, place);
         ids.setInt(place, FREE);
         return entities.set(place, null);
     }
@@ -79,6 +133,9 @@ public final class Entities<E> implements Iterable<E>
         placeById.clear();
         ids.clear();
         entities.clear();
+        lives.clear();
+        idByEntity = null;
+        freeFrom = 0;
     }
 
     /** Returns the number of entities. */
@@ -112,31 +169,89 @@ public final class Entities<E> implements Iterable<E>
         return entities.get(place);
     }
 
+    int lifeAt(final int place)
+    {
+        return lives.getInt(place);
+    }
+
+    int births()
+    {
+        return births;
+    }
+
+    void restoreBirths(final int count)
+    {
+        births = count;
+    }
+
+    boolean hasJumps()
+    {
+        return hasJumps;
+    }
+
+    /** Returns the id of an object, or -1. Of several ids it is the lowest, which a restored copy finds as well. */
+    int idOf(final Object entity)
+    {
+        if (idByEntity == null)
+        {
+            idByEntity = new IdentityHashMap<>();
+            for (int place = 0; place < places(); place++)
+            {
+                remember(place);
+            }
+        }
+
+        final Integer id = idByEntity.get(entity);
+        return id == null ? FREE : id;
+    }
+
+    private void remember(final int place)
+    {
+        if (idByEntity != null && entities.get(place) != null)
+        {
+            idByEntity.merge(entities.get(place), ids.getInt(place), Math::min);
+        }
+    }
+
+    /** If an object has several ids, the index is built again. */
+    private void forget(final int place)
+    {
+        if (idByEntity != null && entities.get(place) != null)
+        {
+            final boolean hasTwins = idByEntity.size() < size();
+            idByEntity.remove(entities.get(place));
+            idByEntity = hasTwins ? null : idByEntity;
+        }
+    }
+
     /** Moves entities from the places beyond a limit into free places, as far as there are any. */
     void compact(final int placesMax)
     {
         for (int place = placesMax; place < places(); place++)
         {
-            final int free = entities.get(place) == null ? FREE : ids.indexOf(FREE);
-            if (free != FREE && free < placesMax)
+            if (entities.get(place) != null && freePlace() < placesMax)
             {
                 final int id = ids.getInt(place);
-                putAt(free, id, remove(id));
+                putAt(freePlace(), id, remove(id), lives.getInt(place));
             }
         }
     }
 
-    void putAt(final int place, final int id, final E entity)
+    void putAt(final int place, final int id, final E entity, final int life)
     {
         while (ids.size() <= place)
         {
             ids.addInt(FREE);
             entities.add(null);
+            lives.addInt(0);
         }
 
+        forget(place);
         ids.setInt(place, id);
         entities.set(place, entity);
+        lives.setInt(place, life);
         placeById.put(id, place);
+        remember(place);
     }
 
     private final class Cursor implements Iterator<E>

@@ -55,7 +55,7 @@ public final class Fields
     {
         if (value == null)
         {
-            Warnings.add(name, "is null, so players see zeros, or the first constant of an enum");
+            Warnings.add(name, "is null, so players see zeros or the first constant; mark it with @MayBeNull");
         }
 
         return value == null;
@@ -174,6 +174,11 @@ public final class Fields
         final int stride,
         final Writer<T> writer)
     {
+        if (entities.hasJumps())
+        {
+            Warnings.add("Entities.jump", "has no effect in format 1; declare @Rules(format = 2)");
+        }
+
         for (int place = 0; place < places; place++)
         {
             if (entities.idAt(place) >= 0)
@@ -199,7 +204,7 @@ public final class Fields
         {
             if (slots[slot] != 0)
             {
-                entities.putAt(place, slots[slot] - 1, reader.read(null, slots, slot + 1));
+                entities.putAt(place, slots[slot] - 1, reader.read(null, slots, slot + 1), 0);
             }
         }
 

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Limits a list, an array or {@link Entities}, which all need it; or a string, in bytes of UTF-8 (by default 32). */
+/** Limits a collection, a map, an array or {@link Entities}, which need it; or a string, in bytes (by default 32). */
 @Retention(RetentionPolicy.SOURCE)
 @Target({ ElementType.FIELD, ElementType.PARAMETER })
 public @interface Max

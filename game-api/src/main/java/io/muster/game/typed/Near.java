@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 
 /**
  * Limits {@link Entities} by interest. They need the int or float fields {@code x} and {@code y}. A player sees its own
- * entities, and those in the nine cells of a grid around its {@link TypedGame#lookAt point of view}. Spectators see
- * all.
+ * entities, and those in the nine cells of a grid around its {@link TypedGame#lookAt point of view}. The game decides
+ * what {@link Rules#spectatorsSee spectators see}.
  */
 @Retention(RetentionPolicy.SOURCE)
 @Target(ElementType.FIELD)

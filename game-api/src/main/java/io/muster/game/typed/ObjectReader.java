@@ -27,11 +27,13 @@ final class ObjectReader
     private final Set<Object> filled = Collections.newSetFromMap(new IdentityHashMap<>());
     private final RunReader in;
     private final ClassLoader loader;
+    private final boolean hasLives;
 
     ObjectReader(final RunReader in, final TypedGame<?> game)
     {
         this.in = in;
         loader = game.getClass().getClassLoader();
+        hasLives = game.type.shape().format() == 2;
         objects.add(game);
         objects.add(game.stage);
     }
@@ -150,13 +152,15 @@ final class ObjectReader
     private Object getEntities(final Entities<Object> entities) throws ReflectiveOperationException
     {
         entities.clear();
+        entities.restoreBirths(hasLives ? in.getVarint() : 0);
         for (int place = 0, places = in.getVarint(); place < places; place++)
         {
             final int id = in.getVarint() - 1;
+            final int life = hasLives && id >= 0 ? in.getVarint() : 0;
             final Object entity = read(null);
             if (entity != null)
             {
-                entities.putAt(place, id, entity);
+                entities.putAt(place, id, entity, life);
             }
         }
         return entities;

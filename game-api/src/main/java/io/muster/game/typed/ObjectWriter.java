@@ -5,12 +5,14 @@ import io.muster.game.typed.wire.RunWriter;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,17 +28,39 @@ final class ObjectWriter
 {
     private final Map<Object, Integer> objects = new IdentityHashMap<>();
     private final Map<Class<?>, Integer> classes = new HashMap<>();
+    /** The numbers are boxed once, so that a snapshot of plain objects makes little garbage. */
+    private final List<Integer> numbers = new ArrayList<>();
     private final RunWriter out;
+    private final TypedGame<?> game;
+    private final boolean hasLives;
 
     ObjectWriter(final RunWriter out, final TypedGame<?> game)
     {
         this.out = out;
-        objects.put(game, 0);
-        objects.put(game.stage, 1);
+        this.game = game;
+        hasLives = game.type.shape().format() == 2;
+    }
+
+    void writeState(final Object state)
+    {
+        objects.clear();
+        classes.clear();
+        number(game);
+        number(game.stage);
+        write(state, null);
+    }
+
+    private void number(final Object value)
+    {
+        if (numbers.size() == objects.size())
+        {
+            numbers.add(objects.size());
+        }
+        objects.put(value, numbers.get(objects.size()));
     }
 
     /** @param field that has the value or its collection, for a warning; null for the state. */
-    void write(final Object value, final Field field)
+    private void write(final Object value, final Field field)
     {
         final ObjectKind kind = value == null ? ObjectKind.NULL :
             objects.containsKey(value) ? ObjectKind.EARLIER : ObjectKind.of(value);
@@ -51,7 +75,7 @@ final class ObjectWriter
         out.putByte(kind.ordinal());
         if (kind.hasIdentity())
         {
-            objects.put(value, objects.size());
+            number(value);
         }
         if (value != null)
         {
@@ -89,7 +113,10 @@ final class ObjectWriter
     private void putText(final String text)
     {
         out.putVarint(text.length());
-        text.chars().forEach(out::putVarint);
+        for (int i = 0; i < text.length(); i++)
+        {
+            out.putVarint(text.charAt(i));
+        }
     }
 
     private RunWriter putClass(final Class<?> type)
@@ -108,7 +135,30 @@ final class ObjectWriter
         putClass(owner.getClass());
         for (final Field field : ObjectFields.of(owner.getClass()).fields())
         {
-            write(ObjectFields.valueOf(field, owner), field);
+            try
+            {
+                putField(field, owner);
+            }
+            catch (final IllegalAccessException ex)
+            {
+                throw new IllegalStateException(ex);
+            }
+        }
+    }
+
+    private void putField(final Field field, final Object owner) throws IllegalAccessException
+    {
+        if (field.getType() == int.class)
+        {
+            out.putByte(ObjectKind.INT.ordinal()).putVarint(field.getInt(owner));
+        }
+        else if (field.getType() == float.class)
+        {
+            out.putByte(ObjectKind.FLOAT.ordinal()).putVarint(Float.floatToIntBits(field.getFloat(owner)));
+        }
+        else
+        {
+            write(field.get(owner), field);
         }
     }
 
@@ -117,17 +167,32 @@ final class ObjectWriter
         putClass(array.getClass()).putVarint(Array.getLength(array));
         for (int i = 0; i < Array.getLength(array); i++)
         {
-            write(Array.get(array, i), field);
+            if (array instanceof int[] ints)
+            {
+                out.putByte(ObjectKind.INT.ordinal()).putVarint(ints[i]);
+            }
+            else
+            {
+                write(Array.get(array, i), field);
+            }
         }
     }
 
     private void putEntities(final Entities<?> entities, final Field field)
     {
         final int places = Fields.placesOf(entities);
+        if (hasLives)
+        {
+            out.putVarint(entities.births());
+        }
         out.putVarint(places);
         for (int place = 0; place < places; place++)
         {
             out.putVarint(entities.idAt(place) + 1);
+            if (hasLives && entities.idAt(place) >= 0)
+            {
+                out.putVarint(entities.lifeAt(place));
+            }
             write(entities.at(place), field);
         }
     }

@@ -16,52 +16,92 @@ import java.nio.charset.StandardCharsets;
  * <p>
  * A delta has all slots that have changed after the tick that its player has acknowledged. So each delta replaces the
  * previous one, and travels as a state. Acknowledgements are inputs, so a standby and a replay send the same deltas.
- * Spectators send no inputs, and get each change as an event.
  */
 final class Publisher
 {
     static final int EVERYBODY = -1;
 
-    private static final int SPECTATORS = -2;
-
     /** Players whose acknowledgements differ by at most so many ticks share one broadcast. */
     private static final int SHARED_TICKS = 20;
-
-    /** A spectator whose client has restarted waits at most so many ticks for a whole state. */
-    private static final int WHOLE_STATE_TICKS = 100;
 
     /** The bits of {@link #needs}. */
     private static final int SHAPE = 1;
     private static final int DELTA = 2;
 
-    final Views views;
+    final Viewers viewers;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final RunWriter writer = new RunWriter();
     private final DirectBuffer shape;
     private final Stage stage;
-    private final int spectatorsMax;
+    private final Sightlines sightlines;
+    private final Views views;
+    private final DeltaParts parts;
+    private final SpectatorFeed spectators;
+    private final boolean isLarge;
+    private final boolean isExact;
+    private final int firstKey;
 
-    /** By seat: the player that the other two are about, its acknowledged tick, and what it has yet to be sent. */
+    /** By seat: the player that the others are about, its acknowledged tick, and what it has yet to be sent. */
     private final Player[] players;
     private final int[] acks;
     private final int[] needs;
 
-    /** A sum that changes with the spectators, and the ticks of their last delta and their last whole state. */
-    private int spectatorSum;
-    private int spectatedTick;
-    private int wholeTick;
+    /** By seat, the number of keys that have a part. Only in format 2. */
+    private final int[] partCounts;
+    private int publishedTick;
 
-    Publisher(final GameShape game, final Stage stage, final int spectatorsMax)
+    /** @param isExact false if snapshots and outputs must be those of 25af58f2. */
+    Publisher(final TypedGameType<?, ?> type, final Stage stage, final boolean isExact)
     {
+        final int slots = type.shape().state().slots();
         this.stage = stage;
-        this.spectatorsMax = spectatorsMax;
-        shape = new UnsafeBuffer(game.text().getBytes(StandardCharsets.UTF_8));
-        views = new Views(game.state(), stage);
+        this.isExact = isExact;
+        isLarge = type.shape().format() == 2;
+        firstKey = isLarge ? GameShape.FIRST_LARGE_PART_KEY : GameShape.FIRST_PART_KEY;
+        shape = bytesOf(type.shape().text());
         players = new Player[stage.seatsMax()];
         acks = new int[players.length];
         needs = new int[players.length];
-        stage.broadcastState(GameShape.SHAPE_KEY, shape, 0, shape.capacity());
+        partCounts = new int[isLarge ? players.length : 0];
+        viewers = new Viewers(stage, isExact);
+        sightlines = new Sightlines(type.shape().state(), viewers, type.spectatorsSee());
+        views = isLarge ? new SegmentViews(sightlines, slots, players.length) :
+            new CopiedViews(sightlines, slots, players.length);
+        parts = new DeltaParts(stage, slots);
+        spectators = new SpectatorFeed(stage, parts, type, isExact);
+        sendShape(EVERYBODY);
+    }
+
+    private static DirectBuffer bytesOf(final String text)
+    {
+        return new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void sendShape(final int place)
+    {
+        int pieces = 0;
+        for (int at = 0; isLarge && at < shape.capacity(); at += Stage.OUTPUT_BYTES_MAX)
+        {
+            stage.sendTypedState(place, GameShape.FIRST_PIECE_KEY + pieces++, shape, at,
+                Math.min(Stage.OUTPUT_BYTES_MAX, shape.capacity() - at));
+        }
+
+        final DirectBuffer text = isLarge ? bytesOf(GameShape.NOTICE_START + pieces + GameShape.NOTICE_END) : shape;
+        stage.sendTypedState(place, GameShape.SHAPE_KEY, text, 0, text.capacity());
+    }
+
+    /** @param place a seat, or that of a spectator. */
+    void onJoin(final int place)
+    {
+        if (place < players.length)
+        {
+            viewers.noticeAll();
+        }
+        else
+        {
+            spectators.onJoin();
+        }
     }
 
     /** A lower tick is from a client that has restarted. */
@@ -85,49 +125,82 @@ final class Publisher
 
     void publish(final int tick, final int[] state)
     {
-        views.update(tick, state);
-        int latest = 0;
+        final int watchedTick = spectators.base();
+        publishedTick = tick;
+        viewers.noticeAll();
+        views.advance(tick, state);
+        views.update(Views.SPECTATOR, watchedTick);
         for (int seat = 0; seat < players.length; seat++)
         {
             notice(seat);
-            latest = Math.max(latest, acks[seat]);
+            views.update(seat, players[seat] == null ? Views.ABSENT : acks[seat]);
         }
 
-        final boolean isBroadcast = views.isShared() && views.common.isChanged && latest > 0;
-        int base = latest;
-        for (int seat = 0; isBroadcast && seat < players.length; seat++)
+        // A broadcast would replace the states of the spectators.
+        final int base = sightlines.dependsOnSeat() || isExact && watchedTick != Views.ABSENT ? 0 : sharedBase();
+        if (base > 0)
         {
-            base = acks[seat] > 0 && acks[seat] >= latest - SHARED_TICKS ? Math.min(base, acks[seat]) : base;
-        }
-
-        if (isBroadcast)
-        {
-            sendDelta(EVERYBODY, views.common, tick, base);
+            parts.encode(views.of(Views.SPECTATOR), tick, base).send(EVERYBODY, firstKey);
+            for (int seat = 0; seat < partCounts.length; seat++)
+            {
+                clearSurplus(seat);
+            }
         }
 
         for (int seat = 0; seat < players.length; seat++)
         {
             if (players[seat] != null)
             {
-                publishTo(seat, tick, isBroadcast && acks[seat] >= base);
+                publishTo(seat, tick, base > 0 && acks[seat] >= base);
             }
         }
 
-        publishToSpectators(tick);
+        spectators.publish(tick, views.of(Views.SPECTATOR), watchedTick != Views.ABSENT);
+    }
+
+    /** Returns the base of the broadcast of this tick, or 0 if there is none. */
+    private int sharedBase()
+    {
+        int latest = 0;
+        boolean isDueForAll = isExact;
+        for (int seat = 0; seat < players.length; seat++)
+        {
+            latest = Math.max(latest, acks[seat]);
+            isDueForAll &= players[seat] == null || (needs[seat] & DELTA) != 0;
+        }
+
+        int base = latest;
+        for (final int ack : acks)
+        {
+            base = ack > 0 && ack >= latest - SHARED_TICKS ? Math.min(base, ack) : base;
+        }
+
+        return isDueForAll || views.of(Views.SPECTATOR).isChanged() ? base : 0;
     }
 
     private void publishTo(final int seat, final int tick, final boolean hasBroadcast)
     {
         if ((needs[seat] & SHAPE) != 0)
         {
-            stage.sendState(seat, GameShape.SHAPE_KEY, shape, 0, shape.capacity());
+            sendShape(seat);
         }
 
-        final boolean isDue = !hasBroadcast && (views.of(seat).isChanged || (needs[seat] & DELTA) != 0);
+        final View view = views.of(seat);
+        final boolean isDue = !hasBroadcast && (view.isChanged() || (needs[seat] & DELTA) != 0);
         needs[seat] = isDue && stage.isDisconnected(seat) ? DELTA : 0;
         if (isDue && !stage.isDisconnected(seat))
         {
-            sendDelta(seat, views.of(seat), tick, acks[seat]);
+            parts.encode(view, tick, view.baseFor(acks[seat])).send(seat, firstKey);
+            clearSurplus(seat);
+        }
+    }
+
+    private void clearSurplus(final int seat)
+    {
+        if (isLarge)
+        {
+            parts.clearSurplus(seat, partCounts[seat]);
+            partCounts[seat] = parts.count();
         }
     }
 
@@ -136,86 +209,44 @@ final class Publisher
     {
         if (place < players.length)
         {
-            stage.sendState(place, GameShape.SHAPE_KEY, shape, 0, shape.capacity());
+            sendShape(place);
         }
 
-        sendDelta(place, views.visibleTo(place < players.length ? place : Views.SPECTATOR, state), null, tick, 0);
+        parts.encode(new CopiedView(visibleTo(place < players.length ? place : Views.SPECTATOR, state), null), tick, 0)
+            .send(place, firstKey);
     }
 
-    private void publishToSpectators(final int tick)
+    /** Returns the slots of any state that a seat may see; valid until the next call. */
+    int[] visibleTo(final int seat, final int[] state)
     {
-        int sum = 0;
-        for (int i = 0; i < spectatorsMax; i++)
-        {
-            sum += stage.spectator(i) == null ? 0 : Long.hashCode(stage.spectator(i).userId()) * (2 * i + 1);
-        }
-
-        final boolean isWhole = sum != spectatorSum || tick - wholeTick >= WHOLE_STATE_TICKS;
-        if (sum != 0 && (isWhole || views.common.isChanged))
-        {
-            sendDelta(SPECTATORS, views.common, tick, isWhole ? 0 : spectatedTick);
-            spectatedTick = tick;
-            wholeTick = isWhole ? tick : wholeTick;
-        }
-
-        spectatorSum = sum;
+        sightlines.locate(state);
+        return sightlines.visibleTo(seat, state);
     }
 
-    private void sendDelta(final int receiver, final View view, final int tick, final int base)
-    {
-        sendDelta(receiver, view.slots, view.stamps, tick, base);
-    }
-
-    /** @param stamps may be null with the base 0. */
-    private void sendDelta(final int receiver, final int[] slots, final int[] stamps, final int tick, final int base)
-    {
-        final int start = writer.wrap(buffer, 0).putByte(GameShape.EVENT_MARK).putByte(GameShape.DELTA_EVENT).end();
-        for (int part = 0, slot = 0; part == 0 || slot < slots.length; part++)
-        {
-            slot = writer.wrap(buffer, start).putByte(part).putVarint(tick).putVarint(tick - base)
-                .putRuns(slots, stamps, base, slot, slots.length, Stage.OUTPUT_BYTES_MAX);
-            buffer.putByte(start, (byte)(slot < slots.length ? part : part | GameShape.LAST_PART));
-            if (receiver == SPECTATORS)
-            {
-                sendToSpectators();
-            }
-            else if (receiver >= players.length)
-            {
-                stage.sendToSpectator(receiver - players.length, buffer, 0, writer.end());
-            }
-            else if (receiver == EVERYBODY)
-            {
-                stage.broadcastState(GameShape.FIRST_PART_KEY + part, buffer, start, writer.end() - start);
-            }
-            else
-            {
-                stage.sendState(receiver, GameShape.FIRST_PART_KEY + part, buffer, start, writer.end() - start);
-            }
-        }
-    }
-
-    private void sendToSpectators()
-    {
-        for (int i = 0; i < spectatorsMax; i++)
-        {
-            if (stage.spectator(i) != null)
-            {
-                stage.sendToSpectator(i, buffer, 0, writer.end());
-            }
-        }
-    }
-
+    /** The event names the next tick that is published, and its receivers get a delta of that tick. */
     void sendEvent(final int seat, final int number, final int[] slots)
     {
         writer.wrap(buffer, 0).putByte(GameShape.EVENT_MARK).putByte(GameShape.FIRST_DECLARED_EVENT + number)
             .putRuns(slots, slots.length);
+        if (isExact)
+        {
+            writer.putVarint(publishedTick + 1).putByte(0);
+        }
+
         if (seat == EVERYBODY)
         {
             stage.broadcast(buffer, 0, writer.end());
+            spectators.onBroadcast();
         }
         else
         {
             stage.send(seat, buffer, 0, writer.end());
+        }
+
+        for (int i = Math.max(seat, 0); isExact && i < (seat == EVERYBODY ? players.length : seat + 1); i++)
+        {
+            notice(i);
+            needs[i] |= players[i] == null ? 0 : DELTA;
         }
     }
 
@@ -225,25 +256,29 @@ final class Publisher
         stage.send(seat, buffer, 0, start + buffer.putStringWithoutLengthUtf8(start, reason));
     }
 
-    /** Writes the numbers of a seat as {@link #notice} would leave them, since a snapshot must change nothing. */
-    void write(final RunWriter out)
+    void write(final RunWriter out, final int[] state)
     {
-        out.putVarint(spectatorSum).putVarint(spectatedTick).putVarint(wholeTick);
+        spectators.write(out);
         for (int seat = 0; seat < players.length; seat++)
         {
-            final boolean isNew = players[seat] != stage.player(seat);
-            out.putVarint(isNew ? 0 : acks[seat])
-                .putByte(!isNew ? needs[seat] : stage.player(seat) == null ? 0 : SHAPE | DELTA);
+            // Noticing a player sooner changes nothing, so a snapshot has no effect on the game.
+            notice(seat);
+            out.putVarint(acks[seat]).putByte(needs[seat]);
         }
 
-        views.write(out);
+        if (isLarge)
+        {
+            out.putEnded(partCounts);
+        }
+
+        viewers.writePoints(out);
+        views.write(out, state);
     }
 
-    void read(final RunReader in)
+    void read(final RunReader in, final int[] state)
     {
-        spectatorSum = in.getVarint();
-        spectatedTick = in.getVarint();
-        wholeTick = in.getVarint();
+        publishedTick = Math.toIntExact(stage.tick());
+        spectators.read(in);
         for (int seat = 0; seat < players.length; seat++)
         {
             players[seat] = stage.player(seat);
@@ -251,6 +286,12 @@ final class Publisher
             needs[seat] = in.getByte();
         }
 
-        views.read(in);
+        if (isLarge)
+        {
+            in.getEnded(partCounts);
+        }
+
+        viewers.readPoints(in);
+        views.read(in, state);
     }
 }

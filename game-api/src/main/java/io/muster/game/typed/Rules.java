@@ -37,4 +37,27 @@ public @interface Rules
 
     /** The number of past ticks that {@link TypedGame#seenBy} can return. */
     int rewindTicks() default 0;
+
+    /**
+     * The format of the state: 1 or 2, or 0 for the lower format that fits the declaration. Format 2 has more types and
+     * higher limits, and its clients can tell a hidden field from zero. The SDKs of 25af58f2 read only format 1.
+     */
+    int format() default 0;
+
+    /** The entities with {@link Near} that spectators see. */
+    Spectators spectatorsSee() default Spectators.UNDECIDED;
+
+    /** The view of spectators. They never see fields with {@link SeenBy}, unless they follow a seat. */
+    enum Spectators
+    {
+        /** As {@link #ALL}, with a warning of the compiler: a player could spectate to find the others. */
+        UNDECIDED,
+
+        ALL,
+
+        /** The entities around {@link Viewers#spectatorsLookAt}. */
+        NEAR,
+
+        NONE
+    }
 }

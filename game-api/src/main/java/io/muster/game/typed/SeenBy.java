@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Hides a field of the state. Other players and spectators are never sent it, and see zero, false or nothing. */
+/**
+ * Hides a field of the state. Other players and spectators are never sent it. In {@link Rules#format format} 2 they
+ * can tell that; in format 1 they see zero, false or nothing.
+ */
 @Retention(RetentionPolicy.SOURCE)
 @Target(ElementType.FIELD)
 public @interface SeenBy
@@ -18,7 +21,7 @@ public @interface SeenBy
         /** The {@link Owner} of the object, or of the nearest object around it that has one. */
         OWNER,
 
-        /** That owner, and the players of its {@link io.muster.game.Player#team team}. */
+        /** That owner, and the players of its {@link Viewers#teamOf team}. */
         TEAM,
 
         /** Only the game, as for a deck of cards. In a class, such a field may have any type and needs no limit. */

@@ -37,11 +37,18 @@ public abstract class TypedGame<S> implements Game
     /** Below it, snapshots and outputs are those of 25af58f2, whose standbys and captures compare them. */
     private static final int EXACT_LEVEL = 6;
 
+    /** The bits of the byte that says what a snapshot has beyond the snapshot of 25af58f2, if anything. */
+    private static final int VIEWERS = 1;
+    private static final int OBJECTS = 2;
+
     /** The state of the game. */
     protected S state;
 
     /** The access to everything outside the game, from {@link #start} on. */
     protected Stage stage;
+
+    /** Sets teams, and what spectators see, from {@link #start} on. */
+    protected Viewers viewers;
 
     TypedGameType<?, S> type;
 
@@ -49,6 +56,8 @@ public abstract class TypedGame<S> implements Game
     private final RunWriter writer = new RunWriter();
     private Class<?> stateType;
     private SlotFit fit;
+    private ObjectWriter objects;
+    private boolean isExact;
     private InputCall inputCall;
     private Publisher publisher;
     private History history;
@@ -89,7 +98,7 @@ public abstract class TypedGame<S> implements Game
     {
     }
 
-    /** Sends an event to one player, once and in order. Events are not ordered with the changes of the state. */
+    /** Sends an event to one player, once and in order. The player gets it after the state of its tick. */
     protected final void send(final int seat, final TypedEvent event)
     {
         publisher.sendEvent(seat, numberOf(event), message);
@@ -113,10 +122,10 @@ public abstract class TypedGame<S> implements Game
         return number;
     }
 
-    /** Sets the point of view of a player, for {@link Near}. It is 0, 0 at first. */
+    /** Sets the point of view of a player, for {@link Near}. It is 0, 0 for a new player: see {@link Viewers}. */
     protected final void lookAt(final int seat, final int x, final int y)
     {
-        publisher.views.lookAt(seat, x, y);
+        publisher.viewers.lookAt(seat, x, y);
     }
 
     /**
@@ -153,9 +162,12 @@ public abstract class TypedGame<S> implements Game
             .mapToInt((it) -> it.shape().slots()).max().orElse(0)];
         seenTicks = new int[stage.seatsMax()];
         history = new History(type.rewindTicks, slots.length);
-        publisher = new Publisher(shape, stage, type.spectatorsMax());
-        if (stage.featureLevel() >= EXACT_LEVEL)
+        isExact = shape.format() == 2 || stage.featureLevel() >= EXACT_LEVEL;
+        publisher = new Publisher(type, stage, isExact);
+        viewers = publisher.viewers;
+        if (isExact)
         {
+            stage.beforeJoin(publisher::onJoin);
             stage.beforeRelease((place) -> publisher.sendLast(place, Math.toIntExact(stage.tick() + 1), capture()));
         }
 
@@ -204,7 +216,7 @@ public abstract class TypedGame<S> implements Game
         finish();
         final int tick = Math.toIntExact(stage.tick() + 1);
         publish(tick);
-        for (int seat = 0; seat < stage.seatsMax() && stage.featureLevel() >= EXACT_LEVEL; seat++)
+        for (int seat = 0; seat < stage.seatsMax() && isExact; seat++)
         {
             if (stage.player(seat) != null && stage.isDisconnected(seat))
             {
@@ -231,10 +243,22 @@ public abstract class TypedGame<S> implements Game
     {
         writer.wrap(buffer, offset).putVarint(type.shape().text().hashCode()).putEnded(capture()).putEnded(seenTicks);
         history.write(writer);
-        publisher.write(writer);
-        if (needsObjects())
+        publisher.write(writer, slots);
+        final int more = (publisher.viewers.hasOthers() ? VIEWERS : 0) | (needsObjects() ? OBJECTS : 0);
+        if (more != 0)
         {
-            new ObjectWriter(writer, this).write(state, null);
+            writer.putByte(more);
+        }
+
+        if ((more & VIEWERS) != 0)
+        {
+            publisher.viewers.writeOthers(writer);
+        }
+
+        if ((more & OBJECTS) != 0)
+        {
+            objects = objects == null ? new ObjectWriter(writer, this) : objects;
+            objects.writeState(state);
         }
 
         return writer.end() - offset;
@@ -243,9 +267,14 @@ public abstract class TypedGame<S> implements Game
     /** An instance that may share its snapshots with a node of 25af58f2 writes them as that does, if it can. */
     private boolean needsObjects()
     {
+        if (type.shape().format() == 2)
+        {
+            return true;
+        }
+
         fit = fit == null ? new SlotFit(stateType, type.shape().state()) : fit;
         final SlotFit.Loss loss = fit.lossOf(state);
-        return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && stage.featureLevel() >= EXACT_LEVEL;
+        return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && isExact;
     }
 
     @Override
@@ -259,8 +288,14 @@ public abstract class TypedGame<S> implements Game
         reader.getEnded(slots);
         reader.getEnded(seenTicks);
         history.read(reader);
-        publisher.read(reader);
-        if (reader.hasMore())
+        publisher.read(reader, slots);
+        final int more = reader.hasMore() ? reader.getByte() : 0;
+        if ((more & VIEWERS) != 0)
+        {
+            publisher.viewers.readOthers(reader);
+        }
+
+        if ((more & OBJECTS) != 0)
         {
             new ObjectReader(reader, this).readInto(state);
         }
@@ -279,7 +314,7 @@ public abstract class TypedGame<S> implements Game
     /** Returns the state as a player may see it now, as {@link Values} has it. @param seat -1 for the spectators. */
     public final Map<String, Object> fieldsVisibleTo(final int seat)
     {
-        return Values.readRecord(type.shape().state(), publisher.views.visibleTo(seat, capture()), 0);
+        return Values.readRecord(type.shape().state(), publisher.visibleTo(seat, capture()), 0);
     }
 
     @Override

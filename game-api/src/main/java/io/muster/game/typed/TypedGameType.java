@@ -42,6 +42,12 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
         return game;
     }
 
+    /** Returns {@link Rules#spectatorsSee}. */
+    protected Rules.Spectators spectatorsSee()
+    {
+        return Rules.Spectators.UNDECIDED;
+    }
+
     protected abstract G newRules();
 
     protected abstract S newState();

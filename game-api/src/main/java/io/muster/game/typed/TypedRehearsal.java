@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -87,9 +88,22 @@ public final class TypedRehearsal<S>
         }
 
         received = outputs.size();
-        IntStream.range(0, rehearsal.seatsMax()).filter(rehearsal::isTaken).forEach((seat) ->
-            IntStream.range(0, Stage.STATE_KEYS_MAX).filter((key) -> rehearsal.stateOf(seat, key) != null)
-            .forEach((key) -> clientOf(seat).mirror.onState(key, rehearsal.stateOf(seat, key))));
+        IntStream.range(0, rehearsal.seatsMax()).filter(rehearsal::isTaken)
+            .forEach((seat) -> passStates(clientOf(seat).mirror, (key) -> rehearsal.stateOf(seat, key)));
+    }
+
+    private static void passStates(final Mirror mirror, final IntFunction<DirectBuffer> states)
+    {
+        IntStream.range(0, GameShape.KEYS_MAX).filter((key) -> states.apply(key) != null)
+            .forEach((key) -> mirror.onState(key, states.apply(key)));
+    }
+
+    /** Returns the state as a spectator has received it. */
+    public Map<String, Object> seenBySpectator(final int spectator)
+    {
+        final Mirror mirror = new Mirror();
+        passStates(mirror, (key) -> rehearsal.stateOfSpectator(spectator, key));
+        return mirror.state();
     }
 
     /** Returns the state as the player in a seat has received it, without the fields that are hidden from it. */
@@ -102,6 +116,11 @@ public final class TypedRehearsal<S>
     public List<Mirror.Event> eventsOf(final int seat)
     {
         final Client client = clientOf(seat);
+        if (!rehearsal.isTaken(seat) || rehearsal.isOver())
+        {
+            client.mirror.onSeatClosed();
+        }
+
         Stream.generate(client.mirror::nextEvent).takeWhile(Objects::nonNull).forEachOrdered(client.events::add);
         return List.copyOf(client.events);
     }

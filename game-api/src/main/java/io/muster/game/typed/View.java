@@ -1,31 +1,20 @@
 package io.muster.game.typed;
 
-/** The state as some players see it, with the tick at which each slot has changed last. */
-final class View
+import io.muster.game.typed.wire.RunWriter;
+
+/** The state as some users see it. */
+interface View
 {
-    final int[] slots;
-    final int[] stamps;
+    /** True if the last tick has changed the view. */
+    boolean isChanged();
 
-    /** True if the last {@link #update} has changed a slot. */
-    boolean isChanged;
+    /** Returns the base of a delta for a client that has the state of a tick: that tick, or 0 for the whole state. */
+    int baseFor(int ack);
 
-    View(final int count)
-    {
-        slots = new int[count];
-        stamps = new int[count];
-    }
-
-    void update(final int tick, final int[] visible)
-    {
-        isChanged = false;
-        for (int slot = 0; slot < slots.length; slot++)
-        {
-            if (slots[slot] != visible[slot])
-            {
-                slots[slot] = visible[slot];
-                stamps[slot] = tick;
-                isChanged = true;
-            }
-        }
-    }
+    /**
+     * Writes the changes after a tick, from a slot on.
+     *
+     * @return the first slot that did not fit before an index, or the number of slots.
+     */
+    int putRuns(RunWriter writer, int base, int from, int endMax);
 }

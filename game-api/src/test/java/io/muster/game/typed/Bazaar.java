@@ -12,7 +12,8 @@ import static io.muster.game.typed.SeenBy.Audience.OWNER;
 import static io.muster.game.typed.SeenBy.Audience.TEAM;
 
 /** A game with every type and every view, whose state changes at random. */
-@Rules(name = "bazaar", seatsMax = 4, spectatorsMax = 1, rewindTicks = 5)
+@Rules(name = "bazaar", seatsMax = 4, spectatorsMax = 1, rewindTicks = 5, format = 1,
+    spectatorsSee = Rules.Spectators.ALL)
 final class Bazaar extends TypedGame<Bazaar.World>
 {
     static final int CELL = 10;

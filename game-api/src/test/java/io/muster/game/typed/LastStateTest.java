@@ -2,7 +2,6 @@ package io.muster.game.typed;
 
 import io.muster.game.Rehearsal;
 import io.muster.game.Stage;
-import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.junit.jupiter.api.Test;
 
@@ -61,11 +60,8 @@ class LastStateTest
 
         stage.releaseSpectator(0, "");
 
-        final Mirror mirror = new Mirror();
-        mirror.onState(GameShape.SHAPE_KEY, rehearsal.stateOfSpectator(0, GameShape.SHAPE_KEY));
-        rehearsal.outputsToSpectator(0).forEach(mirror::onEvent);
-        assertEquals(77, mirror.state().get("clock"));
-        assertEquals(List.of(), handOf(mirror.state(), 0));
+        assertEquals(77, test.seenBySpectator(0).get("clock"));
+        assertEquals(List.of(), handOf(test.seenBySpectator(0), 0));
     }
 
     private Mirror restartedClientOf(final int seat)

@@ -3,7 +3,6 @@ package io.muster.game.typed;
 import io.muster.game.Player;
 import io.muster.game.Rehearsal;
 import io.muster.game.Stage;
-import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -68,10 +67,8 @@ class MirrorPropertyTest
         rehearsal.spectate(0, "eve");
         rehearsal.ticks(30);
 
-        final Mirror mirror = new Mirror();
-        rehearsal.outputsToSpectator(0).forEach(mirror::onEvent);
-        mirror.onState(GameShape.SHAPE_KEY, rehearsal.stateOfSpectator(0, GameShape.SHAPE_KEY));
-        assertEquals(viewOf(((TypedGame<?>)rehearsal.game()).fields(), -1), mirror.state());
+        assertEquals(viewOf(((TypedGame<?>)rehearsal.game()).fields(), -1),
+            new TypedRehearsal<>(new BazaarType(), rehearsal).seenBySpectator(0));
     }
 
     private void act(final int seat)

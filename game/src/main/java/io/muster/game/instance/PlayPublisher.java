@@ -125,13 +125,12 @@ public final class PlayPublisher
     }
 
     /** Sends the seat's next unsent state. Returns false if there is no room. */
-    boolean seatState(final long instanceId, final Seat seat)
+    boolean seatState(final long instanceId, final Seat seat, final UnackedStates states)
     {
         if (ring == null)
         {
             return true;
         }
-        final UnackedStates states = seat.states;
         final int length = states.unsentLength();
         final DeliveriesEncoder delivery =
             collect(instanceId, seat, states.unsentBuffer(), states.unsentOffset(), length);

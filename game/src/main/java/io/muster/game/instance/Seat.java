@@ -19,7 +19,7 @@ final class Seat
     /** Limit for the outputs of one flush. The rest follows later, so that a reconnect does not cause a burst. */
     static final int FLUSH_BYTES_MAX = 16 * 1024;
 
-    /** The states of a typed game are parts of one delta, which is useless unless all of them are of the same tick. */
+    /** Limit for the states of one flush. More states become a {@link #round}. */
     private static final int STATES_BYTES_MAX = 128 * 1024;
 
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
@@ -68,6 +68,12 @@ final class Seat
     private final ResendTimer statesTimer = new ResendTimer();
     private final StateWindow window = new StateWindow();
 
+    /**
+     * A copy of states that take several flushes, which newer values do not replace. The states of a typed game are
+     * parts of one delta, which is useless unless all of them are of the same tick.
+     */
+    private final UnackedStates round;
+
     Seat(
         final int number,
         final boolean isSpectator,
@@ -81,6 +87,7 @@ final class Seat
         memory = pool.budget();
         outputs = new UnackedOutputs(pool, limits.bytesMax());
         states = new UnackedStates(pool);
+        round = new UnackedStates(pool);
         currentStates = new CurrentStates(pool, broadcasts);
     }
 
@@ -105,6 +112,7 @@ final class Seat
         isOverrun = false;
         outputs.reset();
         states.reset();
+        round.reset();
         window.reset();
         currentStates.reset();
         end.reset();
@@ -118,7 +126,7 @@ final class Seat
     {
         if (isNewAttachment(packet) && packet.playerVersion() >= RESTARTS_SINCE_VERSION)
         {
-            currentStates.copyTo(states);
+            currentStates.copyTo(states, isSpectator);
         }
         nodeId = packet.nodeId();
         attachment = packet.attachment();
@@ -134,6 +142,7 @@ final class Seat
         outputs.rewind();
         outputsTimer.restart(nowNs);
         states.rewind();
+        round.reset();
         statesTimer.restart(nowNs);
         window.reset();
     }
@@ -197,6 +206,13 @@ final class Seat
     /** Sends everything that is unsent, since the seat ends. Returns false if the ring buffer had no room for all. */
     boolean flushAll(final long instanceId, final long nowNs, final InstanceHost host)
     {
+        if (!round.isEmpty() || states.bytes() > STATES_BYTES_MAX)
+        {
+            // A burst of that size would cost the player its connection, and the player is leaving this game.
+            states.rewind();
+            states.removeLargeParts();
+            round.reset();
+        }
         flush(instanceId, nowNs, host, true);
         return !isAttached() || !outputs.hasUnsent() && !states.hasUnsent();
     }
@@ -321,19 +337,28 @@ final class Seat
 
     private void flushStates(final long instanceId, final long nowNs, final InstanceHost host, final int bytesMax)
     {
-        if (statesTimer.isDue(states.awaitsAck(), nowNs, host.limits().resendNs()))
+        if (round.isEmpty() && statesTimer.isDue(states.awaitsAck(), nowNs, host.limits().resendNs()))
         {
             states.rewind();
             host.counters().stateResends.increment();
         }
+        if (round.isEmpty() && states.bytes() > bytesMax)
+        {
+            states.moveUnsentTo(round);
+        }
 
+        final UnackedStates source = round.isEmpty() ? states : round;
         int bytes = 0;
         long lastSeq = 0;
-        while (bytes < bytesMax && states.hasUnsent() && host.players().seatState(instanceId, this))
+        while (bytes < bytesMax && source.hasUnsent() && host.players().seatState(instanceId, this, source))
         {
-            bytes += states.unsentLength();
-            lastSeq = states.unsentSeq();
-            states.sent();
+            bytes += source.unsentLength();
+            lastSeq = source.unsentSeq();
+            source.sent();
+        }
+        if (source == round && !round.hasUnsent())
+        {
+            round.reset();
         }
         if (bytes > 0)
         {

@@ -112,7 +112,7 @@ final class Seats
         {
             spectators.put(seat.userId, seat);
             seat.currentStates.addEarlierBroadcasts();
-            seat.currentStates.copyTo(seat.states);
+            seat.currentStates.copyTo(seat.states, true);
         }
         counterOf(seat).increment();
     }

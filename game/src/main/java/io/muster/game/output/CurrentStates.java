@@ -12,7 +12,10 @@ public final class CurrentStates
 
     private final UnackedStates own;
     private final UnackedStates broadcasts;
-    /** One bit for each key whose newest value was broadcast. */
+    /**
+     * One bit for each key whose newest value was broadcast. The keys above 63 have no bit of their own: their
+     * broadcasts count if that of 63 does, unless the player has its own value.
+     */
     private long broadcastKeys;
 
     /** @param broadcasts the newest broadcast of each key in the instance; never acknowledged. */
@@ -26,14 +29,14 @@ public final class CurrentStates
     public void set(final int key, final long tick, final DirectBuffer state)
     {
         own.set(key, tick, state, 0, state.capacity());
-        broadcastKeys &= ~(1L << key);
+        broadcastKeys &= key < UnackedStates.KEYS_MAX ? ~(1L << key) : ALL_KEYS;
     }
 
     /** Notes that the player was sent the newest broadcast of a key. */
     public void onBroadcast(final int key)
     {
         own.remove(key);
-        broadcastKeys |= 1L << key;
+        broadcastKeys |= UnackedStates.bitOf(key);
     }
 
     /** Includes the broadcasts from before the player came. */
@@ -45,15 +48,20 @@ public final class CurrentStates
     /** Keeps the present values, so that a player that has lost its seat does not see later broadcasts. */
     public void freeze()
     {
-        broadcasts.copyTo(own, broadcastKeys);
+        broadcasts.copyTo(own, broadcastKeys, false);
         broadcastKeys = 0;
     }
 
-    /** Schedules each value to be sent again under a new number, unless the value is still unacknowledged. */
-    public void copyTo(final UnackedStates unacked)
+    /**
+     * Schedules each value to be sent again under a new number, unless the value is still unacknowledged.
+     *
+     * @param keepsOrder true to renumber the player's own values even then. A spectator's client of 25af58f2 drops a
+     *                   whole state that arrives after a later delta.
+     */
+    public void copyTo(final UnackedStates unacked, final boolean keepsOrder)
     {
-        own.copyTo(unacked, ALL_KEYS);
-        broadcasts.copyTo(unacked, broadcastKeys);
+        own.copyTo(unacked, ALL_KEYS, keepsOrder);
+        broadcasts.copyTo(unacked, broadcastKeys, false);
     }
 
     /** Passes the values that only this player was sent to a visitor. */

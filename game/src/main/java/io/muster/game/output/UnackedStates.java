@@ -1,8 +1,11 @@
 package io.muster.game.output;
 
+import io.muster.game.typed.wire.GameShape;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Arrays;
 
 /**
  * The unacknowledged states of one player: the newest value of each key, numbered in the order in which the game set
@@ -13,11 +16,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  * A value that is replaced before it was sent is never sent, so a player that was disconnected receives one value per
  * key. Holds a pooled buffer only while it is not empty: at most twice the size of {@link #KEYS_MAX} values, rounded up
- * to a size of the pool.
+ * to a size of the pool. Only a typed game of format 2 has more keys.
  */
 public final class UnackedStates
 {
-    /** Number of keys; keys are from 0 to this - 1. */
+    /** Number of the keys that any game has; they are from 0 to this - 1. */
     public static final int KEYS_MAX = 64;
 
     private static final int REPLACED = -1;
@@ -29,6 +32,8 @@ public final class UnackedStates
 
     private final BufferPool pool;
     private UnsafeBuffer buffer;
+    /** The offsets of the keys from {@link #KEYS_MAX} on; null until such a key is set. */
+    private int[] highRecords;
     private int head;
     private int unsent;
     private int tail;
@@ -36,6 +41,8 @@ public final class UnackedStates
     private long lastSeq;
     private long ackedSeq;
     private long previousSeq;
+    /** The value that was sent before the first value of this buffer, or 0. */
+    private long outerPreviousSeq;
 
     public UnackedStates(final BufferPool pool)
     {
@@ -48,7 +55,7 @@ public final class UnackedStates
         remove(key);
         final int recordBytes = recordBytes(length);
         ensureCapacity(recordBytes);
-        buffer.putInt(key * Integer.BYTES, tail);
+        setRecord(buffer, key, tail);
         buffer.putInt(tail, length);
         buffer.putInt(tail + KEY_OFFSET, key);
         buffer.putLong(tail + SEQ_OFFSET, ++lastSeq);
@@ -79,20 +86,47 @@ public final class UnackedStates
     }
 
     /**
-     * Sets values of this buffer in another buffer, unless that has a value of the same key.
+     * Sets values of this buffer in another buffer.
      *
-     * @param keys one bit for each key to copy.
+     * @param keys     the {@link #bitOf bit} of each key to copy.
+     * @param replaces false to keep a value that the other buffer has under the same key.
      */
-    void copyTo(final UnackedStates target, final long keys)
+    void copyTo(final UnackedStates target, final long keys, final boolean replaces)
     {
         for (int record = head; record < tail; record = next(record))
         {
             final int key = buffer.getInt(record + KEY_OFFSET);
-            if (key != REPLACED && (keys & 1L << key) != 0 && target.recordOf(key) == 0)
+            if (key != REPLACED && (keys & bitOf(key)) != 0 && (replaces || target.recordOf(key) == 0))
             {
                 target.set(
                     key, buffer.getLong(record + TICK_OFFSET), buffer, record + HEADER_BYTES, buffer.getInt(record));
             }
+        }
+    }
+
+    /** The keys from 63 on share a bit. */
+    static long bitOf(final int key)
+    {
+        return 1L << Math.min(key, KEYS_MAX - 1);
+    }
+
+    /** Copies the unsent values with their numbers into an empty buffer, and counts them as sent here. */
+    public void moveUnsentTo(final UnackedStates target)
+    {
+        target.outerPreviousSeq = previousSeq();
+        for (; hasUnsent(); sent())
+        {
+            target.lastSeq = unsentSeq() - 1;
+            target.set(unsentKey(), unsentTick(), buffer, unsentOffset(), unsentLength());
+        }
+    }
+
+    /** Removes the parts of the delta of a typed game of format 2. */
+    public void removeLargeParts()
+    {
+        for (int key = GameShape.FIRST_LARGE_PART_KEY; key < GameShape.KEYS_MAX; key++)
+        {
+            remove(key);
         }
     }
 
@@ -191,7 +225,7 @@ public final class UnackedStates
     /** Returns the number of the value sent before; 0 when the player needs no earlier one. */
     public long previousSeq()
     {
-        return awaitsAck() ? previousSeq : 0;
+        return awaitsAck() ? previousSeq : outerPreviousSeq;
     }
 
     public int unsentKey()
@@ -235,7 +269,7 @@ public final class UnackedStates
             return;
         }
 
-        buffer.putInt(key * Integer.BYTES, 0);
+        setRecord(buffer, key, 0);
         buffer.putInt(record + KEY_OFFSET, REPLACED);
         bytes -= recordBytes(buffer.getInt(record));
         while (head < tail && buffer.getInt(head + KEY_OFFSET) == REPLACED)
@@ -254,7 +288,21 @@ public final class UnackedStates
     /** Returns the offset of the value of a key, or 0. */
     private int recordOf(final int key)
     {
-        return buffer == null ? 0 : buffer.getInt(key * Integer.BYTES);
+        return key >= KEYS_MAX ? highRecords == null ? 0 : highRecords[key - KEYS_MAX] :
+            buffer == null ? 0 : buffer.getInt(key * Integer.BYTES);
+    }
+
+    private void setRecord(final UnsafeBuffer target, final int key, final int record)
+    {
+        if (key < KEYS_MAX)
+        {
+            target.putInt(key * Integer.BYTES, record);
+        }
+        else
+        {
+            highRecords = highRecords == null ? new int[GameShape.KEYS_MAX - KEYS_MAX] : highRecords;
+            highRecords[key - KEYS_MAX] = record;
+        }
     }
 
     private void ensureCapacity(final int more)
@@ -290,7 +338,7 @@ public final class UnackedStates
             if (key != REPLACED)
             {
                 target.putBytes(end, source, record, recordBytes);
-                target.putInt(key * Integer.BYTES, end);
+                setRecord(target, key, end);
                 end += recordBytes;
             }
             record += recordBytes;
@@ -308,6 +356,10 @@ public final class UnackedStates
 
     private void releaseBuffer()
     {
+        if (highRecords != null)
+        {
+            Arrays.fill(highRecords, 0);
+        }
         pool.release(buffer);
         buffer = null;
         head = 0;

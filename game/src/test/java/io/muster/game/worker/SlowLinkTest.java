@@ -1,6 +1,5 @@
 package io.muster.game.worker;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,7 +38,8 @@ class SlowLinkTest
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 100000, 580", "5, 100000, 400", "25, 100000, 90", "2, 1000, 200", "25, 1000, 15", "25, 256, 5"})
+    @CsvSource({"2, 100000, 580", "5, 100000, 400", "25, 100000, 90", "2, 1000, 200", "25, 1000, 15", "25, 256, 5",
+        "100, 100000, 30", "100, 1000, 5"})
     void shouldDeliverWholeStatesThatAreAtMostASecondOlderThanTheirTransmission(
         final int parts, final int kilobitsPerSecond, final int statesMin)
     {
@@ -52,14 +52,15 @@ class SlowLinkTest
         assertEquals(List.of(), agesMs.stream().filter((it) -> it > ageMaxMs).toList());
     }
 
-    @Test
-    void shouldContinueAfterTheLossOfAllStatesOnTheirWay()
+    @ParameterizedTest
+    @CsvSource({"25, 3000", "100, 12000"})
+    void shouldContinueAfterTheLossOfAllStatesOnTheirWay(final int parts, final int durationMs)
     {
-        start(25);
-        run(25, 1_000, 100);
+        start(parts);
+        run(parts, 1_000, 100);
         link.clear();
 
-        run(25, 1_000, 3_000);
+        run(parts, 1_000, durationMs);
 
         assertFalse(agesMs.isEmpty());
     }

@@ -81,7 +81,8 @@ final class StateSendingGame implements Game
         {
             case 'e' -> stage.broadcast(state, 0, BYTES);
             case 'n' -> inputBytes = 0;
-            case 'p' -> IntStream.range(0, parts).forEach((key) -> stage.broadcastState(key, state, 0, PART_BYTES));
+            case 'p' -> IntStream.range(0, parts)
+                .forEach((part) -> stage.sendTypedState(-1, parts > 31 ? 80 + part : part, state, 0, PART_BYTES));
             default -> stage.broadcastState(5, state, 0, BYTES);
         }
     }

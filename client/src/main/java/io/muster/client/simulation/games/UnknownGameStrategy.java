@@ -75,7 +75,7 @@ public final class UnknownGameStrategy implements GameStrategy
     {
         try
         {
-            if (key == GameShape.SHAPE_KEY || mirror.shape() != null)
+            if (key >= GameShape.SHAPE_KEY || mirror.shape() != null)
             {
                 mirror.onState(key, state.payload());
             }

@@ -66,9 +66,21 @@ public final class RulesCompiler extends AbstractProcessor
 
     private void generate(final TypeElement game) throws IOException
     {
+        final int format = game.getAnnotation(Rules.class).format();
+        Mistake mistake = generate(game, format == 2 ? 2 : 1);
+        mistake = mistake != null && format == 0 ? generate(game, 2) : mistake;
+        if (mistake != null)
+        {
+            report(mistake);
+        }
+    }
+
+    /** Returns the first reason why a game does not fit a format, or null if its type has been generated. */
+    private Mistake generate(final TypeElement game, final int format) throws IOException
+    {
         try
         {
-            final TypeSource type = new TypeSource(processingEnv, game);
+            final TypeSource type = new TypeSource(processingEnv, game, format);
             final String source = type.generate();
             final String name = (type.packageName.isEmpty() ? "" : type.packageName + ".") + type.simpleName;
             try (Writer out = processingEnv.getFiler().createSourceFile(name, game).openWriter())
@@ -77,10 +89,16 @@ public final class RulesCompiler extends AbstractProcessor
             }
 
             generated.add(name);
+            type.advise();
+            return null;
         }
         catch (final Mistake mistake)
         {
-            report(mistake);
+            return mistake;
+        }
+        catch (final IllegalArgumentException tooLarge)
+        {
+            return new Mistake(game, tooLarge.getMessage());
         }
     }
 

@@ -1,14 +1,12 @@
 package io.muster.game.typed.processor;
 
 import io.muster.game.GameType;
-import io.muster.game.Stage;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
 import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 import io.muster.game.typed.wire.Shape;
 
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.annotation.processing.Messager;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -36,9 +35,6 @@ final class TypeSource
 {
     /** The slots of an input or an event, which must fit into one message. */
     private static final int MESSAGE_SLOTS_MAX = 600;
-
-    /** The slots of all views and past states, which must fit into the snapshot for a standby. */
-    private static final int SNAPSHOT_SLOTS_MAX = 400_000;
     private static final int MESSAGES_MAX = 200;
     private static final Map<String, String> LISTS = new TreeMap<>(Map.of(
         "attributes", "io.muster.game.Attribute", "collections", "io.muster.game.DocumentCollection",
@@ -52,35 +48,44 @@ final class TypeSource
     private final ProcessingEnvironment environment;
     private final TypeElement game;
     private final Rules rules;
+    private final TypeMirror state;
+    private final CodecSource source;
     private final Codecs codecs;
+    private String shape;
 
-    TypeSource(final ProcessingEnvironment environment, final TypeElement game)
+    /** @throws Mistake if the class is no typed game. */
+    TypeSource(final ProcessingEnvironment environment, final TypeElement game, final int format)
     {
         this.environment = environment;
         this.game = game;
         packageName = environment.getElementUtils().getPackageOf(game).getQualifiedName().toString();
         simpleName = game.getSimpleName() + "Type";
         rules = game.getAnnotation(Rules.class);
-        codecs = new Codecs(environment, game);
+        final DeclaredType parent = game.getSuperclass() instanceof DeclaredType type ? type : null;
+        Mistake.unless(parent != null && parent.asElement().toString().equals(TypedGame.class.getName()) &&
+            !parent.getTypeArguments().isEmpty(), game, "a class with @Rules extends TypedGame<ItsState>");
+        state = parent.getTypeArguments().get(0);
+        source = new CodecSource(format, rules.rewindTicks() > 0);
+        codecs = new Codecs(environment, game, state, source);
     }
 
     /** @throws Mistake at the first error of the author. */
     String generate()
     {
-        final TypeMirror state = checkGame();
-        final Codecs.Codec codec = codecs.of(state, game, Codecs.Use.STATE, false);
-        Mistake.unless(codec.isFilled() && codec.shape().startsWith("record"), game,
-            "the state must be a class, not a record, since the game changes its fields");
-        final String shape = "record 3 state - " + codec.shape() + " inputs - " + inputs() + " events - " + events();
-        Mistake.unless(codec.slots() <= Shape.SLOTS_MAX, game,
-            "the state has " + codec.slots() + " values, and the limit is " + Shape.SLOTS_MAX + "; lower a @Max");
-        final long copies = rules.rewindTicks() + (dependsOnSeat(Shape.parse(codec.shape())) ? rules.seatsMax() : 0);
-        Mistake.unless(copies * codec.slots() <= SNAPSHOT_SLOTS_MAX, game, "the views and past states have more than " +
-            SNAPSHOT_SLOTS_MAX + " values; lower a @Max, seatsMax or rewindTicks");
-        Mistake.unless(shape.getBytes(StandardCharsets.UTF_8).length <= Stage.OUTPUT_BYTES_MAX, game,
-            "the names and types of the game take more than " + Stage.OUTPUT_BYTES_MAX + " bytes");
+        checkGame();
+        final Site site = new Site(game, Site.Use.STATE, false);
+        final Codec codec = codecs.of(state, site);
+        Mistake.unless(codec.isFilled() && codec.shape().kind() == Shape.ValueKind.RECORD &&
+            ObjectCodecs.isCreatable((TypeElement)((DeclaredType)state).asElement()), game, "the state must be a" +
+            " static class with a constructor without parameters, not a record, since the game changes its fields");
+        shape = source.withTypes(
+            "record 3 state - " + codec.text() + " inputs - " + inputs() + " events - " + events());
+        GameLimits.check(game, shape, source);
+        final String read = !source.isRead(site) ? "throw new IllegalStateException(\"a snapshot has objects\");" :
+            codecs.references.around("Codecs.r" + codec.number() + "(state, s, 0);", 2);
         return (packageName.isEmpty() ? "" : "package " + packageName + ";\n\n") + String.format(Locale.ROOT, """
             import io.muster.game.typed.Fields;
+            import io.muster.game.typed.LargeFields;
             import io.muster.game.typed.wire.Slots;
 
             /** The game type of {@link %2$s}. Generated; do not edit. */
@@ -92,8 +97,8 @@ final class TypeSource
             %6$s
                 @Override protected %2$s newRules() { return new %2$s(); }
                 @Override protected %3$s newState() { return new %3$s(); }
-                @Override protected void writeState(%3$s state, int[] s) { Codecs.w%7$d(state, s, 0); }
-                @Override protected void readState(%3$s state, int[] s) { Codecs.r%7$d(state, s, 0); }
+                @Override protected void writeState(%3$s state, int[] s) { %7$s }
+                @Override protected void readState(%3$s state, int[] s) { %11$s }
 
                 @Override
                 protected void callInput(%2$s game, int number, int seat, int[] s)
@@ -110,23 +115,40 @@ final class TypeSource
                 {
             %10$s    }
             }
-            """, simpleName, game, state, shape, rules.rewindTicks(), settings(), codec.number(), inputCalls,
-            eventWrites, codecs.source.toString().indent(4));
+            """, simpleName, game, state, shape, rules.rewindTicks(), settings(),
+            codecs.references.around("Codecs.w" + codec.number() + "(state, s, 0);", 1), inputCalls, eventWrites,
+            source.methods.toString().indent(4), read);
     }
 
-    private static boolean dependsOnSeat(final Shape shape)
+    /** Tells the author what is valid but may surprise. To be called after {@link #generate}. */
+    void advise()
     {
-        return shape.element() != null ? dependsOnSeat(shape.element()) : shape.members().stream()
-            .anyMatch((it) -> it.role().matches("owner|team|[0-9]+") || dependsOnSeat(it.shape()));
+        final Messager messager = environment.getMessager();
+        final Shape declared = Shape.parse(shape).member("state").shape();
+        if (rules.spectatorsMax() > 0 && rules.spectatorsSee() == Rules.Spectators.UNDECIDED &&
+            GameLimits.has(declared, "[0-9]+"))
+        {
+            messager.printMessage(Diagnostic.Kind.WARNING, "spectators see all entities with @Near, so a player can" +
+                " spectate to find them; decide with @Rules(spectatorsSee = ALL, NEAR or NONE)", game);
+        }
+
+        if (rules.format() == 0 && (source.format == 2 || GameLimits.has(declared, "owner|team")))
+        {
+            messager.printMessage(Diagnostic.Kind.NOTE, source.format == 2 ?
+                "the game has format 2, which the SDKs of 25af58f2 cannot read; confirm with @Rules(format = 2)" :
+                "clients cannot tell a hidden field from zero; choose @Rules(format = 2), or keep format = 1", game);
+        }
+
+        ElementFilter.fieldsIn(game.getEnclosedElements()).stream()
+            .filter((it) -> !it.getModifiers().contains(Modifier.STATIC) && isCollection(it.asType()))
+            .forEach((it) -> messager.printMessage(Diagnostic.Kind.NOTE, it + " is empty again after a move or a" +
+            " takeover; to keep it, move it into the state with @SeenBy(NOBODY)", it));
     }
 
-    /** Returns the type of the state. */
-    private TypeMirror checkGame()
+    private void checkGame()
     {
-        final DeclaredType parent = game.getSuperclass() instanceof DeclaredType type ? type : null;
-        Mistake.unless(parent != null && parent.asElement().toString().equals(TypedGame.class.getName()) &&
-            !parent.getTypeArguments().isEmpty(), game, "a class with @Rules extends TypedGame<ItsState>");
-        Mistake.unless(Codecs.isCreatable(game), game, "the game needs a constructor without parameters");
+        Mistake.unless(rules.format() >= 0 && rules.format() <= 2, game, "the format is 1 or 2");
+        Mistake.unless(ObjectCodecs.isCreatable(game), game, "the game needs a constructor without parameters");
         codecs.requireVisible(game, game);
         Mistake.unless(rules.name().matches("[a-z0-9-]{1,16}"), game, "the name has 1 to 16 of a-z 0-9 -");
         Mistake.unless(rules.seatsMin() >= 1 && rules.seatsMin() <= rules.seatsMax() &&
@@ -139,14 +161,7 @@ final class TypeSource
             Mistake.unless(field.getModifiers().containsAll(Set.of(Modifier.STATIC, Modifier.FINAL)) ||
                 field.getModifiers().contains(Modifier.TRANSIENT), field, "a snapshot would lack " + field +
                 "; move it into the state, with @SeenBy(NOBODY) if it is secret, or mark a mere buffer as transient");
-            if (!field.getModifiers().contains(Modifier.STATIC) && isCollection(field.asType()))
-            {
-                environment.getMessager().printMessage(Diagnostic.Kind.NOTE, field + " is empty again after a move" +
-                    " or a takeover; to keep it, move it into the state with @SeenBy(NOBODY)", field);
-            }
         }
-
-        return parent.getTypeArguments().get(0);
     }
 
     private boolean isCollection(final TypeMirror type)
@@ -170,6 +185,8 @@ final class TypeSource
         add.accept("boolean requiresAccount", rules.requiresAccount());
         add.accept("boolean playersMayCreate", rules.playersMayCreate());
         add.accept("boolean wantsStandby", rules.wantsStandby());
+        final String spectators = Rules.Spectators.class.getCanonicalName();
+        add.accept(spectators + " spectatorsSee", spectators + "." + rules.spectatorsSee());
         for (final ExecutableElement method : ElementFilter.methodsIn(game.getEnclosedElements()))
         {
             final String name = method.getSimpleName().toString();
@@ -214,8 +231,8 @@ final class TypeSource
         int offset = 0;
         for (final VariableElement parameter : parameters.subList(1, parameters.size()))
         {
-            final Codecs.Codec codec = codecs.of(parameter, Codecs.Use.INPUT);
-            shapes.put(parameter.getSimpleName().toString(), codec.shape());
+            final Codec codec = codecs.of(parameter, Site.Use.INPUT);
+            shapes.put(parameter.getSimpleName().toString(), codec.text());
             inputCalls.append(
                 String.format(Locale.ROOT, ", Codecs.r%d(%s, s, %d)", codec.number(), codec.zero(), offset));
             offset += codec.slots();
@@ -233,25 +250,26 @@ final class TypeSource
         {
             if (environment.getTypeUtils().isSubtype(event.asType(), marker))
             {
-                final Codecs.Codec codec = codecs.of(event.asType(), event, Codecs.Use.EVENT, false);
-                Mistake.unless(codec.shape().startsWith("record"), event, "an event is a record or a class");
+                final Codec codec = codecs.of(event.asType(), new Site(event, Site.Use.EVENT, false));
+                Mistake.unless(codec.shape().kind() == Shape.ValueKind.RECORD, event,
+                    "an event is a record or a class");
                 eventWrites.append(String.format(Locale.ROOT,
                     "        if (event instanceof %s it) { Codecs.w%d(it, s, 0); return %d; }\n",
                     event, codec.number(), shapes.size()));
-                add(shapes, event, codec.shape());
+                add(shapes, event, codec.text());
             }
         }
 
         return recordOf(shapes);
     }
 
-    private static void add(final Map<String, String> shapes, final Element message, final String shape)
+    private void add(final Map<String, String> shapes, final Element message, final String shape)
     {
         Mistake.unless(shapes.put(message.getSimpleName().toString(), shape) == null, message,
             "players call an input by its name, so two inputs cannot share one");
-        Mistake.unless(shapes.size() <= MESSAGES_MAX && Shape.parse(shape).slots() <= MESSAGE_SLOTS_MAX, message,
+        Mistake.unless(shapes.size() <= MESSAGES_MAX && source.parse(shape).slots() <= MESSAGE_SLOTS_MAX, message,
             "a game has at most " + MESSAGES_MAX + " inputs and as many events, each of " + MESSAGE_SLOTS_MAX +
-            " values");
+            " slots");
     }
 
     private static String recordOf(final Map<String, String> shapes)

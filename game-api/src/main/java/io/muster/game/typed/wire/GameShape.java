@@ -28,16 +28,45 @@ public record GameShape(String text, Shape state, Shape inputs, Shape events)
     public static final int REFUSAL_EVENT = 1;
     public static final int FIRST_DECLARED_EVENT = 2;
 
+    /** In format 2, the state key of the first piece of the text, and of the first part of a delta. */
+    public static final int FIRST_PIECE_KEY = 64;
+    public static final int FIRST_LARGE_PART_KEY = 80;
+
+    /** The number of state keys that a typed game can use. */
+    public static final int KEYS_MAX = 255;
+
+    /** The most slots of a state in format 2, all of which fit into the parts of one delta. */
+    public static final int LARGE_SLOTS_MAX = 140_000;
+
+    /**
+     * The text under {@link #SHAPE_KEY} in format 2, around the number of the pieces. A client that knows only format
+     * 1 reads it as a game with other types.
+     */
+    public static final String NOTICE_START = "record 3 state - format2 ";
+    public static final String NOTICE_END = " inputs - record 0 events - record 0";
+
     /** @throws IllegalArgumentException if the text is not that of a game. */
     public static GameShape parse(final String text)
     {
         final List<Shape> parts = Shape.parse(text).members().stream().map(Shape.Member::shape).toList();
-        if (parts.size() != 3 || parts.stream().anyMatch((part) -> part.slots() > Shape.SLOTS_MAX))
+        final int slotsMax = formatOf(text) == 1 ? Shape.SLOTS_MAX : LARGE_SLOTS_MAX;
+        if (parts.size() != 3 || parts.stream().anyMatch((part) -> part.slots() > slotsMax))
         {
             throw new IllegalArgumentException("a game has a state, inputs and events, each of at most " +
-                Shape.SLOTS_MAX + " slots");
+                slotsMax + " slots");
         }
 
         return new GameShape(text, parts.get(0), parts.get(1), parts.get(2));
+    }
+
+    /** Returns 1 or 2. */
+    public int format()
+    {
+        return formatOf(text);
+    }
+
+    private static int formatOf(final String text)
+    {
+        return text.startsWith("type ") ? 2 : 1;
     }
 }

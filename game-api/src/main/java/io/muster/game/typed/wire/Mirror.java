@@ -4,11 +4,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,22 +19,33 @@ import java.util.random.RandomGenerator;
  */
 public final class Mirror
 {
-    private static final int PARTS_MAX = GameShape.SHAPE_KEY - GameShape.FIRST_PART_KEY;
-
     private final RunReader reader = new RunReader();
-    private final DirectBuffer[] parts = new DirectBuffer[PARTS_MAX];
+    private final Map<Integer, DirectBuffer> pieces = new TreeMap<>();
     private final Queue<DirectBuffer> events = new ArrayDeque<>();
     private final Queue<DirectBuffer> earlyParts = new ArrayDeque<>();
+
+    /** A spectator gets a whole state and a delta after it, whose parts may arrive in any order. */
+    private final ArrivingDelta whole = new ArrivingDelta();
+    private final ArrivingDelta delta = new ArrivingDelta();
     private GameShape shape;
+    private int piecesCount;
     private int[] slots;
     private int tick;
     private int reportedTick;
     private boolean hasGap;
+    private boolean isClosed;
 
-    /** The delta whose parts are arriving. */
-    private int partsTick;
-    private int partsBase;
-    private int partsCount;
+    /**
+     * The identity of an entity in format 2.
+     *
+     * @param birth differs for another entity with the same id.
+     * @param jumps changes when the entity has jumped, so that its position must not be interpolated.
+     */
+    public record Life(int birth, int jumps)
+    {
+        /** The slot of a life has the jumps in so many low bits, and the birth above them. */
+        public static final int JUMP_BITS = 4;
+    }
 
     /** An event of the game. The name {@link #REFUSED} has the field {@code reason}. */
     public record Event(String name, Map<String, Object> fields)
@@ -59,18 +72,91 @@ public final class Mirror
         return tick == 0 ? Map.of() : Values.readRecord(shape.state(), slots, 0);
     }
 
+    /**
+     * Returns the life of an entity; null if the state lacks the entity, or the game has format 1.
+     *
+     * @param field of the state with the entities, with dots between the names of nested fields.
+     */
+    public Life lifeOf(final String field, final int id)
+    {
+        Shape part = tick == 0 ? null : shape.state();
+        int at = 0;
+        for (final String name : field.split("\\."))
+        {
+            final Shape.Member member = part == null ? null : part.member(name);
+            part = member == null ? null : member.shape();
+            at += member == null ? 0 : member.offset();
+            while (part != null && (part.is(Shape.HIDDEN) || part.is(Shape.OPTIONAL)))
+            {
+                part = slots[at++] == 0 ? null : part.element();
+            }
+        }
+
+        for (int i = 0; part != null && part.is(Shape.ENTITIES) && i < part.max(); i++)
+        {
+            if (slots[part.slotOf(at, i) - 1] == id + 1)
+            {
+                final int life = slots[part.slotOf(at, i) + part.element().slots()];
+                return new Life(life >>> Life.JUMP_BITS, life & ~(-1 << Life.JUMP_BITS));
+            }
+        }
+
+        return null;
+    }
+
     /** Handles a state of the seat, which is a whole buffer. Returns true if {@link #state} has advanced. */
     public boolean onState(final int key, final DirectBuffer payload)
     {
-        if (key == GameShape.SHAPE_KEY && shape == null)
+        if (key < GameShape.SHAPE_KEY || key >= GameShape.FIRST_LARGE_PART_KEY)
         {
-            shape = GameShape.parse(payload.getStringWithoutLengthUtf8(0, payload.capacity()));
-            slots = new int[shape.state().slots()];
-            applyEarlyParts();
-            return applyParts() || tick != 0;
+            return key >= GameShape.FIRST_PART_KEY && onPart(key, copyOf(payload, 0));
         }
 
-        return key >= GameShape.FIRST_PART_KEY && key < GameShape.SHAPE_KEY && onPart(copyOf(payload, 0));
+        final String text = shape != null ? null : textWith(key, payload);
+        if (text == null)
+        {
+            return false;
+        }
+
+        shape = GameShape.parse(text);
+        slots = new int[shape.state().slots()];
+        applyEarlyParts();
+        return applyParts() || tick != 0;
+    }
+
+    /** Returns the text of the shape, or null while pieces of it are missing. */
+    private String textWith(final int key, final DirectBuffer payload)
+    {
+        if (key == GameShape.SHAPE_KEY)
+        {
+            final String text = payload.getStringWithoutLengthUtf8(0, payload.capacity());
+            if (!text.startsWith(GameShape.NOTICE_START))
+            {
+                return text;
+            }
+
+            piecesCount = Integer.parseInt(text.substring(GameShape.NOTICE_START.length()).split(" ")[0]);
+        }
+        else
+        {
+            pieces.put(key, copyOf(payload, 0));
+        }
+
+        if (piecesCount == 0 || pieces.size() < piecesCount)
+        {
+            return null;
+        }
+
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        pieces.values().forEach((piece) -> bytes.writeBytes(piece.byteArray()));
+        pieces.clear();
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Releases the events that still wait for their state. Call it when the seat is closed. */
+    public void onSeatClosed()
+    {
+        isClosed = true;
     }
 
     /** Handles an event of the seat, which is a whole buffer. Returns false if the event is not typed. */
@@ -90,15 +176,17 @@ public final class Mirror
         return isTyped;
     }
 
-    /** Returns the next typed event, or null. Events wait here until the {@link #shape} has arrived. */
+    /** Returns the next typed event, or null. An event waits here for the {@link #shape} and the state of its tick. */
     public Event nextEvent()
     {
-        final DirectBuffer next = shape == null ? null : events.poll();
-        if (next == null)
+        final DirectBuffer next = shape == null ? null : events.peek();
+        if (next == null || !isClosed && next.getByte(0) != GameShape.REFUSAL_EVENT &&
+            reader.wrap(next, 1, next.capacity() - 1).getTickOfEvent() > tick)
         {
             return null;
         }
 
+        events.remove();
         final int kind = reader.wrap(next, 0, next.capacity()).getByte();
         if (kind == GameShape.REFUSAL_EVENT)
         {
@@ -123,57 +211,31 @@ public final class Mirror
     {
         while (shape != null && !earlyParts.isEmpty())
         {
-            onPart(earlyParts.remove());
+            onPart(GameShape.FIRST_PART_KEY, earlyParts.remove());
         }
     }
 
-    private boolean onPart(final DirectBuffer part)
+    private boolean onPart(final int key, final DirectBuffer part)
     {
         final int header = reader.wrap(part, 0, part.capacity()).getByte();
         final int newTick = reader.getVarint();
         final int base = newTick - reader.getVarint();
-        if (newTick <= tick || newTick < partsTick || (header & PARTS_MAX) == PARTS_MAX)
+        if (newTick <= tick)
         {
             return false;
         }
 
-        if (newTick != partsTick || base != partsBase)
-        {
-            Arrays.fill(parts, null);
-            partsTick = newTick;
-            partsBase = base;
-            partsCount = 0;
-        }
-
-        parts[header & PARTS_MAX] = part;
-        partsCount = (header & GameShape.LAST_PART) == 0 ? partsCount : (header & PARTS_MAX) + 1;
+        (base == 0 ? whole : delta).add(newTick, base,
+            key < GameShape.SHAPE_KEY ? header & ~GameShape.LAST_PART : key - GameShape.FIRST_LARGE_PART_KEY, part);
         hasGap |= base > tick;
         return applyParts();
     }
 
     private boolean applyParts()
     {
-        if (shape == null || partsCount == 0 || partsBase > tick ||
-            Arrays.asList(parts).subList(0, partsCount).contains(null))
-        {
-            return false;
-        }
-
-        if (partsBase == 0)
-        {
-            Arrays.fill(slots, 0);
-        }
-
-        for (int i = 0; i < partsCount; i++)
-        {
-            reader.wrap(parts[i], 1, parts[i].capacity() - 1).getVarint();
-            reader.getVarint();
-            reader.getRuns(slots, slots.length);
-        }
-
-        tick = partsTick;
-        partsCount = 0;
-        return true;
+        final int before = tick;
+        tick = shape == null ? 0 : delta.applyTo(slots, whole.applyTo(slots, tick));
+        return tick != before;
     }
 
     /** True if the game should be told the tick of this state. Every input does so; otherwise send {@link #ack}. */

@@ -72,6 +72,27 @@ public final class RunReader
         }
     }
 
+    /** Skips the runs of an event. Returns the tick in its run without slots, or 0 if it has none. */
+    public int getTickOfEvent()
+    {
+        while (hasMore() && !isMalformed)
+        {
+            final int skip = getVarint();
+            final int run = getByte();
+            if (run == 0)
+            {
+                return skip;
+            }
+
+            for (int i = 0; i < run; i++)
+            {
+                getVarint();
+            }
+        }
+
+        return 0;
+    }
+
     /** Replaces all slots by what {@link RunWriter#putEnded} has written. */
     public void getEnded(final int[] slots)
     {

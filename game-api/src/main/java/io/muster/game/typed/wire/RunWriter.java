@@ -13,6 +13,10 @@ public final class RunWriter
     private MutableDirectBuffer buffer;
     private int end;
 
+    /** The slot that would continue the present run, and the index of the count of that run, or -1. */
+    private int next;
+    private int countAt;
+
     public RunWriter wrap(final MutableDirectBuffer newBuffer, final int offset)
     {
         buffer = newBuffer;
@@ -67,31 +71,42 @@ public final class RunWriter
     public int putRuns(
         final int[] slots, final int[] stamps, final int base, final int from, final int count, final int endMax)
     {
-        int next = 0;
-        int countAt = -1;
+        beginRuns();
         for (int slot = from; slot < count; slot++)
         {
-            if (base == 0 ? slots[slot] == 0 : stamps[slot] <= base)
-            {
-                continue;
-            }
-
-            if (end + 2 * VARINT_BYTES_MAX > endMax)
+            if ((base == 0 ? slots[slot] != 0 : stamps[slot] > base) && !putSlot(slot, slots[slot], endMax))
             {
                 return slot;
             }
-
-            if (countAt < 0 || slot != next || buffer.getByte(countAt) == RUN_MAX)
-            {
-                countAt = putVarint(slot - next).end;
-                putByte(0);
-            }
-
-            buffer.putByte(countAt, (byte)(buffer.getByte(countAt) + 1));
-            putVarint(slots[slot] << 1 ^ slots[slot] >> 31);
-            next = slot + 1;
         }
 
         return count;
+    }
+
+    /** Starts runs that count from the slot 0, for {@link #putSlot}. */
+    public void beginRuns()
+    {
+        next = 0;
+        countAt = -1;
+    }
+
+    /** Writes a slot after all lower ones. Returns false if it might not end before an index. */
+    public boolean putSlot(final int slot, final int value, final int endMax)
+    {
+        if (end + 2 * VARINT_BYTES_MAX > endMax)
+        {
+            return false;
+        }
+
+        if (countAt < 0 || slot != next || buffer.getByte(countAt) == RUN_MAX)
+        {
+            countAt = putVarint(slot - next).end;
+            putByte(0);
+        }
+
+        buffer.putByte(countAt, (byte)(buffer.getByte(countAt) + 1));
+        putVarint(value << 1 ^ value >> 31);
+        next = slot + 1;
+        return true;
     }
 }

@@ -1,28 +1,36 @@
 package io.muster.game.typed.wire;
 
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
-import java.util.NoSuchElementException;
-import java.util.stream.Stream;
 
 /**
  * The type of a value, and its layout as a fixed number of 32-bit slots.
  *
  * @param min     of a number in an input.
  * @param max     of a number in an input; the bytes of a text; the size of a list or a map.
- * @param names   the constants of an enum.
+ * @param names   the constants of an enum; otherwise nothing, or the word that {@link #is} tests.
  * @param element of a list or a map; otherwise null.
  * @param members of a record.
  */
 public record Shape(
     ValueKind kind, int min, int max, List<String> names, Shape element, List<Member> members, int slots)
 {
-    /** The most slots of a state, all of which fit into the parts of one delta. */
+    /** The most slots of a state in format 1, all of which fit into the parts of one delta. */
     public static final int SLOTS_MAX = 20_000;
 
-    private static final int DEPTH_MAX = 32;
+    /** A list of at most one element, which is empty for null. This and the following words are of format 2. */
+    public static final String OPTIONAL = "optional";
+
+    /** A list of at most one element, which is empty for a client that may not see the field. */
+    public static final String HIDDEN = "hidden";
+
+    /** A list of records with the fields {@code key} and {@code value}. */
+    public static final String DICT = "dict";
+
+    /** A record with an optional field for each class of a sealed hierarchy. */
+    public static final String UNION = "union";
+
+    /** A map in which a slot with the {@link Mirror.Life} of each entity follows its fields. */
+    public static final String ENTITIES = "entities";
 
     /** The kinds of value. The text of a shape has their names in lower case. */
     public enum ValueKind
@@ -44,54 +52,13 @@ public record Shape(
     /** @throws IllegalArgumentException if the text is no shape. */
     public static Shape parse(final String text)
     {
-        final Iterator<String> words = List.of(text.split(" ")).iterator();
-        try
-        {
-            final Shape shape = parse(words, 0);
-            if (!words.hasNext())
-            {
-                return shape;
-            }
-        }
-        catch (final NoSuchElementException | ArithmeticException ex)
-        {
-            throw new IllegalArgumentException("the shape is cut off, or too large", ex);
-        }
-
-        throw new IllegalArgumentException("the shape has text after its end");
+        return new ShapeParser().parse(text);
     }
 
-    private static Shape parse(final Iterator<String> words, final int depth)
+    /** True if this list, map or record has the meaning of a word such as {@link #OPTIONAL}. */
+    public boolean is(final String word)
     {
-        final ValueKind kind = ValueKind.valueOf(words.next().toUpperCase(Locale.ROOT));
-        final int min = kind == ValueKind.INT || kind == ValueKind.FLOAT ? Integer.parseInt(words.next()) : 0;
-        final int max = kind == ValueKind.BOOL || kind == ValueKind.LONG || kind == ValueKind.DOUBLE ?
-            1 : Integer.parseInt(words.next());
-        if (max < min || depth > DEPTH_MAX)
-        {
-            throw new IllegalArgumentException("the shape has an empty range, or is nested too deeply");
-        }
-
-        final Shape element = kind == ValueKind.LIST || kind == ValueKind.MAP ? parse(words, depth + 1) : null;
-        final List<String> names =
-            kind == ValueKind.ENUM ? Stream.generate(words::next).limit(max).toList() : List.of();
-        final List<Member> members = new ArrayList<>();
-        int slots = switch (kind)
-        {
-            case RECORD -> 0;
-            case LONG, DOUBLE -> 2;
-            case TEXT -> 1 + Math.addExact(max, 3) / Integer.BYTES;
-            case LIST -> Math.addExact(1, Math.multiplyExact(max, element.slots));
-            case MAP -> Math.multiplyExact(max, 1 + element.slots);
-            default -> 1;
-        };
-        for (int i = 0; kind == ValueKind.RECORD && i < max; i++)
-        {
-            members.add(new Member(words.next(), words.next(), parse(words, depth + 1), slots));
-            slots = Math.addExact(slots, members.get(i).shape.slots);
-        }
-
-        return new Shape(kind, min, max, names, element, List.copyOf(members), slots);
+        return kind != ValueKind.ENUM && names.contains(word);
     }
 
     /** Returns the field of a record with a name, or null. */
@@ -103,7 +70,13 @@ public record Shape(
     /** Returns the first slot of an element of a list or a map. In a map, the slot before has its id plus one. */
     public int slotOf(final int at, final int index)
     {
-        return at + 1 + index * (kind == ValueKind.MAP ? 1 + element.slots : element.slots);
+        return at + 1 + index * stride();
+    }
+
+    /** Returns the number of slots from one element of a list or a map to the next. */
+    public int stride()
+    {
+        return kind == ValueKind.MAP ? 1 + element.slots + names.size() : element.slots;
     }
 
     /** Returns the name of the first field whose slots are no valid value, or null. Allocates nothing if all are. */

@@ -1,5 +1,6 @@
 package io.muster.game.typed.wire;
 
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,15 @@ import java.util.stream.Stream;
 /**
  * Converts between slots and plain objects. A record is a map by name, entities are a map by id, and an enum is the
  * name of its constant. The other values are lists, strings, booleans and numbers.
+ * <p>
+ * In format 2 a record lacks its hidden fields, an absent value is null, and an object of a sealed hierarchy has the
+ * name of its class under {@link #TYPE}.
  */
 public final class Values
 {
+    /** The key of the name of a class. */
+    public static final String TYPE = "$type";
+
     private Values()
     {
     }
@@ -31,8 +38,7 @@ public final class Values
             case DOUBLE -> Double.longBitsToDouble(Slots.getLong(slots, at));
             case TEXT -> Slots.getText(slots, at);
             case ENUM -> shape.names().get(slots[at]);
-            case LIST -> IntStream.range(0, slots[at])
-                .mapToObj((i) -> read(shape.element(), slots, shape.slotOf(at, i))).toList();
+            case LIST -> readList(shape, slots, at);
             case MAP -> readMap(shape, slots, at);
             case RECORD -> readRecord(shape, slots, at);
         };
@@ -42,8 +48,32 @@ public final class Values
     public static Map<String, Object> readRecord(final Shape shape, final int[] slots, final int at)
     {
         final Map<String, Object> fields = new LinkedHashMap<>();
-        shape.members().forEach((it) -> fields.put(it.name(), read(it.shape(), slots, at + it.offset())));
+        if (shape.is(Shape.UNION))
+        {
+            final Shape.Member chosen = shape.members().stream().filter((it) -> slots[at + it.offset()] != 0)
+                .findFirst().orElse(shape.members().get(0));
+            fields.put(TYPE, chosen.name());
+            fields.putAll(readRecord(chosen.shape().element(), slots, at + chosen.offset() + 1));
+            return fields;
+        }
+
+        shape.members().stream().filter((it) -> !it.shape().is(Shape.HIDDEN) || slots[at + it.offset()] != 0)
+            .forEach((it) -> fields.put(it.name(), read(it.shape(), slots, at + it.offset())));
         return fields;
+    }
+
+    private static Object readList(final Shape shape, final int[] slots, final int at)
+    {
+        final List<Object> list =
+            IntStream.range(0, slots[at]).mapToObj((i) -> read(shape.element(), slots, shape.slotOf(at, i))).toList();
+        if (shape.is(Shape.DICT))
+        {
+            final Map<Object, Object> entries = new LinkedHashMap<>();
+            list.forEach((it) -> entries.put(((Map<?, ?>)it).get("key"), ((Map<?, ?>)it).get("value")));
+            return entries;
+        }
+
+        return shape.names().isEmpty() ? list : list.isEmpty() ? null : list.get(0);
     }
 
     private static Map<Integer, Object> readMap(final Shape shape, final int[] slots, final int at)
@@ -68,7 +98,7 @@ public final class Values
             case BOOL -> slots[at] = as(Boolean.class, given) ? 1 : 0;
             case INT -> slots[at] = as(Integer.class, given);
             case FLOAT -> slots[at] = Float.floatToIntBits(as(Number.class, given).floatValue());
-            case LONG -> Slots.putLong(as(Number.class, given).longValue(), slots, at);
+            case LONG -> Slots.putLong(longOf(as(Number.class, given)), slots, at);
             case DOUBLE -> Slots.putLong(Double.doubleToLongBits(as(Number.class, given).doubleValue()), slots, at);
             case TEXT -> Slots.putText(as(String.class, given), slots, at, shape.max());
             case ENUM -> slots[at] = shape.names().indexOf(given.toString());
@@ -80,6 +110,18 @@ public final class Values
                     .forEach((i) -> write(shape.element(), list.get(i), slots, shape.slotOf(at, i)));
             }
             default -> writeRecord(shape, as(Map.class, given), slots, at);
+        }
+    }
+
+    private static long longOf(final Number number)
+    {
+        try
+        {
+            return new BigDecimal(number.toString()).longValueExact();
+        }
+        catch (final ArithmeticException ex)
+        {
+            throw new IllegalArgumentException(number + " is no long", ex);
         }
     }
 

@@ -27,7 +27,7 @@ class RulesCompilerTest
     private static final String GAME = """
         import io.muster.game.typed.*;
         import java.util.*;
-        @Rules(name = "demo", seatsMax = 2)
+        @Rules(name = "demo", seatsMax = 2, spectatorsMax = 1)
         public class Demo extends TypedGame<Demo.World> {
             static class Unit { int x; }
             static class World {
@@ -36,6 +36,7 @@ class RulesCompilerTest
             %s
         }
         """;
+    private static final int GAME_LINE = 4;
     private static final int FIELD_LINE = 7;
     private static final int MEMBER_LINE = 9;
 
@@ -45,15 +46,17 @@ class RulesCompilerTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "List<Unit> units;                        | give the limit of units with @Max",
-        "Map<String, Unit> units;                 | cannot be sent",
+        "Random dice;                             | cannot be sent",
+        "@Max(2) Map<Unit, Unit> units;           | the key of a map",
+        "@MayBeNull int x;                        | not for a primitive",
+        "@IdIn(\"units\") Unit target;             | needs a field units",
         "char letter;                             | cannot be sent",
         "private int x;                           | must be visible",
-        "final int x = 1;                         | must not be final",
         "World next;                              | contains itself",
         "@Max(2) int[][] grid;                    | needs a record around it",
         "@Max(3) int x;                           | a number has a @Range",
         "@Range(min = 0, max = 300) byte b;       | beyond the type",
-        "@Max(20000) List<Unit> units;            | lower its @Max",
+        "@Max(99999) long[] units;                | lower its @Max",
         "@SeenBy(SeenBy.Audience.OWNER) int card; | mark the seat of the owner",
         "@Near(9) @Max(2) Entities<Unit> units;   | the int or float fields x and y" })
     void shouldReportAFieldAtItsLine(final String field, final String sentence) throws IOException
@@ -68,11 +71,25 @@ class RulesCompilerTest
         "@Input private void go(int seat) {}                   | must be visible",
         "@Input void go(int seat) {} @Input void go(int s, int x) {} | cannot share one",
         "@Input void go(int seat, @Max(2) Entities<Unit> u) {} | cannot have Entities",
-        "record Big(@Max(999) int[] a) implements TypedEvent {} | each of 600 values",
+        "record Big(@Max(999) int[] a) implements TypedEvent {} | each of 600 slots",
+        "static class F { final int x = 1; } @Input void go(int s, F f) {} | must not be final",
+        "@Input void go(int s, Optional<Integer> x) {}         | cannot have an optional",
         "List<String> tags() { return null; }                  | must be static" })
     void shouldReportAMemberOfTheGameAtItsLine(final String member, final String sentence) throws IOException
     {
         assertError(MEMBER_LINE, sentence, compile("", member));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "@Max(2) Map<String, Unit> units;                      | the game has format 2",
+        "final int x = 1;                                      | the game has format 2",
+        "@Max(10000) Entities<Unit> units; int more;           | the game has format 2",
+        "@Owner int seat; @SeenBy(SeenBy.Audience.TEAM) int x; | cannot tell a hidden field from zero",
+        "static class P { int x, y; } @Near(9) @Max(2) Entities<P> all; | spectators see all entities" })
+    void shouldAdviseAtTheLineOfTheGame(final String field, final String sentence) throws IOException
+    {
+        assertError(GAME_LINE, sentence, compile(field, ""));
     }
 
     @Test
