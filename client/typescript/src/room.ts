@@ -4,6 +4,7 @@ import type { SeatReason } from './generated/protocol.js';
 import { Deferred, Refusal } from './refusal.js';
 import type { Seat } from './seat.js';
 import type { Session } from './session.js';
+import { compare } from './typed/entities.js';
 import { Mirror } from './typed/mirror.js';
 import { mismatch, parseGame } from './typed/shape.js';
 import { Timeline } from './typed/timeline.js';
@@ -86,6 +87,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
     #timeline?: Timeline<S>;
     #shownTick = Infinity;
     #sentMs = 0;
+    #isClosed = false;
     #unread?: Message<'Output' | 'State'>[] = [];
 
     /** What arrives before the application has the room waits here, so that its listeners miss nothing. */
@@ -99,6 +101,8 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
         this.raw = new RawRoom(seat);
         this.closed = new Promise(resolve => seat.on('closed', ({ reason, text }) => {
             this.#ready.reject(new Refusal('NOT_SEATED', text || `The seat was closed: ${reason}`));
+            this.#isClosed = true;
+            this.#mirror.release(Infinity);
             this.#deliver(() => resolve({ reason, text }));
             this.#release();
         }));
@@ -177,17 +181,15 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
         return this.#seat.add(this.#mirror.input(name, values, ticksBehind), { name, values });
     }
 
-    /** Follows some entities, beginning with those that exist. Returns the function that stops that. */
+    /**
+     * Follows some entities, beginning with those that exist. In format 2, another entity with the same id is a
+     * removal and an addition. Returns the function that stops following.
+     */
     watch<T>(select: (state: S) => ReadonlyMap<number, T>, listener: EntityListener<T>): () => void {
         let known: ReadonlyMap<number, T> = new Map();
-        const compare = (): void => {
-            const [before, now] = [known, known = select(this.state)];
-            before.forEach((entity, id) => now.has(id) || listener.remove?.(entity, id));
-            now.forEach((entity, id) => !before.has(id) ? listener.add?.(entity, id) :
-                entity !== before.get(id) && listener.change?.(entity, id, before.get(id) as T));
-        };
-        compare();
-        return this.on('state', compare);
+        const update = (): void => compare(known, known = select(this.state), listener);
+        update();
+        return this.on('state', update);
     }
 
     /**
@@ -235,6 +237,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
             this.#timeline = new Timeline(game.ticksPerSecond / 1_000);
         }
         unread?.forEach(packet => this.#receive(packet));
+        this.#mirror.release(this.#isClosed ? Infinity : undefined);
     }
 
     #checkTypes(): void {
@@ -263,8 +266,11 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
             this.#unread = this.#unread.filter(it => !('key' in it && 'key' in packet && it.key === packet.key));
             this.#unread.push(packet);
         } else if (packet.message === 'Output') {
-            if (!this.#game || !this.#mirror.onEvent(payload)) {
-                this.#deliver(() => this.raw.emit('event', payload, tick));
+            const deliverRaw = (): void => this.#deliver(() => this.raw.emit('event', payload, tick));
+            if (this.#game) {
+                this.#mirror.onEvent(payload, deliverRaw);
+            } else {
+                deliverRaw();
             }
         } else if (!this.#game || !this.#mirror.onState(packet.key, payload)) {
             this.raw.states.set(packet.key, payload);

@@ -1,6 +1,5 @@
 using System;
 using System.Collections.Generic;
-using System.Linq;
 using System.Threading.Tasks;
 using Muster.Protocol;
 using Muster.Typed;
@@ -112,7 +111,8 @@ namespace Muster
         }
 
         /// <summary>
-        /// Follows some entities, beginning with those that exist. Each action gets the id and the entity.
+        /// Follows some entities, beginning with those that exist. Each action gets the id and the entity. In
+        /// format 2, another entity with the same id is a removal and an addition.
         /// </summary>
         /// <returns>The action that stops following.</returns>
         public Action Watch<T>(Func<TState, IReadOnlyDictionary<int, T>> select,
@@ -124,15 +124,7 @@ namespace Muster
             {
                 IReadOnlyDictionary<int, T> before = known;
                 known = select(state);
-                foreach ((int id, T entity) in before.Where(it => !known.ContainsKey(it.Key)))
-                {
-                    removed?.Invoke(id, entity);
-                }
-                foreach ((int id, T entity) in known)
-                {
-                    (!before.TryGetValue(id, out T? earlier) ? added : earlier != entity ? changed : null)
-                        ?.Invoke(id, entity);
-                }
+                Entities<T>.Compare(before, known, added, changed, removed);
             }
             Compare(State);
             StateChanged += Compare;
@@ -181,9 +173,14 @@ namespace Muster
 
         private void Receive(Message packet)
         {
-            if (packet is Output output && _mirror?.OnEvent(output.Payload) != true)
+            if (packet is Output output)
             {
-                Deliver(() => EventBytesReceived?.Invoke(output.Payload, output.Tick));
+                void DeliverRaw() => Deliver(() => EventBytesReceived?.Invoke(output.Payload, output.Tick));
+                if (_mirror == null)
+                {
+                    DeliverRaw();
+                }
+                _mirror?.OnEvent(output.Payload, DeliverRaw);
             }
             else if (packet is Protocol.State state && _mirror?.OnState(state.Key, state.Payload) != true)
             {
@@ -195,6 +192,7 @@ namespace Muster
                 _ready.Reject(new RefusalException(
                     RefusalCode.NotSeated, closed.Text.Length > 0 ? closed.Text :
                         $"The seat was closed: {closed.Reason}"));
+                _mirror?.Release(int.MaxValue);
                 Deliver(() => _closed.Resolve(closed));
             }
         }

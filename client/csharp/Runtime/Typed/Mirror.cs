@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 using System.Text;
 
@@ -10,6 +11,8 @@ namespace Muster.Typed
     {
         private const int ShapeKey = 63;
         private const int FirstPartKey = 32;
+        private const int FirstLargePartKey = 80;
+        private const string Notice = "record 3 state - format2 ";
         private const byte EventMark = 0xF5;
         private const int DeltaEvent = 0;
         private const int RefusalEvent = 1;
@@ -18,15 +21,20 @@ namespace Muster.Typed
 
         private readonly Game<TState> _game;
 
-        /// <summary>The events that have arrived before the shape.</summary>
+        /// <summary>The parts for a spectator that have arrived as events before the shape.</summary>
         private readonly List<byte[]> _early = new();
 
-        /// <summary>The parts of the delta that is arriving. Its count is 0 until the last part has arrived.</summary>
-        private readonly Dictionary<int, Runs> _parts = new();
-        private (int Tick, int Base, int Count) _delta;
+        /// <summary>The events that wait for the shape or for the state of a tick, and those behind them.</summary>
+        private readonly Queue<(int Tick, Action Deliver)> _waiting = new();
+
+        /// <summary>The pieces of the shape of format 2, and their number once it is known.</summary>
+        private readonly SortedList<int, byte[]> _pieces = new();
+        private int _piecesCount;
+
+        /// <summary>A whole state and a delta. A spectator gets both, in any order.</summary>
+        private readonly ArrivingDelta[] _deltas = { new(), new() };
         private Shape? _shape;
-        private int[] _slots = Array.Empty<int>();
-        private int[] _earlierSlots = Array.Empty<int>();
+        private Slots _slots = new(0);
         private int _reportedTick;
         private bool _hasGap;
 
@@ -50,37 +58,49 @@ namespace Muster.Typed
         /// <summary>Returns false if the state is not typed.</summary>
         internal bool OnState(int key, byte[] payload)
         {
-            if (key == ShapeKey && _shape == null)
+            if (key is >= ShapeKey and < FirstLargePartKey)
             {
-                OnShape(Shape.Parse(Encoding.UTF8.GetString(payload)));
+                OnPiece(key, payload);
             }
-            else if (key >= FirstPartKey && key < ShapeKey)
+            else if (key >= FirstPartKey)
             {
-                OnPart(new Runs(payload, 0));
+                OnPart(key, new Runs(payload, 0));
             }
             return key >= FirstPartKey;
         }
 
-        /// <summary>Returns false if the event is not typed.</summary>
-        internal bool OnEvent(byte[] payload)
+        /// <summary>Calls an action instead for an event that is not typed, in its order with the others.</summary>
+        internal void OnEvent(byte[] payload, Action? deliverRaw = null)
         {
             if (payload.Length < 2 || payload[0] != EventMark)
             {
-                return false;
+                _waiting.Enqueue((-1, () => deliverRaw?.Invoke()));
             }
-            if (_shape == null)
+            else if (payload[1] != DeltaEvent)
+            {
+                int tick = payload[1] == RefusalEvent ? 0 : new Runs(payload, 2).TakeAll(null);
+                _waiting.Enqueue((tick, () => Emit(payload)));
+            }
+            else if (_shape != null)
+            {
+                OnPart(FirstPartKey, new Runs(payload, 2));
+            }
+            else
             {
                 _early.Add(payload);
             }
-            else if (payload[1] == DeltaEvent)
+            Release(_shape == null ? -1 : Tick);
+        }
+
+        /// <summary>
+        /// Delivers the events up to a tick. When the seat is closed, no further state comes for the others.
+        /// </summary>
+        internal void Release(int tick)
+        {
+            while (_waiting.Count > 0 && _waiting.Peek().Tick <= tick)
             {
-                OnPart(new Runs(payload, 2));
+                _waiting.Dequeue().Deliver();
             }
-            else if (Read(payload) is object read)
-            {
-                Happened?.Invoke(read);
-            }
-            return true;
         }
 
         /// <summary>Returns the bytes of an input, or for null those of a mere acknowledgement.</summary>
@@ -102,6 +122,24 @@ namespace Muster.Typed
             return bytes.ToArray();
         }
 
+        private void OnPiece(int key, byte[] payload)
+        {
+            string text = key == ShapeKey ? Encoding.UTF8.GetString(payload) : "";
+            if (text.StartsWith(Notice, StringComparison.Ordinal))
+            {
+                _piecesCount = int.Parse(text[Notice.Length..].Split(' ')[0], CultureInfo.InvariantCulture);
+            }
+            else if (key > ShapeKey)
+            {
+                _pieces[key] = payload;
+            }
+            if (_shape == null && (_piecesCount > 0 ? _pieces.Count == _piecesCount : key == ShapeKey))
+            {
+                OnShape(Shape.Parse(
+                    _piecesCount > 0 ? Encoding.UTF8.GetString(_pieces.Values.SelectMany(it => it).ToArray()) : text));
+            }
+        }
+
         private void OnShape(Shape shape)
         {
             if (Shape.Parse(_game.ShapeText).Mismatch(shape, "") is string difference)
@@ -110,61 +148,56 @@ namespace Muster.Typed
                 return;
             }
             _shape = shape;
-            (_slots, _earlierSlots) = (new int[shape.Members[0].Shape.Slots], new int[shape.Members[0].Shape.Slots]);
-            Apply();
+            _slots = new Slots(shape.Members[0].Shape.Slots);
             _early.ForEach(payload => OnEvent(payload));
             _early.Clear();
+            Apply();
         }
 
-        private object? Read(byte[] payload)
+        private void Emit(byte[] payload)
         {
             if (payload[1] == RefusalEvent)
             {
-                return new InputRefused(Encoding.UTF8.GetString(payload, 2, payload.Length - 2));
+                Happened?.Invoke(new InputRefused(Encoding.UTF8.GetString(payload, 2, payload.Length - 2)));
             }
-            (string name, Shape shape, _) = _shape!.Members[2].Shape.Members[payload[1] - FirstDeclaredEvent];
-            int[] slots = new Runs(payload, 2).TakeAll(new int[shape.Slots]);
-            return _game.ReadEvent(name, new ValueReader(shape, slots, null, 0));
+            else if (_shape != null)
+            {
+                (string name, Shape shape, _) = _shape.Members[2].Shape.Members[payload[1] - FirstDeclaredEvent];
+                var slots = new Slots(shape.Slots);
+                new Runs(payload, 2).TakeAll(slots);
+                if (_game.ReadEvent(name, new ValueReader(shape, slots, 0)) is object read)
+                {
+                    Happened?.Invoke(read);
+                }
+            }
         }
 
-        private void OnPart(Runs part)
+        private void OnPart(int key, Runs part)
         {
             int header = part.TakeByte();
             int tick = part.TakeVarint();
             int baseTick = tick - part.TakeVarint();
-            if (tick <= Tick || tick < _delta.Tick)
+            if (tick > Tick)
             {
-                return;
+                _deltas[baseTick == 0 ? 0 : 1].Add(tick, baseTick,
+                    key < ShapeKey ? header & ~LastPart : key - FirstLargePartKey, (header & LastPart) != 0, part);
+                _hasGap |= baseTick > Tick;
+                Apply();
             }
-            if (tick != _delta.Tick || baseTick != _delta.Base)
-            {
-                _delta = (tick, baseTick, 0);
-                _parts.Clear();
-            }
-            _parts[header & ~LastPart] = part;
-            _delta.Count = (header & LastPart) != 0 ? (header & ~LastPart) + 1 : _delta.Count;
-            _hasGap |= baseTick > Tick;
-            Apply();
         }
 
         private void Apply()
         {
-            if (_shape == null || _delta.Count == 0 || _delta.Base > Tick || _parts.Count < _delta.Count)
+            foreach (ArrivingDelta delta in _deltas)
             {
-                return;
+                if (_shape != null && delta.ApplyTo(_slots, Tick))
+                {
+                    State = new ValueReader(_shape.Members[0].Shape, _slots, 0).AsRecord(State, _game.ReadState);
+                    Tick = delta.Tick;
+                    Advanced?.Invoke();
+                }
             }
-            _slots.CopyTo(_earlierSlots, 0);
-            if (_delta.Base == 0)
-            {
-                Array.Clear(_slots, 0, _slots.Length);
-            }
-            foreach (Runs part in _parts.Values)
-            {
-                part.TakeAll(_slots);
-            }
-            State = new ValueReader(_shape.Members[0].Shape, _slots, _earlierSlots, 0).AsRecord(State, _game.ReadState);
-            (Tick, _delta.Count) = (_delta.Tick, 0);
-            Advanced?.Invoke();
+            Release(_shape == null ? -1 : Tick);
         }
     }
 }

@@ -25,18 +25,23 @@ namespace Muster.Typed
             return value;
         }
 
-        internal int[] TakeAll(int[] slots)
+        /// <summary>Returns the number in a run without slots, which is the tick of an event; otherwise 0.</summary>
+        internal int TakeAll(Slots? slots)
         {
             for (int slot = 0; _at < _bytes.Length;)
             {
-                slot += TakeVarint();
-                for (int left = TakeByte(); left > 0; left--)
+                (int skip, int count) = (TakeVarint(), TakeByte());
+                if (count == 0)
+                {
+                    return skip;
+                }
+                for (slot += skip; count > 0; count--, slot++)
                 {
                     uint zigzag = (uint)TakeVarint();
-                    slots[slot++] = (int)(zigzag >> 1) ^ -(int)(zigzag & 1);
+                    slots?.Set(slot, (int)(zigzag >> 1) ^ -(int)(zigzag & 1));
                 }
             }
-            return slots;
+            return 0;
         }
 
         internal static void PutVarint(List<byte> bytes, int value)

@@ -7,28 +7,35 @@ namespace Muster.Typed
     /// <summary>The type of a value of a typed game. docs/typed-wire.md describes its text and its slots.</summary>
     internal sealed class Shape
     {
-        private Shape(Queue<string> words)
+        private readonly Dictionary<string, int> _indexes = new();
+
+        /// <summary>True for a field of format 2 that no client sees.</summary>
+        private bool _isSecret;
+
+        private Shape(string kind, Queue<string> words, Dictionary<string, Shape> types)
         {
-            Kind = words.Dequeue();
+            Kind = kind;
             Min = Kind is "int" or "float" ? NumberOf(words) : 0;
-            Max = Kind is "bool" or "long" or "double" ? 1 : NumberOf(words);
-            Element = Kind is "list" or "map" ? new Shape(words) : null;
+            Max = Kind is "bool" or "long" or "double" or "optional" or "hidden" ? 1 : NumberOf(words);
+            Element = Kind is "list" or "dict" or "optional" or "hidden" or "map" or "entities" ?
+                Next(words, types) : null;
             Names = Enumerable.Range(0, Kind == "enum" ? Max : 0).Select(_ => words.Dequeue()).ToList();
+            Stride = (Element?.Slots ?? 0) + (Kind == "map" ? 1 : Kind == "entities" ? 2 : 0);
             Slots = Kind switch
             {
-                "record" => 0,
+                "record" or "union" => 0,
                 "long" or "double" => 2,
                 "text" => 1 + (Max + 3) / 4,
-                "list" => 1 + Max * Element!.Slots,
-                "map" => Max * (1 + Element!.Slots),
-                _ => 1,
+                "map" or "entities" => Max * Stride,
+                _ => 1 + Max * Stride,
             };
-            for (int i = 0; Kind == "record" && i < Max; i++)
+            for (int i = 0; Kind is "record" or "union" && i < Max; i++)
             {
-                string name = words.Dequeue();
-                words.Dequeue(); // The role concerns only the game.
-                Members.Add((name, new Shape(words), Slots));
-                Slots += Members[i].Shape.Slots;
+                (string name, string role, Shape shape) = (words.Dequeue(), words.Dequeue(), Next(words, types));
+                shape._isSecret |= role == "nobody" && shape.Kind == "hidden";
+                _indexes[name] = i;
+                Members.Add((name, shape, Slots));
+                Slots += shape.Slots;
             }
         }
 
@@ -40,7 +47,10 @@ namespace Muster.Typed
 
         internal int Slots { get; }
 
-        /// <summary>Of a list or a map.</summary>
+        /// <summary>The number of slots from one element to the next.</summary>
+        internal int Stride { get; }
+
+        /// <summary>Of a list, a map, or a value that may be absent.</summary>
         internal Shape? Element { get; }
 
         /// <summary>The constants of an enum.</summary>
@@ -48,26 +58,39 @@ namespace Muster.Typed
 
         internal List<(string Name, Shape Shape, int Offset)> Members { get; } = new();
 
-        internal static Shape Parse(string text) => new(new Queue<string>(text.Split(' ')));
+        /// <summary>The shape of a hidden field when it is shown; otherwise this shape.</summary>
+        private Shape Shown => Kind == "hidden" ? Element! : this;
 
-        /// <summary>Returns the index of a field, or -1.</summary>
-        internal int IndexOf(string name)
+        internal static Shape Parse(string text)
         {
-            int index = Members.Count - 1;
-            while (index >= 0 && Members[index].Name != name)
+            var words = new Queue<string>(text.Split(' '));
+            var types = new Dictionary<string, Shape>();
+            while (words.Peek() == "type")
             {
-                index--;
+                words.Dequeue();
+                types.Add(words.Dequeue(), Next(words, types));
             }
-            return index;
+            return Next(words, types);
         }
 
-        /// <summary>Returns the first slot of an element. In a map, the slot before has its id plus one.</summary>
-        internal int SlotOf(int at, int index) => at + 1 + index * (Element!.Slots + (Kind == "map" ? 1 : 0));
+        /// <summary>Returns the index of a field, or -1.</summary>
+        internal int IndexOf(string name) => _indexes.TryGetValue(name, out int index) ? index : -1;
 
-        /// <summary>Describes the first thing that this shape has and the game lacks; null if there is none.</summary>
+        /// <summary>Returns the first slot of an element. In a map, the slot before has its id plus one.</summary>
+        internal int SlotOf(int at, int index) => at + 1 + index * Stride;
+
+        /// <summary>
+        /// Describes the first thing that this shape has and the game lacks; null if there is none. Types of format 1
+        /// also fit a game that has changed to format 2.
+        /// </summary>
         internal string? Mismatch(Shape? actual, string path)
         {
-            if (actual?.Kind != Kind)
+            if (Kind == "hidden")
+            {
+                return _isSecret ? null : Shown.Mismatch(actual, path);
+            }
+            actual = actual?.Shown;
+            if (actual == null || actual.Kind.Replace("entities", "map") != Kind.Replace("entities", "map"))
             {
                 return $"{path} is {actual?.Kind ?? "missing"} in the game, but {Kind} in this client";
             }
@@ -77,6 +100,12 @@ namespace Muster.Typed
                 Members.Select(member => member.Shape.Mismatch(
                     actual.Members.Find(it => it.Name == member.Name).Shape, $"{path}.{member.Name}".TrimStart('.')))
                     .FirstOrDefault(difference => difference != null);
+        }
+
+        private static Shape Next(Queue<string> words, Dictionary<string, Shape> types)
+        {
+            string kind = words.Dequeue();
+            return kind == "use" ? types[words.Dequeue()] : new Shape(kind, words, types);
         }
 
         private static int NumberOf(Queue<string> words) => int.Parse(words.Dequeue(), CultureInfo.InvariantCulture);

@@ -36,7 +36,10 @@ namespace Muster.Typed
         /// <summary>Returns the tick, with a fraction, whose state would arrive at a time.</summary>
         internal double TickAt(double timeMs) => timeMs * _ticksPerMs + _offset;
 
-        /// <summary>Returns a number of the state at a tick. It never goes beyond the last state.</summary>
+        /// <summary>
+        /// Returns a number of the state at a tick. It never goes beyond the last state, across the jump of an entity,
+        /// or back to an earlier entity with the same id.
+        /// </summary>
         internal float? ValueAt(double tick, Func<TState, float?> select)
         {
             int later = _states.Count;
@@ -46,10 +49,13 @@ namespace Muster.Typed
             }
             (int Tick, TState State) from = _states[Math.Max(0, later - 1)];
             (int Tick, TState State) to = _states[Math.Min(later, _states.Count - 1)];
-            (float? first, float? second) = (select(from.State), select(to.State));
+            (float? first, long fromBirths, long fromLives) = Lives.Trace(select, from.State);
+            (float? second, long toBirths, long toLives) = Lives.Trace(select, to.State);
+            (float? last, long lastBirths, _) = Lives.Trace(select, _states[^1].State);
             int ticks = Math.Min(to.Tick - from.Tick, ChangeTicksMax);
-            return first == null || second == null || ticks == 0 ? second ?? first :
-                second - (second - first) * (float)Math.Min(1, (to.Tick - tick) / ticks);
+            return last != null && toBirths != lastBirths ? last :
+                first == null || second == null || ticks == 0 || fromBirths != toBirths ? second ?? first :
+                fromLives != toLives ? first : second - (second - first) * (float)Math.Min(1, (to.Tick - tick) / ticks);
         }
     }
 }

@@ -8,10 +8,19 @@ export interface Shape {
     /** The constants of an enum. */
     names: string[];
 
-    /** Of a list or a map. */
+    /** Of a list, a map, or a value that may be absent. */
     element?: Shape;
     members: Map<string, { shape: Shape, offset: number }>;
     slots: number;
+
+    /** The number of slots from one element to the next. */
+    stride: number;
+
+    /** True for a hidden field that the types of this client declare as a plain field. It then reads as zero. */
+    showsZero?: boolean;
+
+    /** True for a field of format 2 that no client sees. */
+    isSecret?: boolean;
 }
 
 export interface GameShape {
@@ -22,36 +31,61 @@ export interface GameShape {
 
 export function parseGame(text: string): GameShape {
     const words = text.split(' ').reverse();
-    const [state, inputs, events] = [...parse(() => words.pop() ?? '').members.values()].map(({ shape }) => shape);
+    const next = (): string => words.pop() ?? '';
+    const types = new Map<string, Shape>();
+    while (words.at(-1) === 'type') {
+        next();
+        types.set(next(), parse(next, types));
+    }
+    const [state, inputs, events] = [...parse(next, types).members.values()].map(({ shape }) => shape);
     return { state, inputs, events };
 }
 
-function parse(next: () => string): Shape {
+function parse(next: () => string, types: Map<string, Shape>): Shape {
     const kind = next();
-    const min = kind === 'int' || kind === 'float' ? Number(next()) : 0;
-    const max = kind === 'bool' || kind === 'long' || kind === 'double' ? 1 : Number(next());
-    const element = kind === 'list' || kind === 'map' ? parse(next) : undefined;
+    if (kind === 'use') {
+        return types.get(next()) as Shape;
+    }
+    const is = (kinds: string): boolean => kinds.split(' ').includes(kind);
+    const min = is('int float') ? Number(next()) : 0;
+    const max = is('bool long double optional hidden') ? 1 : Number(next());
+    const element = is('list dict optional hidden map entities') ? parse(next, types) : undefined;
     const names = Array.from({ length: kind === 'enum' ? max : 0 }, next);
     const members: Shape['members'] = new Map();
-    let slots = element ? kind === 'list' ? 1 + max * element.slots : max * (1 + element.slots) :
-        kind === 'text' ? 1 + Math.ceil(max / 4) : kind === 'long' || kind === 'double' ? 2 : kind === 'record' ? 0 : 1;
-    for (let i = 0; kind === 'record' && i < max; i++) {
-        const [name] = [next(), next()]; // The role concerns only the game.
-        const shape = parse(next);
+    const stride = (element?.slots ?? 0) + (kind === 'map' ? 1 : kind === 'entities' ? 2 : 0);
+    let slots = element ? max * stride + (is('map entities') ? 0 : 1) :
+        kind === 'text' ? 1 + Math.ceil(max / 4) : is('long double') ? 2 : is('record union') ? 0 : 1;
+    for (let i = 0; is('record union') && i < max; i++) {
+        const [name, role] = [next(), next()];
+        const shape = parse(next, types);
+        shape.isSecret ||= role === 'nobody' && shape.kind === 'hidden';
         members.set(name, { shape, offset: slots });
         slots += shape.slots;
     }
-    return { kind, min, max, names, element, members, slots };
+    return { kind, min, max, names, element, members, slots, stride };
 }
 
 /** Returns the first slot of an element. In a map, the slot before has its id plus one. */
-export function slotOf({ kind, element }: Shape, at: number, index: number): number {
-    return at + 1 + index * ((element?.slots ?? 0) + (kind === 'map' ? 1 : 0));
+export function slotOf({ stride }: Shape, at: number, index: number): number {
+    return at + 1 + index * stride;
 }
 
-/** Describes the first thing that a client expects and the game lacks; undefined if the game has only added some. */
+/**
+ * Describes the first thing that a client expects and the game lacks; undefined if the game has only added some. Types
+ * of format 1 also fit a game that has changed to format 2.
+ */
 export function mismatch(expected: Shape, actual: Shape | undefined, path: string): string | undefined {
-    if (!actual || actual.kind !== expected.kind) {
+    if (expected.isSecret) {
+        return undefined;
+    }
+    if (actual?.kind === 'hidden' && expected.kind !== 'hidden') {
+        actual.showsZero = true;
+        return mismatch(expected, actual.element, path);
+    }
+    if (expected.element && expected.kind === 'hidden' && actual?.kind !== 'hidden') {
+        return mismatch(expected.element, actual, path);
+    }
+    if (!actual || actual.kind.replace('entities', 'map') !== expected.kind.replace('entities', 'map')) {
         return `${path} is ${actual?.kind ?? 'missing'} in the game, but ${expected.kind} in this client`;
     }
     const lacking = expected.names.find(name => !actual.names.includes(name));

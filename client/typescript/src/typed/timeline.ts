@@ -1,5 +1,7 @@
 // The recent states of a game, and the moment between two of them that a player is shown.
 
+import { JUMP_BITS, traced } from './entities.js';
+
 const STATES_MAX = 64;
 
 /** The game sends nothing while nothing changes, so a change after a pause has taken at most so many ticks. */
@@ -28,7 +30,10 @@ export class Timeline<S> {
         return timeMs * this.ticksPerMs + this.#offset;
     }
 
-    /** Returns a number of the state at a tick. It never goes beyond the last state. */
+    /**
+     * Returns a number of the state at a tick. It never goes beyond the last state, across the jump of an entity, or
+     * back to an earlier entity with the same id.
+     */
     valueAt(tick: number, select: (state: S) => number | undefined): number | undefined {
         const later = this.#states.findIndex(it => it.tick > tick);
         const to = this.#states.at(later);
@@ -36,9 +41,17 @@ export class Timeline<S> {
         if (!from || !to) {
             return undefined;
         }
-        const [first, second] = [select(from.state), select(to.state)];
+        const [[first, fromLives], [second, toLives], [last, lastLives]] =
+            [from, to, this.#states[this.#states.length - 1]].map(({ state }) => traced(() => select(state)));
+        const birthsOf = (lives: number[]): string => lives.map(life => life >>> JUMP_BITS).join();
+        if (last !== undefined && birthsOf(toLives) !== birthsOf(lastLives)) {
+            return last;
+        }
         const ticks = Math.min(to.tick - from.tick, CHANGE_TICKS_MAX);
-        return first === undefined || second === undefined || ticks === 0 ? second ?? first :
+        if (first === undefined || second === undefined || ticks === 0 || birthsOf(fromLives) !== birthsOf(toLives)) {
+            return second ?? first;
+        }
+        return fromLives.join() !== toLives.join() ? first :
             second - (second - first) * Math.min(1, (to.tick - tick) / ticks);
     }
 }

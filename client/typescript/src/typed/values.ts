@@ -1,48 +1,117 @@
 // Converts between the slots of a shape and plain values.
 
 import { bytesOf, textOf } from '../codec.js';
+import { Entities, lives } from './entities.js';
 import { slotOf, type Shape } from './shape.js';
+import { Slots } from './slots.js';
 
 type Fields = Record<string, unknown>;
 
-/** A value that was read before, with the slots that it was read from. */
-interface Earlier {
-    slots: Int32Array;
-    value: unknown;
-}
-
 const bits = new DataView(new ArrayBuffer(8));
 
-/** An object whose slots are as in the earlier value is that same object, so `===` tells what has changed. */
-export function read(shape: Shape, slots: Int32Array, at: number, earlier?: Earlier): unknown {
-    const { kind, element } = shape;
-    if (earlier?.value !== undefined && isEqual(slots, earlier.slots, at, at + shape.slots)) {
-        return earlier.value;
+/**
+ * An object whose slots have not changed is the same object again, so `===` tells what has changed.
+ *
+ * @param earlier the value that these slots had before the last delta, if it is known.
+ */
+export function read(shape: Shape, slots: Slots, at: number, earlier?: unknown): unknown {
+    if (earlier !== undefined && !slots.isChanged(at, shape.slots)) {
+        return earlier;
     }
-    const inner = (value: unknown): Earlier | undefined => earlier && { slots: earlier.slots, value };
-    if (element && kind === 'list') {
-        const old = earlier?.value as unknown[] | undefined;
-        return Array.from({ length: slots[at] }, (_, i) => read(element, slots, slotOf(shape, at, i), inner(old?.[i])));
+    const element = shape.element as Shape;
+    switch (shape.kind) {
+        case 'list': return readList(shape, slots, at, earlier as unknown[] | undefined);
+        case 'dict': return readDict(shape, slots, at, earlier as Map<unknown, unknown> | undefined);
+        case 'map': return readMap(shape, slots, at, earlier as Map<number, unknown> | undefined);
+        case 'entities': return readEntities(shape, slots, at, earlier as Entities<unknown> | undefined);
+        case 'record': return readFields({}, shape, slots, at, earlier as Fields | undefined);
+        case 'union': return readUnion(shape, slots, at, earlier as Fields | undefined);
+        case 'optional':
+        case 'hidden':
+            return slots.values[at] ? read(element, slots, at + 1, slots.isChanged(at) ? undefined : earlier) :
+                shape.showsZero ? zeroOf(element) : shape.kind === 'optional' ? null : undefined;
+        default: return readScalar(shape, slots.values, at);
     }
-    if (element) {
-        const old = earlier?.value as Map<number, unknown> | undefined;
-        const places = Array.from({ length: shape.max }, (_, i) => slotOf(shape, at, i)).filter(it => slots[it - 1]);
-        return new Map(places.map(it => [slots[it - 1] - 1, read(element, slots, it,
-            inner(earlier?.slots[it - 1] === slots[it - 1] ? old?.get(slots[it - 1] - 1) : undefined))]));
-    }
-    if (kind === 'record') {
-        const old = earlier?.value as Fields | undefined;
-        return Object.fromEntries([...shape.members].map(([name, member]) =>
-            [name, read(member.shape, slots, at + member.offset, inner(old?.[name]))]));
-    }
-    return readScalar(shape, slots, at);
 }
 
-function isEqual(one: Int32Array, other: Int32Array, from: number, to: number): boolean {
-    while (from < to && one[from] === other[from]) {
-        from++;
+function zeroOf(shape: Shape): unknown {
+    return read(shape, new Slots(new Int32Array(shape.slots)), 0);
+}
+
+function readFields(fields: Fields, shape: Shape, slots: Slots, at: number, earlier?: Fields): Fields {
+    shape.members.forEach((member, name) => {
+        const value = read(member.shape, slots, at + member.offset,
+            earlier && Object.hasOwn(earlier, name) ? earlier[name] : undefined);
+        if (value !== undefined) {
+            fields[name] = value;
+        }
+    });
+    return fields;
+}
+
+function readUnion(shape: Shape, slots: Slots, at: number, earlier?: Fields): Fields {
+    const variants = [...shape.members];
+    const [$type, { shape: { element }, offset }] =
+        variants.find(([, it]) => slots.values[at + it.offset]) ?? variants[0];
+    return readFields({ $type }, element as Shape, slots, at + offset + 1,
+        earlier?.$type === $type ? earlier : undefined);
+}
+
+function readList(shape: Shape, slots: Slots, at: number, earlier: unknown[] = []): unknown[] {
+    const list = earlier.slice(0, slots.values[at]);
+    const readAt = (i: number): unknown => read(shape.element as Shape, slots, slotOf(shape, at, i), earlier[i]);
+    slots.changedElements(at + 1, shape.stride, list.length).forEach(i => list[i] = readAt(i));
+    while (list.length < slots.values[at]) {
+        list.push(readAt(list.length));
     }
-    return from === to;
+    return list;
+}
+
+function readDict(shape: Shape, slots: Slots, at: number, earlier?: Map<unknown, unknown>): Map<unknown, unknown> {
+    const [key, value] = (shape.element as Shape).members.values();
+    return new Map(Array.from({ length: slots.values[at] }, (_, i) => {
+        const slot = slotOf(shape, at, i);
+        const name = read(key.shape, slots, slot);
+        const isSame = i < slots.earlierAt(at) && !slots.isChanged(slot, key.shape.slots) &&
+            earlier?.size === slots.earlierAt(at);
+        return [name, read(value.shape, slots, slot + value.offset, isSame ? earlier?.get(name) : undefined)];
+    }));
+}
+
+/** The entities of format 1 are a plain map in the order of their places. */
+function readMap(shape: Shape, slots: Slots, at: number, earlier?: Map<number, unknown>): Map<number, unknown> {
+    const changed = slots.changedElements(at, shape.stride, shape.max);
+    const isPatched = earlier && !changed.some(place => slots.isChanged(at + place * shape.stride));
+    const map = new Map(isPatched ? earlier : []);
+    for (const place of isPatched ? changed : Array(shape.max).keys()) {
+        const slot = at + place * shape.stride;
+        const id = slots.values[slot] - 1;
+        if (id >= 0) {
+            map.set(id,
+                read(shape.element as Shape, slots, slot + 1, slots.isChanged(slot) ? undefined : earlier?.get(id)));
+        }
+    }
+    return map;
+}
+
+function readEntities(shape: Shape, slots: Slots, at: number, earlier?: Entities<unknown>): Entities<unknown> {
+    const changes = new Map<number, unknown>();
+    for (const place of earlier ? slots.changedElements(at, shape.stride, shape.max) : Array(shape.max).keys()) {
+        const [slot, lifeSlot] = [at + place * shape.stride, at + (place + 1) * shape.stride - 1];
+        const [id, earlierId] = [slots.values[slot] - 1, earlier ? slots.earlierAt(slot) - 1 : -1];
+        if (earlierId >= 0 && !changes.has(earlierId)) {
+            changes.set(earlierId, undefined);
+        }
+        if (id >= 0) {
+            const entity = read(shape.element as Shape, slots, slot + 1,
+                id === earlierId && !slots.isChanged(lifeSlot) ? earlier?.get(id) : undefined);
+            changes.set(id, entity);
+            if (entity instanceof Object) {
+                lives.set(entity, slots.values[lifeSlot]);
+            }
+        }
+    }
+    return (earlier ?? new Entities()).with(changes);
 }
 
 function readScalar({ kind, names }: Shape, slots: Int32Array, at: number): unknown {
@@ -69,7 +138,8 @@ export function write(shape: Shape, value: unknown, slots: Int32Array, at: numbe
     };
     if (kind === 'record') {
         const fields = (value ?? {}) as Fields;
-        require(Object.keys(fields).every(name => shape.members.has(name)), [...shape.members.keys()].join(', '));
+        require(typeof fields === 'object' && Object.keys(fields).every(name => shape.members.has(name)),
+            `an object with ${[...shape.members.keys()].join(', ') || 'no fields'}`);
         shape.members.forEach((it, name) => write(it.shape, fields[name], slots, at + it.offset, `${path}.${name}`));
     } else if (element) {
         const list = (value ?? []) as unknown[];
@@ -78,20 +148,24 @@ export function write(shape: Shape, value: unknown, slots: Int32Array, at: numbe
         list.forEach((it, i) => write(element, it, slots, slotOf(shape, at, i), path));
     } else if (kind === 'text') {
         const bytes = bytesOf(String(value ?? ''));
-        require(bytes.length <= max, `at most ${max} bytes`);
+        require(typeof (value ?? '') === 'string' && bytes.length <= max, `a string of at most ${max} bytes`);
         slots[at] = bytes.length;
         bytes.forEach((byte, i) => slots[at + 1 + (i >> 2)] |= byte << 8 * i);
     } else if (kind === 'enum' || kind === 'bool') {
-        slots[at] = value === undefined ? 0 :
-            kind === 'bool' ? Number(Boolean(value)) : shape.names.indexOf(`${value}`);
-        require(slots[at] >= 0, shape.names.join(' or '));
+        const choices: unknown[] = kind === 'bool' ? [false, true] : shape.names;
+        slots[at] = choices.indexOf(value === undefined ? choices[0] : value);
+        require(slots[at] >= 0, choices.join(' or '));
     } else {
         const number = (value ?? Math.max(min, Math.min(0, max))) as number;
-        require(kind === 'long' || (kind === 'double' ? Number.isFinite(number) :
+        require(kind === 'long' ? isLong(number) : Number.isFinite(number) && (kind === 'double' ||
             number >= min && number <= max && (kind === 'float' || Number.isInteger(number))),
-            `${kind} ${min} to ${max}`);
+            kind === 'long' || kind === 'double' ? `a ${kind}` : `${kind} ${min} to ${max}`);
         writeNumber(kind, number, slots, at);
     }
+}
+
+function isLong(value: unknown): boolean {
+    return typeof value === 'bigint' ? BigInt.asIntN(64, value) === value : Number.isSafeInteger(value);
 }
 
 function writeNumber(kind: string, number: number, slots: Int32Array, at: number): void {

@@ -2,13 +2,15 @@ package io.muster.game.jar;
 
 import io.muster.game.GameType;
 import io.muster.game.typed.TypedGameType;
-import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Shape;
+import io.muster.game.typed.wire.ShapeParser;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,8 +18,9 @@ import java.util.stream.Stream;
 /**
  * The declaration of a typed game as classes of C#. The console calls it by reflection.
  * <p>
- * A shape has no names of types. So a nested type is named after its field, which keeps the name when a game adds
- * fields: {@code GuestsItem} for the elements of {@code guests}, and {@code SuitValue} for the field {@code suit}.
+ * In format 2 each type of Java is one class or enum, directly in the class of the game. Format 1 has no names of
+ * types. So a nested type is named after its field, which keeps the name when a game adds fields: {@code GuestsItem}
+ * for the elements of {@code guests}, and {@code SuitValue} for the field {@code suit}.
  */
 public final class CSharpTypes
 {
@@ -48,14 +51,18 @@ public final class CSharpTypes
         new HashSet<>(Set.of("Equals", "GetHashCode", "GetType", "ToString", "System", "ValueReader", "ValueWriter"));
     private final String className;
 
+    /** The whole names of the named types of format 2, for all classes of a game. */
+    private final Map<Shape, String> named;
+
     /** The code for a value: its type, the value at first, and the statement or expression that transfers it. */
     private record ValueCode(String type, String initial, String transfer)
     {
     }
 
-    private CSharpTypes(final String className)
+    private CSharpTypes(final String className, final Map<Shape, String> named)
     {
         this.className = className;
+        this.named = named;
         names.add(className);
     }
 
@@ -67,61 +74,129 @@ public final class CSharpTypes
             return "";
         }
 
-        final GameShape shape = typed.shape();
         final String name = pascalOf(type.name());
-        final CSharpTypes game = new CSharpTypes(name.matches("Game|State|Inputs|Events") ? name + "Types" : name);
-        final CSharpTypes inputs = new CSharpTypes("Inputs");
-        final CSharpTypes events = new CSharpTypes("Events");
+        final CSharpTypes game =
+            new CSharpTypes(name.matches("Game|State|Inputs|Events") ? name + "Types" : name, new IdentityHashMap<>());
+        return String.format(Locale.ROOT, FILE, game.game(typed).indent(INDENT)).replaceAll("(?m) +$", "");
+    }
+
+    private String game(final TypedGameType<?, ?> type)
+    {
+        final ShapeParser parser = new ShapeParser();
+        final Shape shape = parser.parse(type.shape().text());
+        final Shape state = shape.member("state").shape();
+        final String prefix = "global::Games." + className + ".";
+        final CSharpTypes inputs = new CSharpTypes("Inputs", named);
+        final CSharpTypes events = new CSharpTypes("Events", named);
+        final Map<Shape, CSharpTypes> owners = new IdentityHashMap<>();
+        final Map<Shape, String> simpleNames = new IdentityHashMap<>(Map.of(state, "State"));
         final StringBuilder cases = new StringBuilder();
-        for (final Shape.Member input : shape.inputs().members())
+        names.addAll(List.of("Game", "State", "Inputs", "Events", "IReadOnlyList", "IWritable", "Muster"));
+        for (final Shape.Member event : shape.member("events").shape().members())
         {
-            final CSharpTypes written = new CSharpTypes(inputs.unused(pascalOf(input.name())));
-            final String marker = "IInput<global::Games." + game.className + ".State>";
+            owners.put(event.shape(), events);
+            simpleNames.put(event.shape(), events.unused(pascalOf(event.name())));
+            final String created = "new Events." + simpleNames.get(event.shape()) + "(value, null),";
+            cases.append((quoted(event.name()) + " => " + created).indent(8));
+        }
+        parser.types().forEach((name, it) -> named.put(it, prefix + (owners.containsKey(it) ? "Events." : "") +
+            simpleNames.computeIfAbsent(it, (key) -> unused(pascalOf(name)))));
+        members.add(String.format(
+            Locale.ROOT, GAME, quoted(type.name()), type.ticksPerSecond(), quoted(type.shape().text()), cases));
+
+        final List<Shape> declared = type.shape().format() == 2 ? List.copyOf(parser.types().values()) : Stream.concat(
+            Stream.of(state), shape.member("events").shape().members().stream().map(Shape.Member::shape)).toList();
+        declared.forEach((it) -> owners.getOrDefault(it, this)
+            .declare(it, simpleNames.get(it), contains(shape.member("inputs").shape(), it), declared));
+        for (final Shape.Member input : shape.member("inputs").shape().members())
+        {
+            final CSharpTypes written = new CSharpTypes(inputs.unused(pascalOf(input.name())), named);
+            final String marker = "IInput<" + prefix + "State>";
             written.members.add("string " + marker + ".Name => " + quoted(input.name()) + ";");
-            inputs.members.add(written.writable(input.shape(), marker));
+            inputs.members.add(written.record(input.shape(), false, List.of(marker)));
         }
-        for (final Shape.Member event : shape.events().members())
-        {
-            final CSharpTypes read = new CSharpTypes(events.unused(pascalOf(event.name())));
-            events.members.add(read.readable(event.shape()));
-            cases.append((quoted(event.name()) + " => new Events." + read.className + "(value, null),").indent(8));
-        }
-        game.members.addAll(List.of(
-            String.format(Locale.ROOT, GAME, quoted(type.name()), type.ticksPerSecond(), quoted(shape.text()), cases),
-            new CSharpTypes("State").readable(shape.state()), inputs.close("static", ""), events.close("static", "")));
-        return String.format(Locale.ROOT, FILE, game.close("static", "").indent(INDENT)).replaceAll("(?m) +$", "");
+        members.addAll(List.of(inputs.close("static", List.of()), events.close("static", List.of())));
+        return close("static", List.of());
     }
 
-    /** Returns a class that is read from slots. */
-    private String readable(final Shape record)
+    private static boolean contains(final Shape outer, final Shape inner)
     {
+        return outer == inner || outer.element() != null && contains(outer.element(), inner) ||
+            outer.members().stream().anyMatch((it) -> contains(it.shape(), inner));
+    }
+
+    /** Adds the type of the state, of an event, or a named type. */
+    private void declare(final Shape shape, final String name, final boolean isWritten, final List<Shape> all)
+    {
+        if (shape.kind() == Shape.ValueKind.ENUM)
+        {
+            addEnum(shape, name, name + "Names_");
+        }
+        else if (shape.is(Shape.UNION))
+        {
+            members.add("public interface " + name + " { }");
+            members.add("/// <summary>Stands for a class that the game has added.</summary>\n" +
+                "private sealed class Unknown" + name + "_ : " + name + " { }");
+        }
+        else
+        {
+            final Stream<String> unions = all.stream().filter((it) -> it.is(Shape.UNION) &&
+                it.members().stream().anyMatch((variant) -> variant.shape().element() == shape)).map(named::get);
+            members.add(new CSharpTypes(name, named)
+                .record(shape, true, Stream.concat(Stream.of("IWritable").limit(isWritten ? 1 : 0), unions).toList()));
+        }
+    }
+
+    /** Returns a class. It is written into slots if its first base says so. */
+    private String record(final Shape record, final boolean isRead, final List<String> bases)
+    {
+        final boolean isWritten = !bases.isEmpty() && bases.get(0).matches("IWritable|IInput.*");
         final List<String> reads = new ArrayList<>();
-        for (final Shape.Member field : record.members())
-        {
-            final String name = unused(pascalOf(field.name()));
-            final ValueCode code = codeOf(
-                field.shape(), name, "value[" + quoted(field.name()) + "]", "earlier?." + name, false);
-            members.add("public " + code.type + " " + name + " { get; }");
-            reads.add(name + " = " + code.transfer + ";");
-        }
-        members.add("internal " + className + "(ValueReader value, " + className + "? earlier)\n" + block(reads, "\n"));
-        return close("sealed", "");
-    }
-
-    /** Returns a class that is written into slots. */
-    private String writable(final Shape record, final String base)
-    {
         final List<String> writes = new ArrayList<>();
         for (final Shape.Member field : record.members())
         {
+            final boolean isHidden = field.shape().is(Shape.HIDDEN);
+            if (isHidden && field.role().equals("nobody"))
+            {
+                continue;
+            }
+
             final String name = unused(pascalOf(field.name()));
-            final ValueCode code = codeOf(field.shape(), name, "writer[" + quoted(field.name()) + "]", name, true);
-            members.add("public " + code.type + " " + name + " { get; set; }" +
-                (code.initial.isEmpty() ? "" : " = " + code.initial + ";"));
-            writes.add(code.transfer + ";");
+            final String key = "[" + quoted(field.name()) + "]";
+            final Shape shape = isHidden ? field.shape().element() : field.shape();
+            final ValueCode read = isRead ? codeOf(shape, name, "value" + key, "earlier?." + name, false) : null;
+            final ValueCode write = isWritten ? codeOf(shape, name, "writer" + key, name, true) : null;
+            final String type = isHidden ? nullable(read.type) : (isRead ? read : write).type;
+            members.add("public " + type + " " + name + (!isWritten ? " { get; }" :
+                " { get; set; }" + (write.initial.isEmpty() ? "" : " = " + write.initial + ";")));
+            if (isHidden)
+            {
+                final String flag = unused("Is" + name + "Hidden");
+                members.add("public bool " + flag + " { get; }");
+                reads.add(flag + " = value.IsHidden(" + quoted(field.name()) + ");");
+                reads.add(name + " = " + flag + " ? (" + type + ")null : " + read.transfer + ";");
+            }
+            else if (isRead)
+            {
+                reads.add(name + " = " + read.transfer + ";");
+            }
+            writes.add(isWritten ? write.transfer + ";" : "");
         }
-        members.add("void IWritable.Write(ValueWriter writer)\n" + block(writes, "\n"));
-        return close("sealed", " : " + base);
+        if (isRead)
+        {
+            members.add((isWritten ? "public " + className + "() { }\n\n" : "") +
+                "internal " + className + "(ValueReader value, " + className + "? earlier)\n" + block(reads, "\n"));
+        }
+        if (isWritten)
+        {
+            members.add("void IWritable.Write(ValueWriter writer)\n" + block(writes, "\n"));
+        }
+        return close("sealed", bases);
+    }
+
+    private static String nullable(final String type)
+    {
+        return type.endsWith("?") ? type : type + "?";
     }
 
     /**
@@ -140,16 +215,39 @@ public final class CSharpTypes
             case BOOL, INT, FLOAT, LONG, DOUBLE ->
                 new ValueCode(kind, "", isWritten ? put : slots + ".As" + pascalOf(kind) + "()");
             case TEXT -> new ValueCode("string", "\"\"", isWritten ? put : slots + ".AsText(" + value + ")");
-            case ENUM -> enumOf(shape, typeNameOf(name), slots, value, isWritten);
+            case ENUM -> enumOf(shape, name, slots, value, isWritten);
             case RECORD ->
             {
-                final CSharpTypes nested = new CSharpTypes(typeNameOf(name));
-                members.add(isWritten ? nested.writable(shape, "IWritable") : nested.readable(shape));
-                yield new ValueCode(nested.className, "new " + nested.className + "()", isWritten ? put :
-                    slots + ".AsRecord(" + value + ", (v, e) => new " + nested.className + "(v, e))");
+                final String type = named.containsKey(shape) ? named.get(shape) : typeNameOf(name);
+                if (!named.containsKey(shape))
+                {
+                    members.add(new CSharpTypes(type, named)
+                        .record(shape, !isWritten, isWritten ? List.of("IWritable") : List.of()));
+                }
+                yield new ValueCode(type, "new " + type + "()", isWritten ? put : slots + ".AsRecord(" + value +
+                    ", (v, e) => " + (shape.is(Shape.UNION) ? variantOf(shape) : "new " + type + "(v, e)") + ")");
             }
-            case LIST, MAP -> collectionOf(shape, name, slots, value, isWritten);
+            case LIST, MAP -> shape.is(Shape.OPTIONAL) ? optionalOf(shape, name, slots, value) :
+                collectionOf(shape, name, slots, value, isWritten);
         };
+    }
+
+    private String variantOf(final Shape union)
+    {
+        final String type = named.get(union);
+        final int dot = type.lastIndexOf('.') + 1;
+        final String cases = union.members().stream().map((it) -> String.format(Locale.ROOT,
+            "%s => (%s)new %3$s(v.Variant, e as %3$s), ", quoted(it.name()), type, named.get(it.shape().element())))
+            .collect(Collectors.joining());
+        return "v.VariantName switch { " + cases + "_ => new " + type.substring(0, dot) + "Unknown" +
+            type.substring(dot) + "_() }";
+    }
+
+    private ValueCode optionalOf(final Shape shape, final String name, final String slots, final String value)
+    {
+        final ValueCode present = codeOf(shape.element(), name, slots + ".Value", value, false);
+        final String type = nullable(present.type);
+        return new ValueCode(type, "", "(" + slots + ".IsNull ? (" + type + ")null : " + present.transfer + ")");
     }
 
     private ValueCode collectionOf(
@@ -157,7 +255,17 @@ public final class CSharpTypes
     {
         // The parameters of nested lambdas must differ.
         final String suffix = String.valueOf(name.length());
-        final ValueCode item = codeOf(shape.element(), name + "Item", "v" + suffix, "e" + suffix, isWritten);
+        final boolean isDict = shape.is(Shape.DICT);
+        final ValueCode item = codeOf(isDict ? shape.element().member("value").shape() : shape.element(), name + "Item",
+            "v" + suffix, "e" + suffix, isWritten);
+        if (isDict)
+        {
+            final ValueCode key = codeOf(shape.element().member("key").shape(), name, "key", "null", false);
+            return new ValueCode("IReadOnlyDictionary<" + key.type + ", " + item.type + ">", "", slots +
+                ".AsDictionary(" + value + ", key => " + key.transfer + ", (v" + suffix + ", e" + suffix + ") => " +
+                item.transfer + ")");
+        }
+
         final boolean isList = shape.kind() == Shape.ValueKind.LIST;
         return new ValueCode((isList ? "IReadOnlyList<" : "IReadOnlyDictionary<int, ") + item.type + ">",
             "System.Array.Empty<" + item.type + ">()", slots + (isWritten ? ".Put" : isList ? ".AsList" : ".AsMap") +
@@ -165,16 +273,25 @@ public final class CSharpTypes
     }
 
     private ValueCode enumOf(
-        final Shape shape, final String type, final String slots, final String value, final boolean isWritten)
+        final Shape shape, final String name, final String slots, final String value, final boolean isWritten)
     {
-        final CSharpTypes constants = new CSharpTypes(type);
-        final String list = unused(type + "Names");
+        final String type = named.containsKey(shape) ? named.get(shape) : typeNameOf(name);
+        final String list = named.containsKey(shape) ? type + "Names_" : unused(type + "Names");
+        if (!named.containsKey(shape))
+        {
+            addEnum(shape, type, list);
+        }
+        return new ValueCode(type, "", isWritten ? slots + ".PutConstant(" + list + ", (int)" + value + ")" :
+            "(" + type + ")" + slots + ".AsConstant(" + list + ")");
+    }
+
+    private void addEnum(final Shape shape, final String type, final String list)
+    {
+        final CSharpTypes constants = new CSharpTypes(type, named);
         members.add("public enum " + type + "\n" + block(shape.names().stream()
             .map((it) -> constants.unused(pascalOf(it)) + ",").toList(), "\n"));
         members.add("private static readonly string[] " + list + " = { " +
             shape.names().stream().map(CSharpTypes::quoted).collect(Collectors.joining(", ")) + " };");
-        return new ValueCode(type, "", isWritten ? slots + ".PutConstant(" + list + ", (int)" + value + ")" :
-            "(" + type + ")" + slots + ".AsConstant(" + list + ")");
     }
 
     private String typeNameOf(final String name)
@@ -188,9 +305,10 @@ public final class CSharpTypes
         return names.add(name) ? name : unused(name + "_");
     }
 
-    private String close(final String modifier, final String base)
+    private String close(final String modifier, final List<String> bases)
     {
-        return "public " + modifier + " class " + className + base + "\n" + block(members, "\n\n");
+        return "public " + modifier + " class " + className + (bases.isEmpty() ? "" : " : ") +
+            String.join(", ", bases) + "\n" + block(members, "\n\n");
     }
 
     private static String block(final List<String> parts, final String separator)
