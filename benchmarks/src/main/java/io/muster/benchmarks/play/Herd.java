@@ -14,7 +14,7 @@ import io.muster.game.typed.TypedGame;
 public final class Herd extends TypedGame<Herd.Pasture>
 {
     static final int SEATS = 100;
-    static final int MOBS_MAX = 1_000;
+    static final int MOBS_MAX = 10_000;
     static final int CELL_WIDTH = 100;
 
     private static final int AREA_PER_MOB = CELL_WIDTH * CELL_WIDTH / 10;

@@ -27,7 +27,7 @@ import java.util.List;
     footer = {
         "  ./muster bench play --json play.json",
         "  ./muster bench play --servers muster,floor --players 1000",
-        "  ./muster bench play --servers typed,colyseus --entities 100,1000"
+        "  ./muster bench play --servers typed,colyseus --entities 1000,10000"
     })
 public final class PlayCommand implements MusterCommand
 {
