@@ -71,6 +71,7 @@ final class FaultCatalog
         LoseGameNode.withoutCable(),
         PoisonInput.loop(),
         PoisonInput.memory(),
+        PoisonInput.leak(),
         PoisonInput.exit(),
         new PauseNode(ProcessKind.SESSION),
         new PauseNode(ProcessKind.GAME),

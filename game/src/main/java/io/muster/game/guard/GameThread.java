@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GameThread extends Thread
 {
+    static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
     private static final int FIRST_STRIDE = 8;
     private static final int STRIDE_MAX = 64;
     private static final long SLOW_STRIDE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long LARGE_STRIDE_BYTES = 256 << 10;
     private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
     private final StepBudget budget;
@@ -71,6 +72,12 @@ public final class GameThread extends Thread
     public static StepStopped stopOfStep()
     {
         return currentThread() instanceof GameThread thread ? thread.stop : null;
+    }
+
+    /** Returns the bytes that the calling thread has allocated so far; 0 unless it calls games. */
+    public static long allocatedBytes()
+    {
+        return currentThread() instanceof GameThread ? THREADS.getCurrentThreadAllocatedBytes() : 0;
     }
 
     /** Called by the classes of games. @throws StepStopped from the end of the budget to the end of the step. */
@@ -155,7 +162,7 @@ public final class GameThread extends Thread
         return false;
     }
 
-    private static boolean isHeapFull()
+    static boolean isHeapFull()
     {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() > HEAP_BYTES / 4 * 3;
     }

@@ -16,6 +16,7 @@ import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.crash.Crash;
 import io.muster.game.guard.GameThread;
+import io.muster.game.guard.LeakWatch;
 import io.muster.game.guard.StepStopped;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
@@ -63,6 +64,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     private final SeatClosing closing;
     final GameActions actions;
     private final SeatTraffic traffic;
+    private final LeakWatch leaks = new LeakWatch();
     final RoomReports reports;
     private State state = State.RUNNING;
     private SeatReason endReason = SeatReason.INSTANCE_ENDED;
@@ -430,6 +432,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     void tick(final long newTick, final boolean isPaused, final long nowNs)
     {
         step(StepKind.TICK, newTick, isPaused ? 1 : 0, "", nowNs);
+        final long startBytes = GameThread.allocatedBytes();
         if (accounts != null)
         {
             accounts.expire(nowNs);
@@ -455,9 +458,11 @@ public final class Instance implements InstanceAccounts.JoinListener
         seats.flush(id, nowNs);
         steps.onTicked();
         // The runner survives an error in a snapshot, but an endless snapshot would hold up the worker again and again.
-        if (GameThread.stopOfStep() != null && runner.isRunning())
+        final StepStopped stop = !runner.isRunning() ? null : GameThread.stopOfStep() != null ?
+            GameThread.stopOfStep() : leaks.afterTick(prepared.game(), GameThread.allocatedBytes() - startBytes);
+        if (stop != null)
         {
-            runner.abort(GameThread.stopOfStep());
+            runner.abort(stop);
             applyEffects(nowNs);
         }
     }

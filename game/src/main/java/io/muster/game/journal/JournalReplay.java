@@ -20,6 +20,7 @@ import io.muster.codecs.GameWroteDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.guard.LeakWatch;
 import io.muster.game.runner.GameRunner;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -244,7 +245,12 @@ public final class JournalReplay
 
     private void on(final GameThrewDecoder message)
     {
-        report(outputs.compareThrown(message.exception()));
+        final String live = message.exception();
+        if (calls.runner() != null && LeakWatch.repeat(live) != null)
+        {
+            calls.runner().abort(LeakWatch.repeat(live));
+        }
+        report(outputs.compareThrown(live));
     }
 
     private void on(final GameStateDecoder message)

@@ -17,8 +17,10 @@ public final class PoisonGame implements GameType, Game
     static final byte LOOP = 1;
     static final byte MEMORY = 2;
     static final byte EXIT = 3;
+    static final byte LEAK = 4;
 
     private final List<byte[]> hoard = new ArrayList<>();
+    private boolean leaks;
 
     @Override
     public String name()
@@ -61,9 +63,23 @@ public final class PoisonGame implements GameType, Game
         {
             hoard.add(new byte[64 << 10]);
         }
-        // The node cannot replace a call through a method reference, so this ends the process.
-        final IntConsumer exit = System::exit;
-        exit.accept(0);
+        leaks = defect == LEAK;
+        if (defect == EXIT)
+        {
+            // The node cannot replace a call through a method reference, so this ends the process.
+            final IntConsumer exit = System::exit;
+            exit.accept(0);
+        }
+    }
+
+    /** No single tick takes enough to be stopped. */
+    @Override
+    public void tick(final long tick)
+    {
+        for (long left = leaks ? Runtime.getRuntime().maxMemory() / 100 : 0; left > 0; left -= 64 << 10)
+        {
+            hoard.add(new byte[64 << 10]);
+        }
     }
 
     @Override

@@ -53,6 +53,11 @@ public final class PoisonInput implements StoreFault
         return new PoisonInput("poison-memory", "inputs that fill the heap, in two rooms", PoisonGame.MEMORY);
     }
 
+    public static PoisonInput leak()
+    {
+        return new PoisonInput("poison-leak", "games that fill the heap over many ticks", PoisonGame.LEAK);
+    }
+
     public static PoisonInput exit()
     {
         return new PoisonInput("poison-exit", "an input that ends its game node", PoisonGame.EXIT);
