@@ -26,7 +26,7 @@ final class SegmentView implements View, Sightlines.Hiding
     private int[] ticks = new int[0];
     private int count;
 
-    /** What has appeared or disappeared up to this tick is forgotten. */
+    /** The view forgets what has appeared or disappeared up to this tick. */
     private int settledTick;
     private boolean isChanged;
 

@@ -2,7 +2,6 @@ package io.muster.game.typed;
 
 import io.muster.game.Player;
 import io.muster.game.Rehearsal;
-import io.muster.game.Stage;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.DirectBuffer;

@@ -72,7 +72,8 @@ final class Codecs
         if (collections.isCollection(type, name))
         {
             site.require(max != null, site.isOutermost() ?
-                "give the limit of " + site.variable().getSimpleName() + " with @Max" :
+                "give the limit of " + site.variable().getSimpleName() + " with @Max" +
+                (site.isInState() ? ", or keep it on the server with @SeenBy(NOBODY)" : "") :
                 "a collection inside a collection needs a record around it, so that it can have a @Max");
             return collections.of(type, site, max.value());
         }

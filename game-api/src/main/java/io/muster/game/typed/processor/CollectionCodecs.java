@@ -65,7 +65,7 @@ final class CollectionCodecs
         final String writer = ", s, at, " + element.slots() + ", Codecs::w" + element.number() + ");";
         final String reader = element.slots() + ", Codecs::r" + element.number() + ");";
         final String helper = source.format == 1 ? "Fields" : "LargeFields";
-        return (switch (name)
+        final Codec codec = switch (name)
         {
             case "" -> array(type, site, element, "list" + shape, "Fields.cut(v.length" + limit);
             case "Entities" ->
@@ -87,7 +87,8 @@ final class CollectionCodecs
                     "final " + type + " v = old != null ? old : " + creationOf(name, arguments.get(0)) + ";" + LINE +
                     "return LargeFields.get" + what + "v, s, at, " + reader);
             }
-        }).filled(true);
+        };
+        return codec.filled(true);
     }
 
     private static String creationOf(final String name, final TypeMirror key)

@@ -27,6 +27,9 @@ import static io.muster.game.typed.processor.CodecSource.LINE;
 /** Generates the codecs of classes, records and sealed hierarchies. */
 final class ObjectCodecs
 {
+    /** One generated method writes all fields of a class, and a method has at most 64 KiB. */
+    private static final int FIELDS_MAX = 2_000;
+
     private final Deque<TypeElement> open = new ArrayDeque<>();
     private final Map<List<?>, Codec> records = new HashMap<>();
     private final Codecs codecs;
@@ -131,6 +134,7 @@ final class ObjectCodecs
         final Site.Use use = site.use() == Site.Use.STATE && isOwned ? Site.Use.OWNED_STATE : site.use();
         Mistake.unless(fields.stream().map(Object::toString).distinct().count() == fields.size(), type,
             "a field has the name of a field of a superclass");
+        Mistake.unless(fields.size() <= FIELDS_MAX, type, "a class has at most " + FIELDS_MAX + " fields");
         final StringBuilder text = new StringBuilder();
         final List<String> writes = new ArrayList<>();
         final List<String> reads = new ArrayList<>();
