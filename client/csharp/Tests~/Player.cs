@@ -9,7 +9,6 @@ using System.Text;
 using System.Threading.Tasks;
 using Games;
 using Muster.Protocol;
-using Muster.Typed;
 
 namespace Muster.Driver
 {
@@ -30,7 +29,7 @@ namespace Muster.Driver
         private ClientOptions _options = null!;
         private MusterClient _client = null!;
         private Room<Tavern.State> _room = null!;
-        private Mirror<Tavern.State> _mirror = null!;
+        private Room<Swarm.State> _swarm = null!;
         private RoomWatch _watch = null!;
         private ChatReader _reader = null!;
         private SeatReason? _closed;
@@ -171,12 +170,9 @@ namespace Muster.Driver
             "history" => (await _client.Chat.HistoryAsync(ChannelOf(a))).Entries.Select(it => it.Text),
             "report" => await _client.Chat.ReportAsync(_reader.ChannelId, _heard[0].Number, "a test"),
 
-            "mirrorReset" => Done(() => _mirror = new Mirror<Tavern.State>(Game)),
-            "mirrorAck" => _mirror.IsAckDue ? Convert.ToHexString(_mirror.Encode(null, 0)) : "",
-            "mirrorWalk" =>
-                _mirror.Tick > 0 ? Convert.ToHexString(_mirror.Encode(new Tavern.Inputs.Walk { Dx = 1 }, 0)) : "",
-            "mirrorState" => _mirror.OnState((int)Number(a), Convert.FromHexString(b)) && _mirror.Tick > 0 ?
-                $"{_mirror.Tick} {HashOf(_mirror.State!)} {ViewOf(_mirror.State!)}" : "",
+            "swarm" => await SwarmAsync(),
+            "hatch" => _swarm.Send(new Swarm.Inputs.Hatch { Egg = new Swarm.Egg { Caste = Swarm.Caste.Drone } }),
+            "bees" => _swarm.State.Bees.Count,
             _ => await RunOnFacetAsync(verb, a, b),
         };
 
@@ -282,6 +278,15 @@ namespace Muster.Driver
             _client.Seated -= TakeSeat;
             return TakeAsync(_client.Rooms.CreateAsync(
                 new Game<Tavern.State>(Game.Name, Game.TicksPerSecond, shape, Game.ReadState, Game.ReadEvent)));
+        }
+
+        private async Task<object?> SwarmAsync()
+        {
+            _client.Seated -= TakeSeat;
+            _swarm = await _client.Rooms.CreateAsync(Swarm.Game);
+            _swarm.On<Swarm.Events.Hatched>(
+                it => _events.Add("hatched " + Program.TextOf(_swarm.State.Bees[it.Id].Egg.Caste)));
+            return null;
         }
 
         private void TakeSeat(NewSeat seat) => _ = TakeAsync(seat.AsAsync(Game));

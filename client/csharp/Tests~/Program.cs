@@ -49,6 +49,10 @@ namespace Muster.Driver
                 {
                     return TextOf(Uncalled.Methods());
                 }
+                if (words[0] == "mirror")
+                {
+                    return MirrorSteps.Execute(words[1..]);
+                }
                 if (words[0] == "end")
                 {
                     await Task.WhenAll(Players.Values.Select(player => player.RunAsync("logout", "", "")));

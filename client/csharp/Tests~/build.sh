@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds a copy of the SDK and its driver with the analyzers of .NET, into a folder that has the types of Tavern.
+# Builds a copy of the SDK and its driver with the analyzers of .NET, into a folder that has generated types.
 set -euo pipefail
 
 source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"

@@ -1,8 +1,9 @@
 // Plays the steps of client/scenarios.txt with the packed SDK, in Node.js and in browsers.
 
 import { ABSENT, connect } from '@muster/client';
-import { Mirror } from './node_modules/@muster/client/dist/typed/mirror.js';
 import { facetVerbs } from './facet-verbs.mjs';
+import { mirror } from './mirror.mjs';
+import swarm from './swarm.js';
 import tavern from './tavern.js';
 
 const NOTES = 'hall.notes';
@@ -18,8 +19,6 @@ const viewOf = ({ guests }) =>
 const hashOf = ({ tiles }) => tiles.reduce((hash, tile) => Math.imul(31, hash) + tile | 0, 0);
 const seatsOf = (rooms, id) => rooms.filter(it => it.id === id).map(it => `${it.seatsTaken}/${it.seatsMax}`);
 const channelOf = id => id === 'inbox' ? 'INBOX' : { guild: id };
-const hexOf = bytes => [...bytes].map(byte => byte.toString(16).padStart(2, '0')).join('');
-const bytesOf = hex => Uint8Array.from(hex.match(/../g), pair => parseInt(pair, 16));
 
 /** Its methods are the verbs. */
 class Player {
@@ -31,7 +30,6 @@ class Player {
     #unsent;
     #client;
     #room;
-    #mirror;
     #watch;
     #closed;
     #ticket;
@@ -104,6 +102,7 @@ class Player {
 
     walk = steps => Array.from({ length: steps }).forEach(() => this.#room.send('walk', { dx: 1 }));
     walkFar = () => this.#room.send('walk', { dx: 2 });
+    echoWith = (field, json) => this.#room.send('echo', { ...ECHO, [field]: JSON.parse(json) });
     pave = factor => this.#room.send('pave', { factor: Number(factor) });
     work = () => this.#room.send('work', {});
     win = () => this.#room.send('win', {});
@@ -197,15 +196,13 @@ class Player {
     history = async id => (await this.#client.chat.history(channelOf(id))).messages.map(it => it.text);
     report = () => this.#client.chat.report(this.#heard[0], 'a test');
 
-    mirrorReset = () => void (this.#mirror = new Mirror({ onShape() {}, onState() {}, onEvent() {} }));
-    mirrorAck = () => this.#mirror.isAckDue ? hexOf(this.#mirror.input()) : '';
-    mirrorWalk = () => this.#mirror.tick > 0 ? hexOf(this.#mirror.input('walk', { dx: 1 })) : '';
-
-    mirrorState(key, hex) {
-        this.#mirror.onState(Number(key), bytesOf(hex));
-        const { tick, state } = this.#mirror;
-        return tick > 0 ? [tick, hashOf(state), viewOf(state)] : '';
+    async swarm() {
+        const room = this.#room = await this.#client.create(swarm);
+        room.on('Hatched', ({ id }) => this.#events.push(`hatched ${room.state.bees.get(id).egg.caste}`));
     }
+
+    hatch = () => this.#room.send('hatch', { egg: { caste: 'DRONE' } });
+    bees = () => this.#room.state.bees.size;
 
     #login(auth) {
         const items = this.#items;
@@ -245,6 +242,9 @@ class Player {
 export async function execute(url, line) {
     const [name, verb, ...words] = line.split(' ');
     try {
+        if (name === 'mirror') {
+            return await mirror(verb, ...words);
+        }
         if (name === 'end') {
             await Promise.all([...players.values()].map(player => player.logout()));
             players.clear();

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks and packs a copy of the SDK, and installs it with the scenarios into a folder that has the types of Tavern.
+# Checks and packs a copy of the SDK, and installs it with the scenarios into a folder that has generated types.
 set -euo pipefail
 
 source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
@@ -34,4 +34,4 @@ cp -r "$source/../releases" "$app"
 cd "$app"
 echo '{ "type": "module" }' > package.json
 npm install --offline --no-audit --no-fund ./muster-client-*.tgz
-tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck usage.ts releases/*/usage.ts
+tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck ./*.ts releases/*/usage.ts

@@ -4,13 +4,27 @@ import io.muster.game.typed.Entities;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Max;
 import io.muster.game.typed.Rules;
+import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 
-/** A game whose whole state, of about 40 KB, changes at each tick. */
-@Rules(name = "swarm", seatsMax = 2)
+/** A game whose whole state, of about 250 KB, changes at each tick. That is more than one flush sends. */
+@Rules(name = "swarm", seatsMax = 2, spectatorsMax = 1, ticksPerSecond = 4, format = 2)
 public final class Swarm extends TypedGame<Swarm.Sky>
 {
-    private static final int BEES = 2_000;
+    private static final int BEES = 10_000;
+
+    enum Caste
+    {
+        WORKER, DRONE
+    }
+
+    record Egg(Caste caste)
+    {
+    }
+
+    record Hatched(int id) implements TypedEvent
+    {
+    }
 
     static final class Bee
     {
@@ -18,12 +32,13 @@ public final class Swarm extends TypedGame<Swarm.Sky>
         float y;
         float z;
         int age;
+        Egg egg = new Egg(Caste.WORKER);
     }
 
     static final class Sky
     {
         String farewell;
-        @Max(BEES)
+        @Max(BEES + 1)
         final Entities<Bee> bees = new Entities<>();
     }
 
@@ -46,6 +61,13 @@ public final class Swarm extends TypedGame<Swarm.Sky>
             bee.z += 0.3f;
             bee.age++;
         }
+    }
+
+    @Input
+    void hatch(final int seat, final Egg egg)
+    {
+        state.bees.put(BEES, new Bee()).egg = egg;
+        broadcast(new Hatched(BEES));
     }
 
     @Input

@@ -117,7 +117,7 @@ class TlsIT
     void shouldConnectFromCSharpOnlyWithATrustedCertificate() throws IOException
     {
         MusterProcess.assumeInstalled("dotnet");
-        final Sdks sdks = new Sdks(dir, new Operator(dir), TavernJar.writeTo(dir), "dotnet");
+        final Sdks sdks = new Sdks(dir, new Operator(dir), List.of(TavernJar.writeTo(dir)), "dotnet");
         assertTrue(sdks.isBuilt("dotnet"));
         for (final String url : List.of("tls://127.0.0.1:" + securePort, "wss://127.0.0.1:" + ports.port(WSS_OFFSET)))
         {

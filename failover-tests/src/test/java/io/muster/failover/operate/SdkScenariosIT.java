@@ -39,7 +39,7 @@ class SdkScenariosIT
         try (Chromium browser = new Chromium(); PortBlock ports = PortBlock.claim())
         {
             final Path jar = TavernJar.writeTo(folder);
-            final Sdks sdks = new Sdks(folder, operator, jar, "npm", "dotnet");
+            final Sdks sdks = new Sdks(folder, operator, List.of(jar), "npm", "dotnet");
             assertTrue(sdks.isBuilt("npm") && sdks.isBuilt("dotnet"));
             operator.up(ports, Operator.PATIENT, jar);
             drivers.addAll(sdks.drivers(operator.cluster()));

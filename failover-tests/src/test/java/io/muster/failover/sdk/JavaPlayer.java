@@ -46,7 +46,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -173,14 +172,9 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "view" -> mirror.tick() == 0 ? "" : viewOf(mirror.state());
             case "tiles" -> hashOf(mirror.state());
             case "events" -> String.join("; ", events);
-            case "mirrorReset" -> done(() -> mirror = new Mirror());
-            case "mirrorAck" -> mirror.isAckDue() ? hexOf(mirror.ack()) : "";
-            case "mirrorWalk" -> mirror.tick() > 0 ? hexOf(mirror.input("walk", Map.of("dx", 1), 0)) : "";
-            case "mirrorState" ->
-            {
-                mirror.onState(Integer.parseInt(a), new UnsafeBuffer(HexFormat.of().parseHex(b)));
-                yield mirror.tick() == 0 ? "" : List.of(mirror.tick(), hashOf(mirror.state()), viewOf(mirror.state()));
-            }
+            case "swarm" -> seat(player.rooms().create("swarm", InstanceOptions.DEFAULT, RoomAccess.LISTED));
+            case "hatch" -> send(mirror.input(verb, Map.of("egg", Map.of("caste", "DRONE")), 0));
+            case "bees" -> ((Map<?, ?>)mirror.state().get("bees")).size();
             default -> keep(verb, a, b);
         };
     }
@@ -255,12 +249,12 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         };
     }
 
-    static int hashOf(final Map<String, Object> state)
+    private static int hashOf(final Map<String, Object> state)
     {
         return ((List<?>)state.get("tiles")).stream().mapToInt((it) -> (int)it).reduce(0, (h, tile) -> 31 * h + tile);
     }
 
-    static String viewOf(final Map<String, Object> state)
+    private static String viewOf(final Map<String, Object> state)
     {
         return ((Map<?, ?>)state.get("guests")).entrySet().stream().map((it) -> it.getKey() + "@" +
             ((Map<?, ?>)it.getValue()).get("x") + "[" + cardsOf(((Map<?, ?>)it.getValue()).get("hand")) + "]")
@@ -271,11 +265,6 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     {
         return ((List<?>)cards).stream().map((it) -> "" + ((Map<?, ?>)it).get("suit") + ((Map<?, ?>)it).get("rank"))
             .collect(Collectors.joining(","));
-    }
-
-    private static String hexOf(final DirectBuffer input)
-    {
-        return HexFormat.of().formatHex(input.byteArray(), 0, input.capacity());
     }
 
     private static ChatChannel channelOf(final String id)
@@ -380,6 +369,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         final Player it, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         closed = reason;
+        mirror.onSeatClosed();
         onApplied(reason == SeatReason.LEFT ? requestSeq : 0);
     }
 
@@ -412,11 +402,18 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         onMirrored();
     }
 
+    private Map<?, ?> beeOf(final Mirror.Event hatched)
+    {
+        return (Map<?, ?>)((Map<?, ?>)mirror.state().get("bees")).get(hatched.fields().get("id"));
+    }
+
     private void onMirrored()
     {
         for (Mirror.Event event = mirror.nextEvent(); event != null; event = mirror.nextEvent())
         {
-            events.add(event.fields().values().stream().map((it) -> it instanceof List ? cardsOf(it) : it.toString())
+            events.add(event.name().equals("Hatched") ?
+                "hatched " + ((Map<?, ?>)beeOf(event).get("egg")).get("caste") :
+                event.fields().values().stream().map((it) -> it instanceof List ? cardsOf(it) : it.toString())
                 .collect(Collectors.joining(" ")));
         }
         if (mirror.isAckDue() && !player.isSpectator())

@@ -58,7 +58,7 @@ class ScenarioCoverageTest
             call.getOrigin() instanceof JavaMethod caller && !caller.equals(method) && isCalled(caller));
     }
 
-    /** {@link LossyGame} has the verbs of the mirror. The verb "refusal" runs the verb that follows it. */
+    /** The verb "refusal" runs the verb that follows it. */
     @ParameterizedTest
     @ValueSource(strings = {
         "src/test/java/io/muster/failover/sdk/JavaPlayer.java", "../client/csharp/Tests~/Player.cs",
@@ -73,6 +73,6 @@ class ScenarioCoverageTest
             VERB.matcher(Files.readString(Path.of(driver))).results().map((it) -> it.group(1)).toList();
 
         assertFalse(verbs.isEmpty());
-        assertEquals(List.of(), verbs.stream().filter((it) -> !used.contains(it) && !it.startsWith("mirror")).toList());
+        assertEquals(List.of(), verbs.stream().filter((it) -> !used.contains(it)).toList());
     }
 }

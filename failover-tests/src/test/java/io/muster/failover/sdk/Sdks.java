@@ -5,17 +5,23 @@ import io.muster.console.local.NodeSpec;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
+import io.muster.failover.sdk.declared.DeclaredRun;
+import io.muster.failover.sdk.declared.ReleasedMirror;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Checks and builds copies of the SDKs outside the checkout, with the generated types of the game Tavern. */
+/** Checks and builds copies of the SDKs outside the checkout, with the generated types of some games. */
 public final class Sdks
 {
     private static final Path CLIENT = Path.of(System.getProperty("muster.root"), "client");
@@ -25,10 +31,11 @@ public final class Sdks
     private final Map<String, MusterProcess> builds = new HashMap<>();
 
     /** Starts the builds side by side, for the programs among npm and dotnet that are given and installed. */
-    public Sdks(final Path folder, final Operator operator, final Path tavernJar, final String... programs)
+    public Sdks(final Path folder, final Operator operator, final List<Path> jars, final String... programs)
     {
         this.folder = folder;
-        operator.run("generate " + tavernJar + " --typescript " + app() + " --csharp " + folder.resolve("dotnet"));
+        jars.forEach((jar) ->
+            operator.run("generate " + jar + " --typescript " + app() + " --csharp " + folder.resolve("dotnet")));
         Stream.of(programs).filter(MusterProcess::isInstalled).forEach((program) ->
             builds.put(program, MusterProcess.start(folder, List.of("bash",
             CLIENT.resolve(program.equals("npm") ? "typescript/test/install.sh" : "csharp/Tests~/build.sh").toString(),
@@ -59,14 +66,36 @@ public final class Sdks
         final List<Driver> drivers = new ArrayList<>(List.of(new JavaDriver(endpoint)));
         if (isBuilt("npm"))
         {
-            drivers.add(new ProcessDriver("ts", new ProcessBuilder("node", "--experimental-websocket", "--no-warnings",
-                app().resolve("node-driver.mjs").toString(), webSocketUrl(cluster))));
+            drivers.add(typeScript(webSocketUrl(cluster)));
         }
         if (isBuilt("dotnet"))
         {
             drivers.addAll(List.of(cSharp("cs", "tcp://" + endpoint), cSharp("csws", webSocketUrl(cluster))));
         }
         return drivers;
+    }
+
+    private Driver typeScript(final String url)
+    {
+        return new ProcessDriver("ts", new ProcessBuilder("node", "--experimental-websocket", "--no-warnings",
+            app().resolve("node-driver.mjs").toString(), url));
+    }
+
+    /** Plays the generated games of a jar, and checks the state of each SDK that can run here and of the release. */
+    public void checkDeclared(final Path jar, final List<Integer> seeds) throws IOException, ClassNotFoundException
+    {
+        try (URLClassLoader games = new URLClassLoader(new URL[]{ jar.toUri().toURL() });
+            ReleasedMirror released = new ReleasedMirror();
+            Driver ts = isBuilt("npm") ? typeScript("") : null;
+            Driver cs = isBuilt("dotnet") ? cSharp("cs", "") : null)
+        {
+            for (final int seed : seeds)
+            {
+                final DeclaredRun run = new DeclaredRun(games, seed);
+                Stream.of(ts, cs).filter(Objects::nonNull).forEach(run::check);
+                run.check(released);
+            }
+        }
     }
 
     /** @param arguments the address of a session node, and for TLS the file of its certificate. */

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class LargeStateTest
 {
     @Test
-    void shouldFollowTwoThousandMovingEntitiesUpToTheLastState(final SharedCluster cluster)
+    void shouldFollowTenThousandMovingEntitiesUpToTheLastState(final SharedCluster cluster)
     {
         final TestCluster players = cluster.players;
         final TestPlayer bea = players.login("Bea");
@@ -22,14 +22,14 @@ class LargeStateTest
         bea.player().create("swarm", 0);
         players.await(() -> mirror.tick() > 0, bea);
         final int firstTick = mirror.tick();
-        players.await(() -> mirror.tick() > firstTick + 5, bea);
+        players.await(() -> mirror.tick() > firstTick + 1, bea);
 
         final DirectBuffer quit = mirror.input("quit", Map.of(), 0);
         bea.player().input(quit, 0, quit.capacity());
         players.await(() -> !bea.isSeated(), bea);
 
         final Map<?, ?> bees = (Map<?, ?>)mirror.state().get("bees");
-        assertEquals(2_000, bees.size());
+        assertEquals(10_000, bees.size());
         assertEquals(1, bees.values().stream().distinct().count(), "all bees are of one tick");
         assertEquals("\u0434".repeat(15) + " w", mirror.state().get("farewell"));
     }

@@ -3,10 +3,8 @@ package io.muster.failover.shared;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.Driver;
-import io.muster.failover.sdk.LossyGame;
 import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.Sdks;
-import io.muster.game.GameType;
 import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -19,11 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,15 +29,20 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 @OnSharedCluster
 class SdksTest
 {
+    /** Both formats, with views and without. {@code DeclarationsIT} has more, and the large games. */
+    private static final List<Integer> SEEDS = List.of(1, 2, 3, 5);
+
     @TempDir
     private static Path folder;
+    private static Path declaredJar;
     private static Sdks sdks;
     private List<Driver> drivers = List.of();
 
     @BeforeAll
-    static void build(final SharedCluster cluster)
+    static void build(final SharedCluster cluster) throws IOException
     {
-        sdks = new Sdks(folder, cluster.operator, cluster.tavernJar, "npm", "dotnet");
+        declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS);
+        sdks = new Sdks(folder, cluster.operator, List.of(cluster.tavernJar, declaredJar), "npm", "dotnet");
     }
 
     @AfterEach
@@ -73,15 +73,9 @@ class SdksTest
     }
 
     @Test
-    void shouldShowTheViewOfTheSeatAfterLossesAndReloads(final SharedCluster cluster) throws Exception
+    void shouldShowEachUserItsViewOfGeneratedGames() throws Exception
     {
-        drivers = sdks.drivers(cluster.operator.cluster());
-        try (URLClassLoader loader = new URLClassLoader(new URL[]{ cluster.tavernJar.toUri().toURL() }))
-        {
-            final GameType tavern =
-                (GameType)loader.loadClass("games.tavern.TavernType").getConstructor().newInstance();
-            drivers.forEach((it) -> LongStream.of(1, 2, 3).forEach((seed) -> new LossyGame(tavern, it, seed).check()));
-        }
+        sdks.checkDeclared(declaredJar, SEEDS);
     }
 
     @Test

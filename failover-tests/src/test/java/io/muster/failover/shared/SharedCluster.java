@@ -28,7 +28,7 @@ final class SharedCluster implements AutoCloseable
     final TestCluster players;
     /** The jar of the {@link Puppet}, which the game nodes run beside the samples. */
     final Path puppetJar;
-    /** The jar of a typed game. */
+    /** The jar of the typed games. */
     final Path tavernJar;
 
     private final PortBlock ports = PortBlock.claim();
@@ -38,7 +38,7 @@ final class SharedCluster implements AutoCloseable
         operator = new Operator(Files.createTempDirectory("muster-shared-"));
         puppetJar = PuppetJar.writeTo(operator.folder());
         tavernJar = TavernJar.writeTo(operator.folder());
-        operator.up(ports, SETTINGS, puppetJar, tavernJar, TavernJar.writeTo(operator.folder(), "swarm", "Swarm.java"));
+        operator.up(ports, SETTINGS, puppetJar, tavernJar);
         players = new TestCluster(operator.cluster());
     }
 

@@ -1,11 +1,16 @@
 package io.muster.failover.shared;
 
+import io.muster.failover.sdk.declared.Declaration;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -18,19 +23,31 @@ public final class TavernJar
     {
     }
 
-    /** Writes {@code tavern.jar} into a folder, and returns the file. */
+    /** Writes {@code tavern.jar} with the games Tavern and Swarm into a folder, and returns the file. */
     public static Path writeTo(final Path folder) throws IOException
     {
-        return writeTo(folder, "tavern", "Tavern.java");
+        return writeTo(folder, "tavern",
+            List.of(SOURCES.resolve("tavern/Tavern.java"), SOURCES.resolve("swarm/Swarm.java")));
     }
 
-    static Path writeTo(final Path folder, final String game, final String source) throws IOException
+    /** Writes a jar with the game of the {@link Declaration} of each seed. */
+    public static Path writeDeclaredTo(final Path folder, final List<Integer> seeds) throws IOException
     {
-        final String classes = Files.createDirectory(folder.resolve(game)).toString();
-        final Path jar = folder.resolve(game + ".jar");
-        run("javac", "-processor", "io.muster.game.typed.processor.RulesCompiler", "-implicit:none",
-            "-cp", System.getProperty("java.class.path"), "-d", classes,
-            SOURCES.resolve(game + "/" + source).toString());
+        final List<Path> sources = new ArrayList<>();
+        for (final int seed : seeds)
+        {
+            sources.add(Files.writeString(folder.resolve("G" + seed + ".java"), Declaration.of(seed)));
+        }
+        return writeTo(folder, "declared", sources);
+    }
+
+    private static Path writeTo(final Path folder, final String name, final List<Path> sources) throws IOException
+    {
+        final String classes = Files.createDirectory(folder.resolve(name)).toString();
+        final Path jar = folder.resolve(name + ".jar");
+        run("javac", Stream.concat(Stream.of("-processor", "io.muster.game.typed.processor.RulesCompiler",
+            "-implicit:none", "-cp", System.getProperty("java.class.path"), "-d", classes),
+            sources.stream().map(Path::toString)).toArray(String[]::new));
         run("jar", "--create", "--file", jar.toString(), "-C", classes, ".");
         return jar;
     }

@@ -1,0 +1,61 @@
+package io.muster.failover.sdk.declared;
+
+import io.muster.game.typed.wire.Mirror;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.HexFormat;
+
+/** The {@link Mirror} of the release 25af58f2. */
+public final class ReleasedMirror extends URLClassLoader
+{
+    private static final Path JAR =
+        Path.of(System.getProperty("muster.root"), "game-api/releases/25af58f2/muster-game-api.jar");
+
+    private final Class<?> type;
+    private Object mirror;
+    private int shownTick;
+
+    public ReleasedMirror() throws IOException, ClassNotFoundException
+    {
+        super(new URL[]{ JAR.toUri().toURL() }, Mirror.class.getClassLoader());
+        type = loadClass(Mirror.class.getName());
+    }
+
+    @Override
+    protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException
+    {
+        final Class<?> loaded = findLoadedClass(name);
+        return loaded != null ? loaded :
+            name.startsWith("io.muster.") ? findClass(name) : super.loadClass(name, resolve);
+    }
+
+    /** Takes a step of a {@link LossyClient}. Returns the tick of a new state, or 0. */
+    int execute(final String... words)
+    {
+        final int before = shownTick;
+        switch (words[0])
+        {
+            case "reset" -> mirror = Members.create(type);
+            case "state" -> Members.call(type, mirror, "onState", Integer.parseInt(words[1]), bufferOf(words[2]));
+            case "event" -> Members.call(type, mirror, "onEvent", bufferOf(words[1]));
+            default -> Members.call(type, mirror, "nextEvent");
+        }
+
+        shownTick = (int)Members.call(type, mirror, "tick");
+        return shownTick == before ? 0 : shownTick;
+    }
+
+    Object state()
+    {
+        return Members.call(type, mirror, "state");
+    }
+
+    private static UnsafeBuffer bufferOf(final String hex)
+    {
+        return new UnsafeBuffer(HexFormat.of().parseHex(hex));
+    }
+}
