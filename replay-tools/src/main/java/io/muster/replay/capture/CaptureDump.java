@@ -90,6 +90,7 @@ public final class CaptureDump
         if (isFirst)
         {
             summary.addMessage(reader);
+            message.learn(reader);
         }
         summary.addPart(cursor.kind());
         if (!isTaken)
@@ -156,7 +157,7 @@ public final class CaptureDump
                 return CaptureFilter.HEARTBEAT;
 
             default:
-                message.print(cursor.buffer(), cursor.offset(), cursor.length());
+                message.print(cursor.buffer(), cursor.offset(), cursor.length(), cursor.reader().direction());
                 return message.type();
         }
     }

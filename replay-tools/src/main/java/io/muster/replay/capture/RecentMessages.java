@@ -20,9 +20,9 @@ import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.UserDescribedDecoder;
-import io.muster.game.typed.wire.GameShape;
 import io.muster.node.capture.CaptureReader;
 import io.muster.replay.text.MessagePrinter;
+import io.muster.replay.text.TypedMessage;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.file.Path;
@@ -52,8 +52,8 @@ public final class RecentMessages
     private final MessagePrinter printer = new MessagePrinter(text, true);
     private final List<CopiedMessage> events = new ArrayList<>();
     private final List<CopiedMessage> packets = new ArrayList<>();
-    /** Of a typed game: its types, and its latest snapshot. */
-    private CopiedMessage types;
+    /** The packets of a journal without the acknowledgements and deltas of a typed game. */
+    private final List<CopiedMessage> moves = new ArrayList<>();
     private CopiedMessage snapshot;
     private long firstReadNs = Long.MAX_VALUE;
     /** Earlier events may be missing, because their file was not read or the list was full. */
@@ -88,6 +88,7 @@ public final class RecentMessages
                     omittedUntilNs = Math.max(omittedUntilNs, reader.captured().timeNs());
                     skipsFiles = false;
                 }
+                printer.learn(reader);
                 if (selection.test(reader.captured()))
                 {
                     add(reader);
@@ -100,7 +101,7 @@ public final class RecentMessages
     {
         final int template = reader.length() < MessageHeaderDecoder.ENCODED_LENGTH ?
             0 : header.wrap(reader.buffer(), reader.offset()).templateId();
-        if (OMITTED.contains(template) && (template != GameStateDecoder.TEMPLATE_ID || types == null))
+        if (OMITTED.contains(template) && template != GameStateDecoder.TEMPLATE_ID)
         {
             return;
         }
@@ -114,13 +115,32 @@ public final class RecentMessages
             snapshot = snapshot == null || snapshot.timeNs < message.timeNs ? message : snapshot;
             return;
         }
-        if (template == GameStateSentDecoder.TEMPLATE_ID && new GameStateSentDecoder()
-            .wrapAndApplyHeader(reader.buffer(), reader.offset(), header).key() == GameShape.SHAPE_KEY)
+        add(message, PACKETS.contains(template) ? packets : events);
+        if (isMove(reader, template))
         {
-            types = message;
+            add(message, moves);
         }
+    }
 
-        final List<CopiedMessage> list = PACKETS.contains(template) ? packets : events;
+    private boolean isMove(final CaptureReader reader, final int template)
+    {
+        if (template == GameInputDecoder.TEMPLATE_ID && reader.direction() == CaptureWay.JOURNAL)
+        {
+            final GameInputDecoder input =
+                new GameInputDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
+            return !TypedMessage.isAck(MessagePrinter.bytesOf(input::wrapPayload));
+        }
+        if (template == GameSaidDecoder.TEMPLATE_ID && reader.direction() == CaptureWay.JOURNAL)
+        {
+            final GameSaidDecoder output =
+                new GameSaidDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
+            return !TypedMessage.isDelta(MessagePrinter.bytesOf(output::wrapPayload));
+        }
+        return false;
+    }
+
+    private void add(final CopiedMessage message, final List<CopiedMessage> list)
+    {
         list.add(0, message);
         list.sort(Comparator.comparingLong(CopiedMessage::timeNs).reversed());
         if (list.size() > MESSAGES_MAX)
@@ -135,7 +155,8 @@ public final class RecentMessages
 
     /**
      * Returns the messages, newest first. The printer hides keys. {@code sinceMs} is the time from which no event is
-     * omitted; it is missing if nothing was captured. {@code state} is the latest snapshot of a typed game.
+     * omitted; it is missing if nothing was captured. {@code state} is the latest snapshot of a typed game, and
+     * {@code moves} has its inputs and events.
      */
     public ObjectNode toJson()
     {
@@ -144,12 +165,14 @@ public final class RecentMessages
         {
             json.put("sinceMs", TimeUnit.NANOSECONDS.toMillis(Math.max(firstReadNs, omittedUntilNs)));
         }
+        // The snapshot is first, since the printer may learn from it which types the instance has.
+        final ObjectNode state = snapshot == null ? null : toJson(snapshot);
         json.putArray("events").addAll(events.stream().map(this::toJson).toList());
         json.putArray("packets").addAll(packets.stream().map(this::toJson).toList());
-        if (snapshot != null)
+        if (snapshot != null && printer.isTyped(snapshot.peer))
         {
-            toJson(types); // The printer learns them.
-            json.set("state", toJson(snapshot));
+            json.set("state", state);
+            json.putArray("moves").addAll(moves.stream().map(this::toJson).toList());
         }
         return json;
     }
@@ -159,7 +182,7 @@ public final class RecentMessages
         text.setLength(0);
         if (message.bytes.length > 0)
         {
-            printer.print(new UnsafeBuffer(message.bytes), 0, message.bytes.length);
+            printer.print(new UnsafeBuffer(message.bytes), 0, message.bytes.length, message.way);
         }
         return JSON.createObjectNode().put("timeMs", TimeUnit.NANOSECONDS.toMillis(message.timeNs))
             .put("position", message.position).put("node", message.nodeId).put("peer", message.peer)

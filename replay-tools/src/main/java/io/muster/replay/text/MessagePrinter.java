@@ -1,13 +1,17 @@
 package io.muster.replay.text;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.codecs.CaptureWay;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.MessageVisitor;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.master.engine.schema1.RetiredMessage;
+import io.muster.node.capture.CaptureReader;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,14 +19,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Prints a message as text or as JSON, and records the user, instance, node and connection that it names. Opaque bytes
  * are printed as hexadecimal digits, or in quotes if they are text. JSON always has the digits, and the text in a
- * further field, such as {@code payloadText}. A nested message is printed as a message. The snapshot of a typed game is
- * printed as {@code fields}, once the printer has seen the types of that game.
+ * further field, such as {@code payloadText}. A nested message is printed as a message. Once the printer has learned
+ * the types of a typed game, it prints a snapshot as {@code fields}, and a payload also as {@code input} or
+ * {@code event}.
  */
 public final class MessagePrinter implements MessageVisitor
 {
@@ -33,6 +39,7 @@ public final class MessagePrinter implements MessageVisitor
 
     /** Messages nested deeper than this are printed as bytes. */
     private static final int DEPTH_MAX = 4;
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String USER = "userId";
     private static final String INSTANCE = "instanceId";
     private static final String CONNECTION = "connectionId";
@@ -46,9 +53,9 @@ public final class MessagePrinter implements MessageVisitor
     private final Map<String, LongHashSet> named = Map.of(USER, new LongHashSet(), INSTANCE, new LongHashSet(),
         NODE, new LongHashSet(), GAME_NODE, new LongHashSet());
     private final List<String> types = new ArrayList<>();
-    private final TypedSnapshots typedSnapshots = new TypedSnapshots();
+    private final CapturedShapes shapes = new CapturedShapes();
     private String type = "";
-    private long stateKey;
+    private boolean isFromPlayer;
     private int depth;
     private boolean isFirst;
     private long userId;
@@ -63,10 +70,29 @@ public final class MessagePrinter implements MessageVisitor
         this.isJson = isJson;
     }
 
+    /** Learns the types of a typed game from the present message of a capture, if it has any. */
+    public void learn(final CaptureReader reader)
+    {
+        shapes.learn(reader);
+    }
+
+    /** True if the printer has learned that an instance is of a typed game. */
+    public boolean isTyped(final long id)
+    {
+        return shapes.of(id) != null;
+    }
+
     /** Prints a message that begins with its header. */
     public void print(final DirectBuffer buffer, final int offset, final int length)
     {
+        print(buffer, offset, length, CaptureWay.NULL_VAL);
+    }
+
+    /** Prints a captured message. A player can send any frame, so only its inputs are read as those of a game. */
+    public void print(final DirectBuffer buffer, final int offset, final int length, final CaptureWay way)
+    {
         reset();
+        isFromPlayer = way == CaptureWay.FROM_PLAYER;
         if (!visit(buffer, offset, length))
         {
             writeBytes(buffer, offset, length);
@@ -204,7 +230,6 @@ public final class MessagePrinter implements MessageVisitor
             case USER -> userId = value;
             case INSTANCE -> instanceId = value;
             case CONNECTION -> connectionId = value;
-            case "key" -> stateKey = value;
             default ->
             {
             }
@@ -275,15 +300,12 @@ public final class MessagePrinter implements MessageVisitor
         final byte[] bytes = bytes(buffer, index, length);
         final String words = new String(bytes, StandardCharsets.UTF_8);
         final boolean isText = isText(bytes, words);
-        if (type.equals("GameStateSent") && stateKey == GameShape.SHAPE_KEY)
-        {
-            typedSnapshots.learn(words);
-        }
-        final String fields = type.equals("GameState") && field.equals("state") ? typedSnapshots.jsonOf(bytes) : null;
+        final Map<String, Object> fields = !isFromPlayer && type.equals("GameState") && field.equals("state") ?
+            shapes.fieldsOf(instanceId, bytes) : null;
         if (fields != null)
         {
             begin("fields");
-            text.append(fields);
+            text.append(JSON.valueToTree(fields).toString());
         }
         if (isJson || !isText && fields == null)
         {
@@ -295,10 +317,50 @@ public final class MessagePrinter implements MessageVisitor
             begin(isJson ? field + "Text" : field);
             printEscaped(words);
         }
+        if (field.equals("payload") && isTyped(instanceId))
+        {
+            printTyped(shapes.of(instanceId), bytes);
+        }
+    }
+
+    private void printTyped(final GameShape shape, final byte[] payload)
+    {
+        if (type.equals("Input") || type.equals("GameInput"))
+        {
+            printTyped("input", "arguments", TypedMessage.input(shape, payload));
+            if (TypedMessage.isAck(payload))
+            {
+                begin("acknowledgement");
+                text.append(true);
+            }
+        }
+        else if (!isFromPlayer && (type.equals("Output") || type.equals("GameSaid")))
+        {
+            printTyped("event", "fields", TypedMessage.event(shape, payload));
+        }
+    }
+
+    private void printTyped(final String field, final String valuesField, final TypedMessage message)
+    {
+        if (message == null)
+        {
+            return;
+        }
+        begin(field);
+        if (isJson)
+        {
+            text.append(JSON.createObjectNode().put("name", message.name()).putPOJO(valuesField, message.values()));
+            begin(field + "Text");
+            printEscaped(message.toString());
+        }
+        else
+        {
+            text.append(message);
+        }
     }
 
     /** True if the bytes are valid UTF-8 without control characters, except for tabs and line ends. */
-    private static boolean isText(final byte[] bytes, final String decoded)
+    public static boolean isText(final byte[] bytes, final String decoded)
     {
         return bytes.length > 0 && Arrays.equals(bytes, decoded.getBytes(StandardCharsets.UTF_8)) &&
             decoded.chars().noneMatch((it) -> Character.isISOControl(it) && it != '\t' && it != '\n' && it != '\r');
@@ -355,6 +417,14 @@ public final class MessagePrinter implements MessageVisitor
     {
         text.append(']');
         isFirst = false;
+    }
+
+    /** Returns a copy of a field of bytes. @param field such as {@code decoder::wrapPayload}. */
+    public static byte[] bytesOf(final Consumer<DirectBuffer> field)
+    {
+        final DirectBuffer buffer = new UnsafeBuffer(0, 0);
+        field.accept(buffer);
+        return bytes(buffer, 0, buffer.capacity());
     }
 
     private static byte[] bytes(final DirectBuffer buffer, final int index, final int length)
