@@ -66,6 +66,17 @@
     <build>
         <plugins>
             <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <annotationProcessors>${typed.processor}</annotationProcessors>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <!-- In the directory of its libraries, which ./muster adds to its class path. -->
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>

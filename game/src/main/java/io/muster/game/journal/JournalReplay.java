@@ -20,6 +20,7 @@ import io.muster.codecs.GameWroteDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.Stage;
 import io.muster.game.guard.LeakWatch;
 import io.muster.game.runner.GameRunner;
 import org.agrona.DirectBuffer;
@@ -146,6 +147,12 @@ public final class JournalReplay
             startFailure = ex;
             return false;
         }
+    }
+
+    /** True if a message of a journal is a call of the game; false for an action, a state or a loaded account. */
+    public static boolean isCall(final int templateId)
+    {
+        return !isOutput(templateId) && !isLoad(templateId) && templateId != GameStateDecoder.TEMPLATE_ID;
     }
 
     private static boolean isLoad(final int templateId)
@@ -320,6 +327,12 @@ public final class JournalReplay
     public Game game()
     {
         return calls.runner() == null ? null : calls.runner().game();
+    }
+
+    /** Returns the stage of the replayed game, or null before its first call. */
+    public Stage stage()
+    {
+        return calls.runner() == null ? null : calls.runner().stage();
     }
 
     /** Returns a game restored from the next recorded state after a difference; or null. */

@@ -4,14 +4,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.ArgumentChecks;
-import io.muster.game.GameType;
-import io.muster.game.guard.GameThread;
-import io.muster.game.jar.GameJar;
 import io.muster.game.journal.JournalReplay;
 import io.muster.node.ExitCall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
+import io.muster.replay.text.ValueText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -19,17 +17,16 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import static java.util.regex.Matcher.quoteReplacement;
 
 /** The command {@code replay instance}. */
 @Command(
@@ -43,17 +40,20 @@ import java.util.concurrent.atomic.AtomicReference;
     },
     footer = {
         "  ./muster replay instance data/game-1",
-        "  ./muster replay instance data/game-1 --instance 42 --to-tick 600"
+        "  ./muster replay instance data/game-1 --instance 42 --to-tick 600",
+        "  ./muster replay instance data/game-1 --instance 42 --moves --games my-game.jar"
     })
 public final class InstanceCommand implements Callable<Integer>
 {
     /** The heap that the report gets after an OutOfMemoryError. */
     private static final int RESERVE_BYTES = 4 << 20;
-    /** The processor time after which a step that was stopped live counts as endless again. */
-    private static final long STOPPED_STEP_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final Pattern WITHIN_LINE = Pattern.compile("[^\\t\\n]+");
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final List<String> storeSteps = new ArrayList<>();
+    private final ArrayNode movesJson = mapper.createArrayNode();
+    /** Null without --moves. */
+    private MoveList moves;
 
     @Spec
     private CommandSpec spec;
@@ -63,6 +63,14 @@ public final class InstanceCommand implements Callable<Integer>
 
     @Option(names = "--instance", paramLabel = "ID", description = "instance to replay; without it, list them")
     private Long instanceId;
+
+    @Option(names = "--moves", description = "list each move with its arguments, the fields that it changed and the" +
+        " events that it sent; also joins, leaves, and timers and ticks that had an effect")
+    private boolean isListingMoves;
+
+    @Option(names = "--from-tick", paramLabel = "T",
+        description = "start at the last captured state before this tick, and list moves from it on")
+    private long fromTick;
 
     @Option(names = "--to-tick", paramLabel = "T", description = "last tick to replay (default: all)")
     private Long toTick;
@@ -86,12 +94,17 @@ public final class InstanceCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final Collection<GameType> types = types();
-        final InstanceReplay replay = new InstanceReplay(capture, instanceId == null ? 0 : instanceId, types);
+        final InstanceReplay replay =
+            new InstanceReplay(capture, instanceId == null ? 0 : instanceId, InstanceReplay.typesWith(games.stream()));
         if (instanceId == null)
         {
-            ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --instance", "--to-tick", "--also", "--writes");
+            ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --instance", "--to-tick", "--also", "--writes",
+                "--moves", "--from-tick");
             return list();
+        }
+        if (toTick != null && fromTick > Math.max(0, toTick))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("--from-tick " + fromTick + " is after --to-tick " + toTick);
         }
         otherCaptures.forEach(replay::also);
         if (isSalvage)
@@ -102,7 +115,13 @@ public final class InstanceCommand implements Callable<Integer>
         {
             replay.onStoreStep(isJson ? storeSteps::add : spec.commandLine().getOut()::println);
         }
-        run(replay.toTick(toTick == null ? Long.MAX_VALUE : toTick));
+        if (isListingMoves)
+        {
+            moves = new MoveList(
+                fromTick, isJson ? (line) -> movesJson.add(line.toJson()) : spec.commandLine().getOut()::println);
+            replay.listing(moves);
+        }
+        run(replay.fromTick(fromTick).toTick(toTick == null ? Long.MAX_VALUE : toTick));
         if (isJson)
         {
             spec.commandLine().getOut().println(json(replay));
@@ -119,24 +138,28 @@ public final class InstanceCommand implements Callable<Integer>
     {
         final Thread hook = new Thread(() -> ExitCall.find().ifPresent((call) ->
         {
+            finishMoves();
             spec.commandLine().getErr().println(fatal(replay, call).report());
             Runtime.getRuntime().halt(ErrorCode.GAME_FATAL.exitStatus());
         }));
         Runtime.getRuntime().addShutdownHook(hook);
         try
         {
-            CompletableFuture.runAsync(() -> runNamingFaults(replay), (work) -> new GameThread(work,
-                (entry, hasStandby, processorNs, elapsedNs) ->
-                (processorNs >= STOPPED_STEP_NS || elapsedNs >= 30 * STOPPED_STEP_NS) && replay.isAtStoppedStep())
-                .start()).join();
-        }
-        catch (final CompletionException ex)
-        {
-            throw ex.getCause() instanceof RuntimeException cause ? cause : ex;
+            replay.onGameThread(() -> runNamingFaults(replay));
         }
         finally
         {
             Runtime.getRuntime().removeShutdownHook(hook);
+            finishMoves();
+        }
+    }
+
+    private void finishMoves()
+    {
+        if (moves != null)
+        {
+            moves.finish();
+            spec.commandLine().getOut().flush();
         }
     }
 
@@ -158,20 +181,6 @@ public final class InstanceCommand implements Callable<Integer>
     {
         return ErrorCode.GAME_FATAL.exception(NodeLog.withTrace("instance " + instanceId + " has a fatal fault in " +
             "tick " + replay.rerun().tick() + ", " + replay.rerun().call() + ":", fault));
-    }
-
-    private Collection<GameType> types()
-    {
-        final List<GameType> types = new ArrayList<>(GameJar.typesOnClassPath());
-        for (final Path jar : games)
-        {
-            if (!Files.isReadable(jar))
-            {
-                throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
-            }
-            types.addAll(new GameJar(jar).types());
-        }
-        return types;
     }
 
     private int list()
@@ -205,7 +214,7 @@ public final class InstanceCommand implements Callable<Integer>
     private void print(final PrintWriter out, final InstanceReplay replay)
     {
         final JournalReplay rerun = replay.rerun();
-        replay.notes().forEach((note) -> out.println("-- " + note));
+        notes(replay).forEach((note) -> out.println("-- " + note));
         out.printf(Locale.ROOT, "%s, tick %,d to %,d: %,d calls made, %,d outputs and %,d states compared%n",
             rerun.type().name(), replay.firstTick(), rerun.tick(), rerun.calls(), rerun.outputsCompared(),
                 rerun.states());
@@ -213,16 +222,23 @@ public final class InstanceCommand implements Callable<Integer>
         {
             out.printf(Locale.ROOT, "%,d writes to the store compared%n", rerun.writesCompared());
         }
-        replay.state().forEach((field, value) -> out.println("state." + field + " = " + mapper.valueToTree(value)));
+        if (moves == null)
+        {
+            replay.state().forEach((name, value) -> out.println("state." + name + " = " + mapper.valueToTree(value)));
+        }
         if (replay.failure() != null)
         {
-            out.println(NodeLog.withTrace(
+            final String trace = NodeLog.withTrace(
                 "the game threw" + (replay.difference() == null ? ", as in the live run, in tick " + rerun.tick() +
-                ", " + rerun.call() : " in this replay") + ":", replay.failure()));
+                ", " + rerun.call() : " in this replay") + ":", replay.failure());
+            // The message of an exception may quote a player.
+            out.println(WITHIN_LINE.matcher(trace).replaceAll((it) -> quoteReplacement(ValueText.escaped(it.group()))));
         }
         if (replay.difference() == null)
         {
-            out.println(replay.failure() == null ? "identical to the live run" : "the crash is reproduced");
+            out.println(replay.failure() == null ? "identical to the live run" : "the crash is reproduced" +
+                (moves == null || moves.crash() == null ? "" :
+                ": tick " + moves.crash().tick + " " + moves.crash().subject()));
             return;
         }
         out.println(ErrorCode.INSTANCE_DIFFERS.exception("first difference at " + replay.difference()).getMessage());
@@ -278,7 +294,12 @@ public final class InstanceCommand implements Callable<Integer>
             root.put("nondeterministicAt", replay.nondeterminism());
             replay.nondeterministicFields().forEach(root.putArray("nondeterministicFields")::add);
         }
-        replay.notes().forEach(root.putArray("notes")::add);
-        return root;
+        notes(replay).forEach(root.putArray("notes")::add);
+        return moves == null ? root : root.set("moves", movesJson);
+    }
+
+    private List<String> notes(final InstanceReplay replay)
+    {
+        return Stream.concat(replay.notes().stream(), moves == null ? Stream.of() : moves.notes().stream()).toList();
     }
 }

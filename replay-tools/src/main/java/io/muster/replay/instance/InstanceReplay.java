@@ -5,7 +5,9 @@ import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.GameType;
+import io.muster.game.guard.GameThread;
 import io.muster.game.guard.StepStopped;
+import io.muster.game.jar.GameJar;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
 import io.muster.game.typed.TypedGame;
@@ -16,12 +18,18 @@ import io.muster.node.error.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Replays one instance from the capture of its game node, in the caller's thread. In a unit test, or under a debugger:
@@ -33,11 +41,19 @@ import java.util.function.Predicate;
  */
 public final class InstanceReplay
 {
+    /** The processor time after which a step that was stopped live counts as endless again. */
+    private static final long STOPPED_STEP_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final List<String> notes = new ArrayList<>();
     private final List<Path> captures = new ArrayList<>();
     private final long instanceId;
     private final Collection<GameType> types;
+    private long fromTick;
     private long toTick = Long.MAX_VALUE;
+    private LongPredicate isEnd = (tick) -> false;
+    private MoveList moves;
+    /** Null unless the caller has already found the parts. */
+    private List<JournalPart> knownParts;
     private boolean isSalvaged;
     private Consumer<String> storeSteps = (line) -> {};
     private JournalReplay rerun;
@@ -46,6 +62,8 @@ public final class InstanceReplay
 
     /** The last tick of the present part that counts. A primary may have run further before its standby took over. */
     private long partToTick;
+    /** The tick of the captured state at which the replay of the present part starts, or 0. */
+    private long partFromTick;
     private long messages;
     private boolean isPassed;
     private long firstTick;
@@ -67,6 +85,21 @@ public final class InstanceReplay
         also(capture);
     }
 
+    /** Returns the games on the class path and in jars. @throws CodedException OPTION_INVALID, GAME_JAR_UNUSABLE. */
+    static Collection<GameType> typesWith(final Stream<Path> jars)
+    {
+        final List<GameType> all = new ArrayList<>(GameJar.typesOnClassPath());
+        jars.forEach((jar) ->
+        {
+            if (!Files.isReadable(jar))
+            {
+                throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
+            }
+            all.addAll(new GameJar(jar).types());
+        });
+        return all;
+    }
+
     /** Adds the capture of another game node on which the instance has run. */
     public InstanceReplay also(final Path capture)
     {
@@ -76,6 +109,13 @@ public final class InstanceReplay
                 capture + " is not a capture: it has no file that ends in .cq4" : capture + " does not exist");
         }
         captures.add(capture);
+        return this;
+    }
+
+    /** Starts the replay at the last captured state before a tick, instead of at the first call. */
+    public InstanceReplay fromTick(final long tick)
+    {
+        fromTick = tick;
         return this;
     }
 
@@ -100,6 +140,43 @@ public final class InstanceReplay
         return this;
     }
 
+    /** Ends the replay before the first tick for which a condition holds. */
+    InstanceReplay until(final LongPredicate condition)
+    {
+        isEnd = condition;
+        return this;
+    }
+
+    /** Passes each message through a list of moves. */
+    InstanceReplay listing(final MoveList list)
+    {
+        moves = list;
+        return this;
+    }
+
+    /** Replays parts that are already found, and does so only once, also after a difference. */
+    InstanceReplay once(final List<JournalPart> parts)
+    {
+        knownParts = parts;
+        return this;
+    }
+
+    /** Runs this replay on a thread that stops the step which the node has stopped live, and waits for it. */
+    void onGameThread(final Runnable run)
+    {
+        try
+        {
+            CompletableFuture.runAsync(run, (work) -> new GameThread(work,
+                (entry, hasStandby, processorNs, elapsedNs) ->
+                (processorNs >= STOPPED_STEP_NS || elapsedNs >= 30 * STOPPED_STEP_NS) && isAtStoppedStep())
+                .start()).join();
+        }
+        catch (final CompletionException ex)
+        {
+            throw ex.getCause() instanceof RuntimeException cause ? cause : ex;
+        }
+    }
+
     /**
      * Replays the instance. If it behaves differently from the live run, it is replayed twice more, to find out whether
      * the game is deterministic.
@@ -108,18 +185,23 @@ public final class InstanceReplay
      */
     public InstanceReplay run()
     {
-        final List<JournalPart> parts = new ArrayList<>(JournalPart.of(captures, instanceId, isSalvaged));
+        final List<JournalPart> parts =
+            new ArrayList<>(knownParts == null ? JournalPart.of(captures, instanceId, isSalvaged) : knownParts);
         if (parts.isEmpty())
         {
-            parts.add(new JournalPart(captures.get(0), 0, 0));
+            parts.add(new JournalPart(captures.get(0), 0, 0, new JournalTicks()));
         }
         for (int i = 0; i < parts.size(); i++)
         {
             final boolean isLast = i + 1 == parts.size() || parts.get(i + 1).firstTick() > toTick;
             part = parts.get(i);
             partToTick = isLast ? toTick : parts.get(i + 1).firstTick();
+            if (!isLast && partToTick < fromTick)
+            {
+                continue;
+            }
             runPart();
-            if (isLast || rerun.difference() != null)
+            if (isLast || rerun.difference() != null || toTick < partToTick)
             {
                 break;
             }
@@ -133,6 +215,7 @@ public final class InstanceReplay
     {
         messages = 0;
         stoppedTick = null;
+        partFromTick = Arrays.stream(part.ticks().starts()).filter((tick) -> tick < fromTick).max().orElse(0);
         rerun = new JournalReplay(types, storeSteps);
         read(this::take);
         if (messages == 0 && isPassed)
@@ -153,7 +236,7 @@ public final class InstanceReplay
             throw ErrorCode.JOURNAL_INCOMPLETE.exception("the first steps of instance " + instanceId +
                 " are missing from the capture, and no state of it was captured");
         }
-        if (rerun.difference() != null)
+        if (rerun.difference() != null && knownParts == null)
         {
             determinismCheck = new DeterminismCheck(types);
             read(this::applyTwice);
@@ -180,20 +263,28 @@ public final class InstanceReplay
     private boolean take(final CaptureReader reader)
     {
         final GameTickedDecoder any = JournalPart.stepOf(reader);
-        if (any.tick() > partToTick)
+        if (rerun.game() != null && any.tick() > rerun.tick() && any.tick() <= partToTick && isEnd.test(any.tick()))
+        {
+            toTick = rerun.tick();
+        }
+        if (any.tick() > Math.min(partToTick, toTick))
         {
             isPassed = true;
             rerun.finish(reader.buffer(), reader.offset());
             return false;
         }
-        if (messages++ == 0 && any.step() > 1)
+        if (messages++ == 0 && any.step() > 1 && partFromTick == 0)
         {
             notes.add("the first " + (any.step() - 1) + " steps are missing from the capture");
+        }
+        if (isSkipped(reader))
+        {
+            return true;
         }
         try
         {
             final boolean hasStarted = rerun.game() != null;
-            rerun.replay(reader.buffer(), reader.offset());
+            replay(reader, any.tick());
             firstTick = hasStarted ? firstTick : rerun.tick();
             return !rerun.isDone();
         }
@@ -210,8 +301,26 @@ public final class InstanceReplay
             }
             notes.add(ex.getMessage() + "; continued from the next captured state");
             rerun = rerun.restarted();
-            rerun.replay(reader.buffer(), reader.offset());
+            replay(reader, any.tick());
             return true;
+        }
+    }
+
+    /** Before its start a replay ignores all other messages by itself, but it needs the loaded accounts among them. */
+    private boolean isSkipped(final CaptureReader reader)
+    {
+        return JournalTicks.isStart(reader) && JournalPart.stepOf(reader).tick() < partFromTick;
+    }
+
+    private void replay(final CaptureReader reader, final long tick)
+    {
+        if (moves == null)
+        {
+            rerun.replay(reader.buffer(), reader.offset());
+        }
+        else
+        {
+            moves.replay(rerun, reader.buffer(), reader.offset(), tick);
         }
     }
 
@@ -219,7 +328,7 @@ public final class InstanceReplay
     {
         try
         {
-            return determinismCheck.apply(reader.buffer(), reader.offset());
+            return isSkipped(reader) || determinismCheck.apply(reader.buffer(), reader.offset());
         }
         catch (final JournalException gap)
         {
@@ -230,7 +339,7 @@ public final class InstanceReplay
     }
 
     /** True if the node has stopped the live run in the tick that is being replayed. */
-    boolean isAtStoppedStep()
+    private boolean isAtStoppedStep()
     {
         if (stoppedTick == null)
         {

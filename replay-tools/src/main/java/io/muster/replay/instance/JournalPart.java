@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param index     among the parts of the same instance in the capture.
  * @param firstTick of its first message.
  */
-record JournalPart(Path capture, int index, long firstTick)
+record JournalPart(Path capture, int index, long firstTick, JournalTicks ticks)
 {
     /** Returns the parts of an instance in the order of their ticks. */
     static List<JournalPart> of(final List<Path> captures, final long instanceId, final boolean isSalvaged)
@@ -32,10 +32,16 @@ record JournalPart(Path capture, int index, long firstTick)
             {
                 while (reader.next())
                 {
-                    if (isOf(reader, instanceId) && starts.isAt(reader))
+                    if (!isOf(reader, instanceId))
                     {
-                        parts.add(new JournalPart(capture, parts.size() - before, stepOf(reader).tick()));
+                        continue;
                     }
+                    if (starts.isAt(reader))
+                    {
+                        parts.add(
+                            new JournalPart(capture, parts.size() - before, stepOf(reader).tick(), new JournalTicks()));
+                    }
+                    parts.get(parts.size() - 1).ticks.add(reader);
                 }
             }
         }

@@ -94,11 +94,16 @@ final class CapturingGameHost implements AutoCloseable
 
     void input(final long instanceId, final int seat, final long inputSeq, final int value)
     {
+        input(instanceId, seat, inputSeq, new byte[]{(byte)value});
+    }
+
+    void input(final long instanceId, final int seat, final long inputSeq, final byte[] payload)
+    {
         final SeatInputEncoder encoder = new SeatInputEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(100 * instanceId + seat).inputSeq(inputSeq).ackedOutputSeq(0)
             .ackedStateSeq(0).eventSeq(0).attachment(SeatInputEncoder.attachmentNullValue())
-            .putPayload(new byte[]{(byte)value}, 0, 1);
+            .putPayload(payload, 0, payload.length);
         packet(encoder.encodedLength());
     }
 
