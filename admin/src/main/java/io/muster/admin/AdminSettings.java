@@ -22,7 +22,7 @@ import java.net.UnknownHostException;
 record AdminSettings(
     String host, int port, String tokenFile, String tokensFile, String tlsCertFile, String tlsKeyFile,
     int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed,
-    String dataDir, String backupDir, String timelineFile)
+    String dataDir, String gameJars, String backupDir, String timelineFile)
 {
     private static final int PORT_MAX = 65_535;
     private static final int CHANGES = 120;
@@ -48,6 +48,8 @@ record AdminSettings(
             settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"),
             settings.text("admin.dataDir", "",
                 "has logs and captures for the web console, in master-0, session-1, game-1 and so on; empty: none"),
+            settings.commaSeparated("admin.gameJars", "",
+                "comma-separated jars of game.jars, with which the web console replays instances"),
             settings.text("admin.backupDir", "backups", "has the backups for the web console and for /metrics"),
             settings.text("admin.timelineFile", "", "keeps the timeline across restarts; empty: only in memory"));
         settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),

@@ -53,7 +53,7 @@ final class ApiHandlers
         this.settings = settings;
         this.monitor = monitor;
         this.clock = clock;
-        recordings = new Recordings(settings.dataDir());
+        recordings = new Recordings(settings.dataDir(), settings.gameJars());
         changes = new ChangeLimit(settings.changesPerMinute());
         cluster = new DirectCluster(masters, monitor::cluster, WaitNotice.NONE);
         records = new RecordReads(monitor);
@@ -131,6 +131,8 @@ final class ApiHandlers
             case "replayLog" -> (request) -> recordings.replay(request.parameters());
             case "getUserMessages" -> (request) -> recordings.messagesOfUser(request.id());
             case "getInstanceMessages" -> (request) -> recordings.messagesOfInstance(request.id());
+            case "getInstanceState" -> (request) -> recordings.stateOfInstance(request.parameters());
+            case "listInstanceMoves" -> (request) -> recordings.movesOfInstance(request.parameters());
             default -> callerOf(ClusterCall.of(id)
                 .orElseThrow(() -> new IllegalStateException("the operation " + id + " has no handler")));
         };

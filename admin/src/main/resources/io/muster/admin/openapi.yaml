@@ -656,6 +656,50 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses: *record
+  /v1/instances/{id}/state:
+    get:
+      operationId: getInstanceState
+      summary: The state of an instance after a tick, from a replay of its journal in admin.dataDir.
+      description: >-
+        The reply has `gameType`, `tick`, `firstTick`, `lastTick`, `seats` and `notes`. It has `exception` if the game
+        threw, and `difference` if the replay differs from the live run. A typed game adds `state`, with its hidden
+        fields: nodes with `name` and `value` as texts. A branch has `path` and `size`, and `children` if it is open.
+        More than 100 children are grouped in ranges, and no branch opens beyond 2,000 nodes.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - name: tick
+          in: query
+          description: By default the last captured tick. A tick outside the capture means the nearest one.
+          schema: {type: string, pattern: "^[0-9]{1,18}$"}
+        - name: seat
+          in: query
+          description: A seat, or `spectators`, for the state as they see it. By default the whole state.
+          schema: {type: string, pattern: "^([0-9]{1,3}|spectators)$"}
+        - name: open
+          in: query
+          description: The paths of the open branches, separated by commas. By default the small fields of the state.
+          schema: {type: string, maxLength: 2000}
+      responses: *record
+  /v1/instances/{id}/moves:
+    get:
+      operationId: listInstanceMoves
+      summary: About 100 moves of an instance, as `muster replay instance --moves` lists them.
+      description: >-
+        Each of `items` has `tick`, `kind`, `name`, and the texts `call` and `effects`; that of a player also `seat`
+        and `player`. The page begins at the tick `from`. Unless it is the last page, pass `next` as `from`.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - name: from
+          in: query
+          description: The first tick of the page.
+          schema: {type: string, pattern: "^[0-9]{1,18}$"}
+        - name: around
+          in: query
+          description: Without `from`, the page begins some moves before this tick. By default the last tick.
+          schema: {type: string, pattern: "^[0-9]{1,18}$"}
+      responses: *record
   /v1/replay:
     get:
       operationId: replayLog

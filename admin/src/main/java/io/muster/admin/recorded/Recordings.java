@@ -2,8 +2,10 @@ package io.muster.admin.recorded;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.capture.RecentMessages;
+import io.muster.replay.instance.InstanceProcess;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.serve.ReplayQueries;
 import io.muster.replay.state.ReplayedMaster;
@@ -30,13 +32,22 @@ public final class Recordings
 
     private final Semaphore readers = new Semaphore(READERS_MAX);
     private final String dataDir;
+    private final List<Path> jars;
+    private final InstanceProcess instances;
     private ReplayedMaster master;
     private ReplayQueries queries;
 
-    /** @param dataDir empty if there is none; then all reads fail with API_NOT_CONFIGURED. */
-    public Recordings(final String dataDir)
+    /**
+     * Reads nothing yet.
+     *
+     * @param dataDir  empty if there is none; then all reads fail with API_NOT_CONFIGURED.
+     * @param gameJars separated by commas.
+     */
+    public Recordings(final String dataDir, final String gameJars)
     {
         this.dataDir = dataDir;
+        jars = Stream.of(gameJars.split(",")).map(String::trim).filter((jar) -> !jar.isEmpty()).map(Path::of).toList();
+        instances = new InstanceProcess(jars);
     }
 
     /** Returns the statistics of the log, and the state at a position; see {@link ReplayQueries}. */
@@ -86,6 +97,33 @@ public final class Recordings
     public ObjectNode messagesOfInstance(final long instanceId)
     {
         return messages("game", (messages, capture) -> messages.readInstance(capture, instanceId));
+    }
+
+    /** Returns the state of an instance at a tick, from a replay of its game. */
+    public ObjectNode stateOfInstance(final Map<String, String> parameters)
+    {
+        return limited(() -> instances.state(replayableCaptures(), parameters));
+    }
+
+    /** Returns a page of the moves of an instance, from a replay of its game. */
+    public ObjectNode movesOfInstance(final Map<String, String> parameters)
+    {
+        return limited(() -> instances.moves(replayableCaptures(), parameters));
+    }
+
+    private List<Path> replayableCaptures()
+    {
+        final List<Path> captures = directories("game-\\d+").stream().filter(CaptureReader::isCapture).toList();
+        if (captures.isEmpty())
+        {
+            throw ErrorCode.API_NOT_CONFIGURED.exception("admin.dataDir has no capture of a game node, such as " +
+                Path.of(dataDir, "game-1") + "; set capture.dir of the node, and mount it there");
+        }
+        jars.stream().filter((jar) -> !Files.isReadable(jar)).findFirst().ifPresent((jar) ->
+        {
+            throw ErrorCode.API_NOT_CONFIGURED.exception("cannot read " + jar + " of admin.gameJars");
+        });
+        return captures;
     }
 
     private ObjectNode messages(final String kind, final BiConsumer<RecentMessages, Path> reader)

@@ -45,7 +45,7 @@ const GROUPS = {
 };
 const PAGES = Object.assign(Object.create(null), ...Object.values(GROUPS));
 const KEYS = [['Ctrl K', 'go anywhere'], ['/', 'search'], ['t', 'relative, local or UTC times'], ['Esc', 'close'],
-    ['← →', 'read the values of a chart'], [', .', 'previous and next entry in Replay'],
+    ['← →', 'read the values of a chart'], [', .', 'previous and next entry or tick in a replay'],
     ...Object.values(PAGES).map(page => ['g ' + page.key, page.title])];
 
 const root = document.documentElement.dataset;

@@ -1,5 +1,6 @@
 package io.muster.console.remote;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.muster.console.Muster;
 import io.muster.console.cluster.AdminClient;
 import io.muster.console.command.MusterCommand;
@@ -7,11 +8,13 @@ import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
+import io.muster.node.settings.Settings;
 import io.muster.node.status.AccessToken;
 import picocli.CommandLine;
 
@@ -159,7 +162,15 @@ public final class LocalAdminApi
             "admin.timelineFile = \"" + data.toAbsolutePath().resolve("timeline.json") + "\"\n" +
             "admin.drillsAllowed = true\n" +
             "admin.dataDir = \"" + data.toAbsolutePath() + "\"\n" +
+            "admin.gameJars = " + TextNode.valueOf(gameJars(data)) + "\n" +
             "master.members = \"" + members + "\"\n" +
             "node.statusTokenFile = \"" + conf(data).resolve("status.token") + "\"\n");
+    }
+
+    /** All game nodes of a local cluster have the same jars. */
+    private static String gameJars(final Path data)
+    {
+        return BackgroundCluster.find(data).nodes(ProcessKind.GAME).stream().findFirst()
+            .map((node) -> Settings.of(node.spec().config(), Map.of()).commaSeparated("game.jars", "", "")).orElse("");
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The web console for the author of a game: payloads as text, and a crash. */
 @Tag("browser")
@@ -63,6 +64,12 @@ class CrashesPageIT
         tab.open("overview").expect("h1", "The game puppet has crashed");
         tab.open("crashes").click(".row-link").expect(".detail", "IllegalStateException: <img")
             .expect(".detail", "Puppet.input").expect(".cli", "--instance " + instanceId).check("crashes");
+        assertEquals(0, tab.page.locator("img").count());
+
+        tab.click("text=State and moves at the crash").expect(".banner", "threw in this tick.*Exception: <img")
+            .expect("tr:has([aria-current])", "ann").expect("[aria-label=Moves] tr:last-child td.text", "throw <img")
+            .expect("main", "A game of bytes").check("crashed instance");
+        assertTrue(tab.page.url().matches(".*/replay\\?tick=[1-9]\\d*"), tab.page.url());
         assertEquals(0, tab.page.locator("img").count());
     }
 

@@ -15,9 +15,12 @@ import io.muster.console.local.ProcessKind;
 import io.muster.console.remote.LocalAdminApi;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
+import io.muster.failover.shared.TavernJar;
+import io.muster.game.typed.wire.Mirror;
 import io.muster.node.Await;
 import io.muster.node.status.AccessToken;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +41,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -72,7 +76,8 @@ class WebConsoleIT
         browser = new Chromium();
         ports = PortBlock.claim();
         operator = new Operator(folder);
-        assertTrue(operator.up(ports).contains(LocalAdminApi.url(operator.data())));
+        assertTrue(operator.up(ports, Operator.PATIENT, TavernJar.writeTo(folder))
+            .contains(LocalAdminApi.url(operator.data())));
         token = Files.readString(LocalAdminApi.tokenFile(operator.data())).strip();
         api = operator.awaitApi();
     }
@@ -175,6 +180,7 @@ class WebConsoleIT
             viewer.enter("token", "wrong").expect("[role=alert]", "M0314").inspect("sign-in").signIn(created);
             viewer.open("masters").page.press("[data-do=snapshot]", "Enter");
             viewer.expectToast("this needs operator").open("audit").expect(".lead", "Your role is viewer");
+            viewer.open("instances/1/replay").expect("main", "Your role is viewer");
             viewer.open("api/listAudit").click("button:text('Send')").expect(".json", "M0313");
 
             api.post("/v1/tokens/" + TokenFile.idOf(created) + "/revoke", JsonNodeFactory.instance.objectNode(),
@@ -399,6 +405,53 @@ class WebConsoleIT
 
     @Test
     @Order(9)
+    void shouldShowThePastOfATypedGameAsEachSeatSawIt()
+    {
+        try (TestCluster players = new TestCluster(cluster))
+        {
+            final TestPlayer eva = players.login("Eva");
+            final Mirror mirror = eva.mirrorStates();
+            eva.player().create("tavern", 0);
+            players.await(() -> mirror.tick() > 0, eva);
+            final String instance = "instances/" + eva.player().instanceId();
+            play(players, eva, mirror.input("walk", Map.of("dx", 1), 0), mirror);
+            play(players, eva, mirror.input("pave", Map.of("factor", 3), 0), mirror);
+            play(players, eva, mirror.input("draw", Map.of(), 0), mirror);
+            final DirectBuffer echo = mirror.input("echo", Map.of("text", "<img src=x>", "big", Long.MAX_VALUE), 0);
+            eva.player().input(echo, 0, echo.capacity());
+            players.await(() -> eva.outputs() > 0, eva);
+
+            tab.open(instance + "?watch=yes").expect(".detail", "walk\\(dx=1\\)")
+                .expect(".detail", "Echo\\(text=.<img src=x>., ratio=0.0, big=" + Long.MAX_VALUE)
+                .click("text=State and moves").expect("[aria-label=Moves]", "guests\\[0].x 0 -> 1")
+                .expect("[aria-label=Moves]", "1987 more changes").expect("[aria-label=Moves]", "sent Echo.text=.<img");
+            assertEquals(0, tab.page.locator("img").count());
+            shouldBrowseTheTicksAndTheViews();
+        }
+        tab.open("instances/999999/replay").expect("[role=alert]", "is in none of the captures");
+    }
+
+    private static void play(
+        final TestCluster players, final TestPlayer player, final DirectBuffer input, final Mirror mirror)
+    {
+        final int tick = mirror.tick();
+        player.player().input(input, 0, input.capacity());
+        players.await(() -> mirror.tick() > tick, player);
+    }
+
+    private void shouldBrowseTheTicksAndTheViews()
+    {
+        tab.press("branch", "guests.0").expect(".tree", "name Eva").expect(".tree", "suit=SWORDS").inspect("instance")
+            .choose("seat", "spectators").expect(".tree", "hand \\[]").choose("seat", "0").expect(".tree", "SWORDS")
+            .press("branch", "tiles").press("branch", "tiles.:19").expect(".tree", "1999 5997")
+            .click("tr:has-text('walk') .row-link").expect(".tree", "1999 0").expect(".tree", "x 1")
+            .page.keyboard().press(",");
+        tab.expect(".tree", "x 0").page.locator("[type=range]").press("End");
+        tab.expect(".tree", "1999 5997").expect(".past", "as seen by seat 0");
+    }
+
+    @Test
+    @Order(10)
     void shouldCountOperationsAndKeepTheElectionsWhenTheAdminProcessIsKilled()
     {
         final String metrics = metrics();

@@ -1,6 +1,7 @@
 package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.console.cluster.AdminClient;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The tools know nothing of the typed arena but its declaration. */
@@ -34,6 +36,21 @@ class TypedToolsTest
         final String id = instance.substring(instance.lastIndexOf(' ') + 1);
         final JsonNode messages = operator.awaitApi().get("/v1/instances/" + id + "/messages");
         assertTrue(messages.at("/state/message/fields/ticksLeft").isInt(), messages::toString);
+
+        assertTrue(messages.findValuesAsText("inputText").get(0).startsWith("move(dx="), messages::toString);
+        final String moves = operator.run("replay instance " + instance + " --moves");
+        assertTrue(moves.matches("(?s).*  move\\(dx=-?\\d, dy=-?\\d\\): avatars\\[\\d+].moves 0 -> 1.*"), moves);
+        shouldReplayForTheConsole(operator.awaitApi(), "/v1/instances/" + id);
+    }
+
+    private static void shouldReplayForTheConsole(final AdminClient api, final String instance)
+    {
+        final JsonNode move = api.get(instance + "/moves?from=0").findParents("kind").stream()
+            .filter((item) -> item.get("name").asText().equals("move")).findFirst().orElseThrow();
+        final JsonNode state = api.get(instance + "/state?seat=spectators&tick=" + move.get("tick"));
+
+        assertEquals(move.get("tick"), state.get("tick"));
+        assertTrue(state.at("/state/1/value").asText().matches(".*moves=[1-9].*"), state::toString);
     }
 
     /** Returns the arguments that name an instance whose dump shows a move. */

@@ -28,14 +28,16 @@ export function messageList(entries)
         html`<ol class="passing">${entries.map(line)}</ol>`;
 }
 
-function line({ timeMs, position, way, message: { type, instanceId, step, payload, payloadText, ...fields } })
+function line({ timeMs, position, way, message })
 {
+    const { type, instanceId, step, payload, payloadText, input, inputText, event, eventText, ...fields } = message;
+    const readable = inputText ?? eventText ?? payloadText;
     const shown = Object.fromEntries(Object.entries(fields).filter(([name]) => !(name + 'Text' in fields)));
     const text = plain(way === 'JOURNAL' || !instanceId ? shown : { instanceId, ...shown }) + ' ' +
-        (payloadText ? '' : decoded(payload));
+        (readable || fields.acknowledgement ? '' : decoded(payload));
     return html`<li>${link(href('replay', { position }), clock(timeMs), 'more')}<span>${WAYS[way]} <b>${type}</b>
         ${quiet(shortened(text, FIELDS_MAX))}
-        ${payloadText && html`<code class="payload">${shortened(payloadText, PAYLOAD_MAX)}</code>`}</span></li>`;
+        ${readable && html`<code class="payload">${shortened(readable, PAYLOAD_MAX)}</code>`}</span></li>`;
 }
 
 const shortened = (text, lengthMax) => text.length > lengthMax ? text.slice(0, lengthMax) + '…' : text;

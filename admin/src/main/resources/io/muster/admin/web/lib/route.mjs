@@ -1,12 +1,13 @@
-// The address is the state of a page: #/PAGE/OPEN?PARAMETERS.
+// The address is the state of a page: #/PAGE/OPEN/PART?PARAMETERS.
 
 export function route()
 {
     const [path, query] = location.hash.replace(/^#\/?/, '').split('?');
-    const [page, open] = path.split('/');
+    const [page, open, part] = path.split('/');
     return {
         page: page || 'overview',
         open: /^[\w-]+$/.test(open ?? '') ? open : undefined,
+        part,
         params: Object.fromEntries(new URLSearchParams(query))
     };
 }

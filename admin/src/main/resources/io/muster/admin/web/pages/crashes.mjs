@@ -47,5 +47,7 @@ const describe = crash => html`${facts([['Game', crash.game], ['Cause', CAUSES[c
     <h3>Replay</h3>${crash.replay ? replay(crash) : html`<p class="quiet">There is no journal:
         ${crash.kind === 'not-loaded' ? 'the game failed before its first call' : 'capture.dir is not set'}.</p>`}`;
 
-const replay = crash => html`<p>${cli(crash.replay)}</p><p class="quiet">Run it on the machine of the node.
+const replay = crash => html`<p>${link(href(`instances/${crash.id}/replay`, { tick: crash.tick }),
+    'State and moves at the crash', 'btn small')}</p>
+    <p>${cli(crash.replay)}</p><p class="quiet">Run it on the machine of the node.
     ${link(href('instances/' + crash.id), 'The story of the instance')} has its last calls.</p>`;

@@ -11,17 +11,20 @@ import {
 } from '../lib/parts.mjs';
 import { here, href, opening } from '../lib/route.mjs';
 import { search, sortable, withRecord } from '../lib/search.mjs';
+import * as past from './instance.mjs';
 import { isSpectator, userState } from './users.mjs';
 
 export const title = 'Instances';
 export const key = 'i';
+export const actions = past.actions;
 
 const PACKETS_SHOWN = 6;
 
 const descriptionOf = instance => [...Object.entries(instance.attributes).map(([name, value]) => `${name}=${value}`),
     ...instance.tags.map(tag => 'tag=' + tag)];
 
-export const view = ({ open, params }) => html`${head(title,
+export const view = ({ open, part, params }) => open && part === 'replay' ?
+    forOperators(() => past.view(open, params)) : html`${head(title,
     `${plural(world.cluster.rates.instances, 'instance')} running. With type=… you can also search by attributes.`)}
     ${withDetail(list(), open && detail(html`Instance ${copyable(open)}`, describe(open, params.watch)))}`;
 
@@ -49,11 +52,13 @@ function describe(id, isWatched)
     const journal = part =>
         forOperators(() => loaded(read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), part));
     const watched = isWatched && journal(all => html`${all.state?.message.fields && typedState(all.state.message)}
-        <h3>Inputs and outputs</h3>${messageList(all.packets.slice(0, PACKETS_SHOWN))}`);
+        <h3>Inputs and outputs</h3>${messageList((all.moves ?? all.packets).slice(0, PACKETS_SHOWN))}`);
     return html`${withRecord('/v1/instances', id, instance => instance ? running(instance, watched) :
-        html`<p>This instance has ended, or has never existed.</p>${watched}`)}
+        html`<p>This instance has ended, or has never existed.</p><p>${replayLink(id)}</p>${watched}`)}
         <h3>Story ${quiet('newest first')}</h3>${journal(story)}`;
 }
+
+const replayLink = id => link(href(`instances/${id}/replay`), 'State and moves', 'btn small');
 
 /** A row for each field of a typed game, and for each entity or member of a field. */
 function typedState({ tick, fields })
@@ -76,6 +81,7 @@ function roomOf(instance)
 
 const running = (instance, watched) => html`<p class="row-actions left">
     ${link(here({ watch: watched ? '' : 'yes' }), watched ? 'Stop watching' : 'Watch live', 'btn small')}
+    ${replayLink(instance.id)}
     ${button('Close…', 'closeInstance', instance.id, 'small danger')}</p>
     ${facts([['Game', instance.type], ['State', state(instance.state)], ['Node', nodeLink(instance.node)],
         ['Age', span(instance.ageMs)], ...roomOf(instance), ...descriptionOf(instance).map(term => term.split('='))])}
