@@ -62,6 +62,7 @@ final class CallReplayer
     private final OutputVerifier outputs;
     private final CapturedAccounts accounts;
     private final Consumer<String> storeSteps;
+    private int lastId;
     private GameType type;
     private GameRunner runner;
     private Boolean isGranted;
@@ -90,6 +91,7 @@ final class CallReplayer
             runner.advance(tick);
         }
         count++;
+        lastId = templateId;
         GameThread.beginStep();
         return switch (templateId)
         {
@@ -116,10 +118,12 @@ final class CallReplayer
     /**
      * Completes the previous call, of which all recorded actions have been compared.
      *
-     * @param wasGranted true if a player was accepted next in the live run.
+     * @param nextId   the template of the next message.
+     * @param nextTick its tick.
      */
-    String finishCall(final boolean wasGranted)
+    String finishCall(final int nextId, final long nextTick)
     {
+        final boolean wasGranted = nextId == GameJoinedDecoder.TEMPLATE_ID;
         String difference = outputs.unexpectedOutput();
         if (difference == null && outputs.thrown() != null)
         {
@@ -132,11 +136,20 @@ final class CallReplayer
         }
         isGranted = null;
         outputs.clear();
-        if (runner != null)
+        // A node frees a released seat after the whole tick, and after the join that follows an attempt.
+        if (runner != null && !wasGranted &&
+            !(isBeforeUpdate(lastId) && runner.stage().tick() == nextTick &&
+            (isBeforeUpdate(nextId) || nextId == GameTickedDecoder.TEMPLATE_ID)))
         {
             runner.vacateSeats();
         }
         return difference;
+    }
+
+    private static boolean isBeforeUpdate(final int templateId)
+    {
+        return templateId == GameInputDecoder.TEMPLATE_ID || templateId == GameWrittenDecoder.TEMPLATE_ID ||
+            templateId == GameBalanceChangedDecoder.TEMPLATE_ID || templateId == GameTimerDecoder.TEMPLATE_ID;
     }
 
     /** Restores the game from a captured state. */

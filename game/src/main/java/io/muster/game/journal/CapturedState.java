@@ -142,6 +142,8 @@ final class CapturedState
     /** Starts a new game from this state. Returns false if the game throws. */
     boolean restore(final GameRunner runner, final DirectBuffer bytes)
     {
+        // The key tells the feature level, on which the start of a game may depend.
+        runner.stage().random().useKey(randomKey);
         runner.init();
         restoreHostsPart(runner);
         runner.restore(bytes, 0, bytes.capacity());
@@ -151,7 +153,6 @@ final class CapturedState
     private void restoreHostsPart(final GameRunner runner)
     {
         runner.advance(tick);
-        runner.stage().random().useKey(randomKey);
         runner.stage().random().restore(random);
         runner.timers().restore(timers);
         runner.restoreWrites(writeCount);

@@ -4,7 +4,6 @@ import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameDeclinedDecoder;
 import io.muster.codecs.GameDocumentLoadedDecoder;
 import io.muster.codecs.GameEndedDecoder;
-import io.muster.codecs.GameJoinedDecoder;
 import io.muster.codecs.GameLoadedDecoder;
 import io.muster.codecs.GameRankedDecoder;
 import io.muster.codecs.GameRecordedDecoder;
@@ -129,7 +128,7 @@ public final class JournalReplay
         }
         if (!isOutput(templateId))
         {
-            report(calls.finishCall(templateId == GameJoinedDecoder.TEMPLATE_ID));
+            report(calls.finishCall(templateId, any.tick()));
         }
         step = any.step();
         tick = any.tick();
@@ -182,7 +181,7 @@ public final class JournalReplay
         any.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         if (calls.runner() != null && any.step() == step + 1 && !isOutput(templateId))
         {
-            report(calls.finishCall(templateId == GameJoinedDecoder.TEMPLATE_ID));
+            report(calls.finishCall(templateId, any.tick()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.muster.game.AttributeSchema;
 import io.muster.game.Game;
 import io.muster.game.GameEvent;
 import io.muster.game.GameParameters;
+import io.muster.game.GameRandom;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.Origin;
@@ -36,6 +37,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -56,11 +58,17 @@ class RoomJournalTest
     @BeforeEach
     void record(@TempDir final Path dir)
     {
+        record(dir, RoomJournalTest::play);
+    }
+
+    private void record(final Path dir, final Consumer<Journal> game)
+    {
+        steps.clear();
         final CaptureSettings settings =
             new CaptureSettings(Settings.of(null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0")));
         final Capture capture = Capture.of(settings, new Counters());
         final CaptureWriter writer = new CaptureWriter(capture, settings, NodeKind.GAME, 1, () -> 1L, System.err);
-        play(new Journal(capture.createRing(), 1));
+        game.accept(new Journal(capture.createRing(), 1));
         writer.doWork();
         writer.onClose();
         try (CaptureReader reader = new CaptureReader(dir, false))
@@ -86,6 +94,40 @@ class RoomJournalTest
             statesCompared.add(replay.states());
         }
         assertEquals(List.of(3L, 2L, 1L, 0L), statesCompared.stream().distinct().toList());
+    }
+
+    /** A standby starts from a state in the same way. */
+    @Test
+    void shouldReplayATypedGameOfLevelSixThatReleasesASeatInAnInput(@TempDir final Path dir)
+    {
+        record(dir, RoomJournalTest::playBouncer);
+
+        assertEquals(3, replay(new BouncerType(), 0).states());
+        for (int first = 0; first < steps.size(); first++)
+        {
+            assertNull(replay(new BouncerType(), first).difference(), "from step " + first);
+        }
+    }
+
+    private static void playBouncer(final Journal journal)
+    {
+        final GameType type = new BouncerType();
+        final PreparedGame prepared =
+            new PreparedGame(new GameSetup(type, new AttributeSchema(type), 2, 1, GameParameters.NONE));
+        final JournaledGame game = journal.of(7, prepared);
+        final GameRunner runner = new GameRunner(prepared.setup(), game, new Recorder(game));
+        runner.stage().random().useKey(new UnsafeBuffer(new byte[GameRandom.KEY_BYTES]));
+        runner.init();
+        List.of(0, 1, 3).forEach((place) -> admit(runner, place, new Player(10 + place, "p" + place)));
+        for (int tick = 1; tick <= 3; tick++)
+        {
+            runner.advance(tick);
+            game.advance(tick);
+            runner.input(0, new UnsafeBuffer(new byte[]{ (byte)(tick == 2 ? 1 : 0), 0, 0 }), 0, 3);
+            runner.runTick();
+            runner.applyEffects();
+            assertTrue(game.recordSnapshot(runner));
+        }
     }
 
     @Test
