@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /**
  * Objects by id, for the state of a {@link TypedGame}. Each keeps its place from {@link #put} to {@link #remove}, so
  * players are sent only its changes. The order of iteration is that of the places, and survives a snapshot.
- * Within a tick there may be more entities than {@link Max}; those that remain then move into the free places.
+ * There may be more entities than {@link Max} for a while; players see as many as fit.
  *
  * @param <E> a class or a record.
  */
@@ -224,17 +224,16 @@ public final class Entities<E> implements Iterable<E>
         }
     }
 
-    /** Moves entities from the places beyond a limit into free places, as far as there are any. */
-    void compact(final int placesMax)
+    /** Returns the first place from a given place on that has an entity, or {@link #places}. */
+    int takenFrom(final int from)
     {
-        for (int place = placesMax; place < places(); place++)
+        int place = from;
+        while (place < places() && entities.get(place) == null)
         {
-            if (entities.get(place) != null && freePlace() < placesMax)
-            {
-                final int id = ids.getInt(place);
-                putAt(freePlace(), id, remove(id), lives.getInt(place));
-            }
+            place++;
         }
+
+        return place;
     }
 
     void putAt(final int place, final int id, final E entity, final int life)

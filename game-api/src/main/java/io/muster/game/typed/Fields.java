@@ -24,6 +24,17 @@ public final class Fields
         T read(T old, int[] slots, int at);
     }
 
+    /** The constructor of a record has rejected the values that a player has sent. */
+    public static final class Rejected extends RuntimeException
+    {
+        private static final long serialVersionUID = 1;
+
+        public Rejected(final String type)
+        {
+            super("the values are no valid " + type, null, false, false);
+        }
+    }
+
     private Fields()
     {
     }
@@ -78,7 +89,8 @@ public final class Fields
         final int chars = text == null ? 0 : text.length() <= max / 3 ? text.length() : Slots.charsWithin(text, max);
         if (text != null && chars < text.length() && !Warnings.has(name))
         {
-            Warnings.add(name, "has more than " + max + " bytes, and players see its beginning; raise its @Max");
+            Warnings.add(name, "has more than " + max + " bytes, and players see its beginning; raise its @Max, or in" +
+                " a collection @Max(text = ...)");
         }
 
         Slots.putText(text, chars, slots, at, max);
@@ -157,15 +169,14 @@ public final class Fields
         putEntities(entities, entities.places(), slots, at, stride, writer);
     }
 
-    /** Brings entities into the first places, and returns the number of those places that are to be written. */
+    /** Returns the number of places that are to be written, and warns if there are more entities. */
     public static int placesWithin(final Entities<?> entities, final int max, final String name)
     {
-        entities.compact(max);
         cut(entities.size(), max, name);
         return Math.min(entities.places(), max);
     }
 
-    /** Writes the entities in the first places. */
+    /** Writes the first places. The entities beyond them take those that are free. */
     public static <T> void putEntities(
         final Entities<T> entities,
         final int places,
@@ -179,12 +190,25 @@ public final class Fields
             Warnings.add("Entities.jump", "has no effect in format 1; declare @Rules(format = 2)");
         }
 
-        for (int place = 0; place < places; place++)
+        putPlaces(entities, places, slots, at, stride, false, writer);
+    }
+
+    static <T> void putPlaces(final Entities<T> entities, final int places, final int[] slots, final int at,
+        final int stride, final boolean hasLives, final Writer<T> writer)
+    {
+        int beyond = entities.takenFrom(places);
+        for (int place = 0, slot = at; place < places; place++, slot += stride + (hasLives ? 2 : 1))
         {
-            if (entities.idAt(place) >= 0)
+            final int source = entities.idAt(place) >= 0 ? place : beyond;
+            beyond = source == beyond ? entities.takenFrom(beyond + 1) : beyond;
+            if (source < entities.places())
             {
-                slots[at + place * (1 + stride)] = entities.idAt(place) + 1;
-                writer.write(entities.at(place), slots, at + place * (1 + stride) + 1);
+                slots[slot] = entities.idAt(source) + 1;
+                writer.write(entities.at(source), slots, slot + 1);
+                if (hasLives)
+                {
+                    slots[slot + 1 + stride] = entities.lifeAt(source);
+                }
             }
         }
     }

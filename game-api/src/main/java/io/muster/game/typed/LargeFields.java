@@ -137,15 +137,7 @@ public final class LargeFields
     public static <T> void putEntities(final Entities<T> entities, final int places, final int[] slots, final int at,
         final int stride, final Writer<T> writer)
     {
-        for (int place = 0, slot = at; place < places; place++, slot += stride + 2)
-        {
-            if (entities.idAt(place) >= 0)
-            {
-                slots[slot] = entities.idAt(place) + 1;
-                writer.write(entities.at(place), slots, slot + 1);
-                slots[slot + 1 + stride] = entities.lifeAt(place);
-            }
-        }
+        Fields.putPlaces(entities, places, slots, at, stride, true, writer);
     }
 
     /** Fills the objects that keep their id and place, so that references to them hold in a second pass. */

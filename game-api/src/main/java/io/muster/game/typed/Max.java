@@ -11,4 +11,7 @@ import java.lang.annotation.Target;
 public @interface Max
 {
     int value();
+
+    /** The limit of each string inside a collection, in bytes of UTF-8. */
+    int text() default 32;
 }

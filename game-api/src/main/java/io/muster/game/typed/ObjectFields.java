@@ -1,35 +1,28 @@
 package io.muster.game.typed;
 
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The fields of a class of a game, and the way to create its objects.
+ * The fields of a class of a game. A restore creates objects and sets their fields without the game's constructors,
+ * which could reject a half-built graph or change it.
  *
- * @param fields of a record in the order of its constructor; of a class with those of its superclasses, by name.
+ * @param fields with those of its superclasses, by name.
  */
-record ObjectFields(Field[] fields, Constructor<?> constructor)
+record ObjectFields(Field[] fields)
 {
     private static final ClassValue<ObjectFields> BY_CLASS = new ClassValue<>()
     {
         @Override
         protected ObjectFields computeValue(final Class<?> type)
         {
-            try
-            {
-                return isOpen(type) ? new ObjectFields(fieldsOf(type), constructorOf(type)) : null;
-            }
-            catch (final ReflectiveOperationException ex)
-            {
-                throw new IllegalStateException("cannot create objects of " + type.getName(), ex);
-            }
+            return isOpen(type) ? new ObjectFields(fieldsOf(type)) : null;
         }
     };
 
@@ -56,28 +49,43 @@ record ObjectFields(Field[] fields, Constructor<?> constructor)
     {
         final Field[] fields = lineageOf(type).flatMap((it) -> Stream.of(it.getDeclaredFields()))
             .filter((it) -> !Modifier.isStatic(it.getModifiers()))
-            .sorted(type.isRecord() ? Comparator.comparingInt(ObjectFields::placeInRecord) :
-            Comparator.comparing(Field::getName)).toArray(Field[]::new);
+            .sorted(Comparator.comparing(Field::getName)).toArray(Field[]::new);
         Field.setAccessible(fields, true);
         return fields;
     }
 
-    private static int placeInRecord(final Field field)
+    static Object create(final Class<?> type)
     {
-        return Stream.of(field.getDeclaringClass().getRecordComponents()).map(RecordComponent::getName).toList()
-            .indexOf(field.getName());
+        return UnsafeApi.allocateInstance(type);
     }
 
-    /** A class gets the constructor that serialization uses, which runs none of the game's code. */
-    private static Constructor<?> constructorOf(final Class<?> type) throws ReflectiveOperationException
+    static long offsetOf(final Class<?> type, final String field)
     {
-        final Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
-        final Constructor<?> constructor = type.isRecord() ?
-            type.getDeclaredConstructor(Stream.of(fieldsOf(type)).map(Field::getType).toArray(Class<?>[]::new)) :
-            (Constructor<?>)factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-            .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
-        constructor.setAccessible(true);
-        return constructor;
+        return UnsafeApi.objectFieldOffset(type, field);
+    }
+
+    /** Reflection cannot set the fields of a record. */
+    static void set(final Field field, final Object owner, final Object value) throws IllegalAccessException
+    {
+        if (!(owner instanceof Record))
+        {
+            field.set(owner, value);
+            return;
+        }
+
+        final long offset = UnsafeApi.objectFieldOffset(field);
+        switch (field.getType().getName())
+        {
+            case "boolean" -> UnsafeApi.putBoolean(owner, offset, (Boolean)value);
+            case "byte" -> UnsafeApi.putByte(owner, offset, (Byte)value);
+            case "short" -> UnsafeApi.putShort(owner, offset, (Short)value);
+            case "char" -> UnsafeApi.putChar(owner, offset, (Character)value);
+            case "int" -> UnsafeApi.putInt(owner, offset, (Integer)value);
+            case "long" -> UnsafeApi.putLong(owner, offset, (Long)value);
+            case "float" -> UnsafeApi.putFloat(owner, offset, (Float)value);
+            case "double" -> UnsafeApi.putDouble(owner, offset, (Double)value);
+            default -> UnsafeApi.putReference(owner, offset, field.getType().cast(value));
+        }
     }
 
     static Object valueOf(final Field field, final Object owner)
@@ -94,6 +102,7 @@ record ObjectFields(Field[] fields, Constructor<?> constructor)
 
     static String nameOf(final Field field)
     {
-        return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+        final String owner = field.getDeclaringClass().getName();
+        return owner.substring(owner.lastIndexOf('.') + 1).replace('$', '.') + "." + field.getName();
     }
 }

@@ -1,8 +1,11 @@
 package io.muster.game.typed;
 
+import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -13,18 +16,23 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** The kinds of value in the objects of a snapshot. A snapshot has their ordinals, so a new kind goes to the end. */
 enum ObjectKind
 {
-    NULL, EARLIER, BOOLEAN, BYTE, SHORT, CHAR, INT, LONG, FLOAT, DOUBLE, TEXT, CONSTANT, OPTIONAL, RECORD,
-    OBJECT, ARRAY, ENTITIES, LIST, LINKED_LIST, DEQUE, SET, HASH_SET, TREE_SET, ENUM_SET, MAP, HASH_MAP, TREE_MAP,
-    ENUM_MAP;
+    NULL, EARLIER, BOOLEAN, BYTE, SHORT, CHAR, INT, LONG, FLOAT, DOUBLE, TEXT, CONSTANT, OPTIONAL, STATIC, BUFFER,
+    RECORD, OBJECT, ARRAY, ENTITIES, LIST, LINKED_LIST, DEQUE, PRIORITY_QUEUE, SET, HASH_SET, TREE_SET, ENUM_SET, MAP,
+    ACCESS_MAP, HASH_MAP, TREE_MAP, ENUM_MAP;
+
+    private static final long ACCESS_ORDER = ObjectFields.offsetOf(LinkedHashMap.class, "accessOrder");
+    private static final Pattern VIEWS = Pattern.compile("Unmodifiable|Synchronized|Checked|Sub|KeySet|EntrySet");
 
     private static final Map<Class<?>, ObjectKind> BY_CLASS = Map.ofEntries(
         Map.entry(Boolean.class, BOOLEAN), Map.entry(Byte.class, BYTE), Map.entry(Short.class, SHORT),
@@ -34,16 +42,16 @@ enum ObjectKind
         Map.entry(LinkedList.class, LINKED_LIST), Map.entry(ArrayDeque.class, DEQUE),
         Map.entry(LinkedHashSet.class, SET), Map.entry(HashSet.class, HASH_SET), Map.entry(TreeSet.class, TREE_SET),
         Map.entry(LinkedHashMap.class, MAP), Map.entry(HashMap.class, HASH_MAP), Map.entry(TreeMap.class, TREE_MAP),
-        Map.entry(EnumMap.class, ENUM_MAP));
+        Map.entry(EnumMap.class, ENUM_MAP), Map.entry(PriorityQueue.class, PRIORITY_QUEUE),
+        Map.entry(UnsafeBuffer.class, BUFFER));
 
     /** Returns null for a value that no snapshot can keep. */
     static ObjectKind of(final Object value)
     {
         final Class<?> type = value.getClass();
-        if (value instanceof SortedMap<?, ?> map && map.comparator() != null ||
-            value instanceof SortedSet<?> set && set.comparator() != null)
+        if (type == LinkedHashMap.class && UnsafeApi.getBoolean(value, ACCESS_ORDER))
         {
-            return null;
+            return ACCESS_MAP;
         }
         if (BY_CLASS.containsKey(type) || value instanceof Enum<?> || value instanceof EnumSet<?> || type.isArray())
         {
@@ -59,23 +67,53 @@ enum ObjectKind
             !isNameless ? null : value instanceof Set<?> ? HASH_SET : value instanceof Map<?, ?> ? HASH_MAP : null;
     }
 
-    /** True if two places of a state may have the same value of this kind, which then stays one value. */
-    boolean hasIdentity()
+    /** Returns the comparator of a sorted collection; otherwise null. */
+    static Comparator<?> comparatorOf(final Object value)
     {
-        return compareTo(OBJECT) >= 0;
+        return value instanceof SortedMap<?, ?> map ? map.comparator() : value instanceof SortedSet<?> set ?
+            set.comparator() : value instanceof PriorityQueue<?> queue ? queue.comparator() : null;
     }
 
-    /** Returns an empty collection of this kind, or null for another kind. */
-    Collection<Object> newCollection()
+    /** True for a collection that shows another collection. A snapshot has only its elements. */
+    static boolean isView(final Object value)
+    {
+        return !BY_CLASS.containsKey(value.getClass()) && value.getClass() != ArrayList.class &&
+            VIEWS.matcher(value.getClass().getName()).find();
+    }
+
+    /**
+     * True if two places of a state may have the same value of this kind, which then stays one value. In format 1 a
+     * copy may have got its records from slots, so their identity must not count.
+     */
+    boolean hasIdentity(final boolean isFormat2)
+    {
+        return compareTo(STATIC) >= 0 && (this != RECORD || isFormat2);
+    }
+
+    /** True if the fields or the elements of a value follow later in a snapshot. */
+    boolean hasContents()
+    {
+        return compareTo(RECORD) >= 0;
+    }
+
+    boolean isHashed()
+    {
+        return this == HASH_SET || this == HASH_MAP;
+    }
+
+    /** Returns an empty collection or map of this kind, or null for a kind that needs more. */
+    Object newCollection()
     {
         return switch (this)
         {
+            case ENTITIES -> new Entities<>();
             case LIST -> new ArrayList<>();
             case LINKED_LIST -> new LinkedList<>();
             case DEQUE -> new ArrayDeque<>();
             case SET -> new LinkedHashSet<>();
             case HASH_SET -> new HashSet<>();
-            case TREE_SET -> new TreeSet<>();
+            case MAP, ACCESS_MAP -> new LinkedHashMap<>(0, 1, this == ACCESS_MAP);
+            case HASH_MAP -> new HashMap<>();
             default -> null;
         };
     }

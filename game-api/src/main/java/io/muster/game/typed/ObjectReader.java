@@ -1,23 +1,27 @@
 package io.muster.game.typed;
 
 import io.muster.game.typed.wire.RunReader;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Reads what an {@link ObjectWriter} has written. */
 final class ObjectReader
@@ -25,17 +29,21 @@ final class ObjectReader
     private final List<Object> objects = new ArrayList<>();
     private final List<Class<?>> classes = new ArrayList<>();
     private final Set<Object> filled = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Deque<Object> due = new ArrayDeque<>();
+    private final Deque<Object> dueTables = new ArrayDeque<>();
+
+    /** Sets and maps hash or compare their keys, so they are filled last, and the inner ones first. */
+    private final Deque<Runnable> insertions = new ArrayDeque<>();
     private final RunReader in;
     private final ClassLoader loader;
-    private final boolean hasLives;
+    private final boolean isFormat2;
 
     ObjectReader(final RunReader in, final TypedGame<?> game)
     {
         this.in = in;
         loader = game.getClass().getClassLoader();
-        hasLives = game.type.shape().format() == 2;
-        objects.add(game);
-        objects.add(game.stage);
+        isFormat2 = game.type.shape().format() == 2;
+        game.visitHostObjects(objects::add);
     }
 
     /** Fills a state. The objects in its final fields stay, since the game may have kept them at its start. */
@@ -43,7 +51,13 @@ final class ObjectReader
     {
         try
         {
-            read(state);
+            objects.add(state);
+            filled.add(state);
+            for (due.add(state); !due.isEmpty() || !dueTables.isEmpty();)
+            {
+                getContents((due.isEmpty() ? dueTables : due).remove());
+            }
+            insertions.forEach(Runnable::run);
         }
         catch (final ReflectiveOperationException ex)
         {
@@ -51,10 +65,30 @@ final class ObjectReader
         }
     }
 
-    /** @param old is filled and returned if it has the right class; may be null. */
+    /** @param old is returned, and filled later, if it has the right class; may be null. */
     private Object read(final Object old) throws ReflectiveOperationException
     {
         final ObjectKind kind = ObjectKind.values()[in.getByte()];
+        final Object created = create(kind);
+        final boolean isKept = old != null && kind.hasContents() && kind != ObjectKind.RECORD &&
+            old.getClass() == created.getClass() && kind == ObjectKind.of(old) &&
+            ObjectKind.comparatorOf(old) == ObjectKind.comparatorOf(created) &&
+            (kind != ObjectKind.ARRAY || Array.getLength(old) == Array.getLength(created)) && filled.add(old);
+        final Object value = isKept ? old : created;
+        if (kind.hasIdentity(isFormat2))
+        {
+            objects.add(value);
+        }
+        if (kind.hasContents())
+        {
+            (kind.isHashed() ? dueTables : due).add(value);
+        }
+        return value;
+    }
+
+    @SuppressWarnings({ "unchecked", "rawtypes" })
+    private Object create(final ObjectKind kind) throws ReflectiveOperationException
+    {
         return switch (kind)
         {
             case NULL -> null;
@@ -70,26 +104,98 @@ final class ObjectReader
             case TEXT -> getText();
             case CONSTANT -> readClass().getEnumConstants()[in.getVarint()];
             case OPTIONAL -> Optional.ofNullable(read(null));
-            case RECORD -> getRecord(ObjectFields.of(readClass()));
-            case OBJECT -> getObject(old, ObjectFields.of(readClass()));
-            case ARRAY -> getArray(old, readClass().getComponentType(), in.getVarint());
-            case ENTITIES -> getEntities(register(old, new Entities<>()));
-            case MAP -> getMap(register(old, new LinkedHashMap<>()));
-            case HASH_MAP -> getMap(register(old, new HashMap<>()));
-            case TREE_MAP -> getMap(register(old, new TreeMap<>()));
-            case ENUM_MAP -> getMap(register(old, newEnumMap()));
-            case ENUM_SET -> getElements(register(old, newEnumSet()));
-            default -> getElements(register(old, kind.newCollection()));
+            case STATIC -> new Constants.Name(readClass(), getText(), getText()).value();
+            case BUFFER -> getBuffer();
+            case RECORD, OBJECT -> ObjectFields.create(readClass());
+            case ARRAY -> Array.newInstance(readClass().getComponentType(), in.getVarint());
+            case ENUM_MAP -> new EnumMap(readClass());
+            case ENUM_SET -> EnumSet.noneOf((Class)readClass());
+            case TREE_MAP -> new TreeMap((Comparator)read(null));
+            case TREE_SET -> new TreeSet((Comparator)read(null));
+            case PRIORITY_QUEUE -> new PriorityQueue((Comparator)read(null));
+            default -> kind.newCollection();
         };
     }
 
-    /** Gives the next number to the old object or to a new one, before its contents can refer to it. */
     @SuppressWarnings("unchecked")
-    private <T> T register(final Object old, final T created)
+    private void getContents(final Object object) throws ReflectiveOperationException
     {
-        final T object = old != null && old.getClass() == created.getClass() && filled.add(old) ? (T)old : created;
-        objects.add(object);
-        return object;
+        if (object.getClass().isArray())
+        {
+            for (int i = 0; i < Array.getLength(object); i++)
+            {
+                Array.set(object, i, read(null));
+            }
+        }
+        else if (object instanceof Entities<?>)
+        {
+            getEntities((Entities<Object>)object);
+        }
+        else if (ObjectFields.of(object.getClass()) != null)
+        {
+            for (final Field field : ObjectFields.of(object.getClass()).fields())
+            {
+                final boolean isFinal = Modifier.isFinal(field.getModifiers()) && !field.getType().isPrimitive();
+                ObjectFields.set(field, object, read(isFinal ? field.get(object) : null));
+            }
+        }
+        else if (object instanceof Map<?, ?>)
+        {
+            getMap((Map<Object, Object>)object);
+        }
+        else
+        {
+            final Collection<Object> all = (Collection<Object>)object;
+            final List<Object> elements = getValues(in.getVarint());
+            all.clear();
+            if (all instanceof List<?> || all instanceof Deque<?>)
+            {
+                all.addAll(elements);
+            }
+            else
+            {
+                insertions.push(() -> all.addAll(elements));
+            }
+        }
+    }
+
+    private void getMap(final Map<Object, Object> map) throws ReflectiveOperationException
+    {
+        final List<Object> values = getValues(2 * in.getVarint());
+        map.clear();
+        insertions.push(() ->
+        {
+            for (int i = 0; i < values.size(); i += 2)
+            {
+                map.put(values.get(i), values.get(i + 1));
+            }
+        });
+    }
+
+    private List<Object> getValues(final int count) throws ReflectiveOperationException
+    {
+        final List<Object> values = new ArrayList<>();
+        while (values.size() < count && !in.isMalformed())
+        {
+            values.add(read(null));
+        }
+        return values;
+    }
+
+    private void getEntities(final Entities<Object> entities) throws ReflectiveOperationException
+    {
+        entities.clear();
+        entities.restoreBirths(in.getVarint());
+        for (int place = 0, places = in.getVarint(); place < places; place++)
+        {
+            final int id = in.getVarint() - 1;
+            final int life = id < 0 ? 0 : in.getVarint();
+            final Object entity = id < 0 ? null : read(null);
+            if (entity != null)
+            {
+                entities.putAt(place, id, entity, life);
+            }
+        }
     }
 
     private long getLong()
@@ -107,6 +213,16 @@ final class ObjectReader
         return text.toString();
     }
 
+    private Object getBuffer()
+    {
+        final byte[] bytes = new byte[in.getVarint()];
+        for (int i = 0; i < bytes.length; i++)
+        {
+            bytes[i] = (byte)in.getByte();
+        }
+        return new UnsafeBuffer(bytes);
+    }
+
     private Class<?> readClass() throws ClassNotFoundException
     {
         final int number = in.getVarint();
@@ -115,86 +231,5 @@ final class ObjectReader
             classes.add(Class.forName(getText(), false, loader));
         }
         return classes.get(number);
-    }
-
-    private Object getRecord(final ObjectFields type) throws ReflectiveOperationException
-    {
-        final Object[] components = new Object[type.fields().length];
-        for (int i = 0; i < components.length; i++)
-        {
-            components[i] = read(null);
-        }
-        return type.constructor().newInstance(components);
-    }
-
-    private Object getObject(final Object old, final ObjectFields type) throws ReflectiveOperationException
-    {
-        final Object object = register(old, type.constructor().newInstance());
-        for (final Field field : type.fields())
-        {
-            field.set(object, read(Modifier.isFinal(field.getModifiers()) ? field.get(object) : null));
-        }
-        return object;
-    }
-
-    private Object getArray(final Object old, final Class<?> element, final int length)
-        throws ReflectiveOperationException
-    {
-        final boolean fits = old != null && old.getClass().isArray() && Array.getLength(old) == length;
-        final Object array = register(fits ? old : null, Array.newInstance(element, length));
-        for (int i = 0; i < length; i++)
-        {
-            Array.set(array, i, read(null));
-        }
-        return array;
-    }
-
-    private Object getEntities(final Entities<Object> entities) throws ReflectiveOperationException
-    {
-        entities.clear();
-        entities.restoreBirths(hasLives ? in.getVarint() : 0);
-        for (int place = 0, places = in.getVarint(); place < places; place++)
-        {
-            final int id = in.getVarint() - 1;
-            final int life = hasLives && id >= 0 ? in.getVarint() : 0;
-            final Object entity = read(null);
-            if (entity != null)
-            {
-                entities.putAt(place, id, entity, life);
-            }
-        }
-        return entities;
-    }
-
-    private Object getElements(final Collection<Object> elements) throws ReflectiveOperationException
-    {
-        elements.clear();
-        for (int left = in.getVarint(); left > 0; left--)
-        {
-            elements.add(read(null));
-        }
-        return elements;
-    }
-
-    private Object getMap(final Map<Object, Object> map) throws ReflectiveOperationException
-    {
-        map.clear();
-        for (int left = in.getVarint(); left > 0; left--)
-        {
-            map.put(read(null), read(null));
-        }
-        return map;
-    }
-
-    @SuppressWarnings({ "unchecked", "rawtypes" })
-    private Map<Object, Object> newEnumMap() throws ClassNotFoundException
-    {
-        return new EnumMap(readClass());
-    }
-
-    @SuppressWarnings({ "unchecked", "rawtypes" })
-    private Collection<Object> newEnumSet() throws ClassNotFoundException
-    {
-        return EnumSet.noneOf((Class)readClass());
     }
 }

@@ -1,89 +1,140 @@
 package io.muster.game.typed;
 
+import io.muster.game.Player;
 import io.muster.game.typed.wire.RunWriter;
+import org.agrona.DirectBuffer;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Writes the objects of a state into a snapshot, for what its slots cannot keep: null, long texts, subclasses, objects
  * in several places, and hidden fields of any type. Equal states give equal bytes, since standbys compare their hashes.
  * <p>
- * A value is its {@link ObjectKind} and its contents. An object that was written before is its number, and so is a
- * class. The game and its stage have the first two numbers, since an object of an inner class refers to its game.
+ * A value is its {@link ObjectKind} and what is needed to create it. The contents of an object follow later, in the
+ * order of a queue, so a long chain of objects needs no deep stack. Hash tables wait until that queue is empty. An
+ * object that was written before is its number, and so is a class. The objects of the host have the first numbers.
  */
 final class ObjectWriter
 {
     private final Map<Object, Integer> objects = new IdentityHashMap<>();
     private final Map<Class<?>, Integer> classes = new HashMap<>();
+
+    /** Each object whose contents are due, followed by its kind and by the field of the game that has it. */
+    private final Deque<Object> due = new ArrayDeque<>();
+    private final Deque<Object> dueTables = new ArrayDeque<>();
+
     /** The numbers are boxed once, so that a snapshot of plain objects makes little garbage. */
     private final List<Integer> numbers = new ArrayList<>();
+    private final Consumer<Object> numberer = this::number;
     private final RunWriter out;
     private final TypedGame<?> game;
-    private final boolean hasLives;
+    private final boolean isFormat2;
+    private int count;
 
     ObjectWriter(final RunWriter out, final TypedGame<?> game)
     {
         this.out = out;
         this.game = game;
-        hasLives = game.type.shape().format() == 2;
+        isFormat2 = game.type.shape().format() == 2;
     }
 
     void writeState(final Object state)
     {
         objects.clear();
         classes.clear();
-        number(game);
-        number(game.stage);
-        write(state, null);
+        due.clear();
+        dueTables.clear();
+        count = 0;
+        game.visitHostObjects(numberer);
+        number(state);
+        putFields(state, null);
+        while (!due.isEmpty() || !dueTables.isEmpty())
+        {
+            final Deque<Object> next = due.isEmpty() ? dueTables : due;
+            putContents(next.remove(), (ObjectKind)next.remove(), (Field)next.remove());
+        }
     }
 
     private void number(final Object value)
     {
-        if (numbers.size() == objects.size())
+        if (numbers.size() == count)
         {
-            numbers.add(objects.size());
+            numbers.add(count);
         }
-        objects.put(value, numbers.get(objects.size()));
+        objects.put(value, numbers.get(count++));
     }
 
-    /** @param field that has the value or its collection, for a warning; null for the state. */
     private void write(final Object value, final Field field)
     {
         final ObjectKind kind = value == null ? ObjectKind.NULL :
             objects.containsKey(value) ? ObjectKind.EARLIER : ObjectKind.of(value);
-        if (kind == null || kind == ObjectKind.ENUM_MAP && keyTypeOf((Map<?, ?>)value, field) == null)
+        final Constants.Name constant = kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ?
+            Constants.nameOf(value, game.getClass()) : null;
+        if (constant != null)
+        {
+            out.putByte(ObjectKind.STATIC.ordinal());
+            putClass(constant.owner());
+            putText(constant.field());
+            putText(constant.key());
+            number(value);
+        }
+        else if (kind == null || kind == ObjectKind.ENUM_MAP && keyTypeOf((Map<?, ?>)value, field) == null)
         {
             Warnings.add(ObjectFields.nameOf(field), "has a " + value.getClass().getName() + ", which no snapshot" +
                 " can keep; it is null after a move or a takeover");
             out.putByte(ObjectKind.NULL.ordinal());
-            return;
         }
-
-        out.putByte(kind.ordinal());
-        if (kind.hasIdentity())
+        else if (kind.hasContents() && !canKeep(ObjectKind.comparatorOf(value)))
         {
-            number(value);
+            Warnings.add(ObjectFields.nameOf(field), "has a comparator that no snapshot can keep, so it is null after" +
+                " a move or a takeover; put the comparator into a static final field of the game");
+            out.putByte(ObjectKind.NULL.ordinal());
         }
-        if (value != null)
+        else
         {
-            putContents(kind, value, field);
+            out.putByte(kind.ordinal());
+            putHead(kind, value, field);
+            enqueue(kind, value, field);
         }
     }
 
-    private void putContents(final ObjectKind kind, final Object value, final Field field)
+    private boolean canKeep(final Object value)
+    {
+        return value == null || objects.containsKey(value) || ObjectKind.of(value) != null ||
+            Constants.nameOf(value, game.getClass()) != null;
+    }
+
+    private void enqueue(final ObjectKind kind, final Object value, final Field field)
+    {
+        if (kind.hasIdentity(isFormat2))
+        {
+            number(value);
+        }
+        if (kind.hasContents())
+        {
+            final Deque<Object> queue = kind.isHashed() ? dueTables : due;
+            queue.add(value);
+            queue.add(kind);
+            queue.add(field);
+        }
+    }
+
+    private void putHead(final ObjectKind kind, final Object value, final Field field)
     {
         switch (kind)
         {
@@ -97,11 +148,51 @@ final class ObjectWriter
             case TEXT -> putText((String)value);
             case CONSTANT -> putClass(((Enum<?>)value).getDeclaringClass()).putVarint(((Enum<?>)value).ordinal());
             case OPTIONAL -> write(((Optional<?>)value).orElse(null), field);
-            case RECORD, OBJECT -> putFields(value);
-            case ARRAY -> putArray(value, field);
-            case ENTITIES -> putEntities((Entities<?>)value, field);
-            case MAP, HASH_MAP, TREE_MAP, ENUM_MAP -> putMap(kind, (Map<?, ?>)value, field);
-            default -> putElements(kind, (Collection<?>)value, field);
+            case BUFFER -> putBuffer((DirectBuffer)value);
+            case RECORD, OBJECT -> putClass(value.getClass());
+            case ARRAY -> putClass(value.getClass()).putVarint(Array.getLength(value));
+            case TREE_MAP, TREE_SET, PRIORITY_QUEUE -> write(ObjectKind.comparatorOf(value), field);
+            case ENUM_MAP -> putClass(keyTypeOf((Map<?, ?>)value, field));
+            case ENUM_SET -> putClass(((EnumSet<?>)value).stream().<Enum<?>>map((it) -> it).findFirst()
+                .orElseGet(() -> EnumSet.complementOf((EnumSet<?>)value).iterator().next()).getDeclaringClass());
+            default ->
+            {
+                if (value != null && ObjectKind.isView(value))
+                {
+                    Warnings.add(ObjectFields.nameOf(field), "has a view of another collection, which is a separate" +
+                        " copy after a move or a takeover");
+                }
+            }
+        }
+    }
+
+    private void putContents(final Object value, final ObjectKind kind, final Field field)
+    {
+        if (kind == ObjectKind.RECORD || kind == ObjectKind.OBJECT)
+        {
+            putFields(value, field);
+        }
+        else if (kind == ObjectKind.ARRAY)
+        {
+            putArray(value, field);
+        }
+        else if (value instanceof Entities<?> entities)
+        {
+            putEntities(entities, field);
+        }
+        else if (value instanceof Map<?, ?> map)
+        {
+            out.putVarint(map.size());
+            inOrder(kind, map.entrySet(), true).forEach((entry) ->
+            {
+                write(((Map.Entry<?, ?>)entry).getKey(), field);
+                write(((Map.Entry<?, ?>)entry).getValue(), field);
+            });
+        }
+        else
+        {
+            out.putVarint(((Collection<?>)value).size());
+            inOrder(kind, (Collection<?>)value, false).forEach((element) -> write(element, field));
         }
     }
 
@@ -119,6 +210,15 @@ final class ObjectWriter
         }
     }
 
+    private void putBuffer(final DirectBuffer buffer)
+    {
+        out.putVarint(buffer.capacity());
+        for (int i = 0; i < buffer.capacity(); i++)
+        {
+            out.putByte(buffer.getByte(i));
+        }
+    }
+
     private RunWriter putClass(final Class<?> type)
     {
         final boolean isNew = classes.putIfAbsent(type, classes.size()) == null;
@@ -130,14 +230,26 @@ final class ObjectWriter
         return out;
     }
 
-    private void putFields(final Object owner)
+    /** @param outer the field that has the object, which a warning names in place of a field of the game API. */
+    private void putFields(final Object owner, final Field outer)
     {
-        putClass(owner.getClass());
+        final boolean isOfApi = owner.getClass().getPackage() == Player.class.getPackage();
         for (final Field field : ObjectFields.of(owner.getClass()).fields())
         {
             try
             {
-                putField(field, owner);
+                if (field.getType() == int.class)
+                {
+                    out.putByte(ObjectKind.INT.ordinal()).putVarint(field.getInt(owner));
+                }
+                else if (field.getType() == float.class)
+                {
+                    out.putByte(ObjectKind.FLOAT.ordinal()).putVarint(Float.floatToIntBits(field.getFloat(owner)));
+                }
+                else
+                {
+                    write(field.get(owner), isOfApi ? outer : field);
+                }
             }
             catch (final IllegalAccessException ex)
             {
@@ -146,25 +258,8 @@ final class ObjectWriter
         }
     }
 
-    private void putField(final Field field, final Object owner) throws IllegalAccessException
-    {
-        if (field.getType() == int.class)
-        {
-            out.putByte(ObjectKind.INT.ordinal()).putVarint(field.getInt(owner));
-        }
-        else if (field.getType() == float.class)
-        {
-            out.putByte(ObjectKind.FLOAT.ordinal()).putVarint(Float.floatToIntBits(field.getFloat(owner)));
-        }
-        else
-        {
-            write(field.get(owner), field);
-        }
-    }
-
     private void putArray(final Object array, final Field field)
     {
-        putClass(array.getClass()).putVarint(Array.getLength(array));
         for (int i = 0; i < Array.getLength(array); i++)
         {
             if (array instanceof int[] ints)
@@ -181,47 +276,16 @@ final class ObjectWriter
     private void putEntities(final Entities<?> entities, final Field field)
     {
         final int places = Fields.placesOf(entities);
-        if (hasLives)
-        {
-            out.putVarint(entities.births());
-        }
-        out.putVarint(places);
+        out.putVarint(isFormat2 ? entities.births() : 0).putVarint(places);
         for (int place = 0; place < places; place++)
         {
             out.putVarint(entities.idAt(place) + 1);
-            if (hasLives && entities.idAt(place) >= 0)
+            if (entities.idAt(place) >= 0)
             {
-                out.putVarint(entities.lifeAt(place));
+                out.putVarint(isFormat2 ? entities.lifeAt(place) : 0);
+                write(entities.at(place), field);
             }
-            write(entities.at(place), field);
         }
-    }
-
-    private void putElements(final ObjectKind kind, final Collection<?> elements, final Field field)
-    {
-        if (elements instanceof EnumSet<?> some)
-        {
-            final EnumSet<?> others = EnumSet.complementOf(some);
-            putClass((some.isEmpty() ? others : some).iterator().next().getDeclaringClass());
-        }
-        out.putVarint(elements.size());
-        inOrder(kind, elements).forEach((element) -> write(element, field));
-    }
-
-    private void putMap(final ObjectKind kind, final Map<?, ?> map, final Field field)
-    {
-        if (map instanceof EnumMap<?, ?>)
-        {
-            putClass(keyTypeOf(map, field));
-        }
-        out.putVarint(map.size());
-        // The entries are copied, since a lookup changes a map that has the order of its accesses.
-        final Map<Object, Object> values = new HashMap<>(map);
-        inOrder(kind, map.keySet()).forEach((key) ->
-        {
-            write(key, field);
-            write(values.get(key), field);
-        });
     }
 
     /** An empty EnumMap does not tell the class of its keys, but its field may. */
@@ -236,11 +300,14 @@ final class ObjectWriter
      * The order of a hash table depends on its history and on addresses, so a copy has another order. Keys that were
      * written before have their number, and values have their text.
      */
-    private Stream<?> inOrder(final ObjectKind kind, final Collection<?> keys)
+    private Iterable<?> inOrder(final ObjectKind kind, final Collection<?> all, final boolean areEntries)
     {
-        return kind != ObjectKind.HASH_SET && kind != ObjectKind.HASH_MAP ? keys.stream() : keys.stream()
-            .map((key) -> Map.entry(objects.containsKey(key) ? "#" + objects.get(key) : String.valueOf(key),
-                Optional.ofNullable(key)))
-            .sorted(Comparator.comparing(Map.Entry::getKey)).toList().stream().map((it) -> it.getValue().orElse(null));
+        final Stream<Map.Entry<String, Optional<?>>> keyed = !kind.isHashed() ? null : all.stream().map((it) ->
+        {
+            final Object key = areEntries ? ((Map.Entry<?, ?>)it).getKey() : it;
+            return Map.entry(objects.containsKey(key) ? "#" + objects.get(key) : "" + key, Optional.ofNullable(it));
+        });
+        return keyed == null ? all :
+            keyed.sorted(Comparator.comparing(Map.Entry::getKey)).map((it) -> it.getValue().orElse(null)).toList();
     }
 }

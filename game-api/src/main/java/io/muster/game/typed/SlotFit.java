@@ -20,13 +20,14 @@ final class SlotFit
     enum Loss
     {
         NONE,
-        /** An object is in two places, or of a subclass. Below feature level 6 a snapshot makes plain copies. */
+        /** An object is in two places, a constant, or of a subclass. Below level 6 a snapshot has plain copies. */
         IDENTITY,
         /** A value is null, beyond its limit, or in a field that has no slots. */
         VALUES
     }
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Class<?> game;
     private final TypeUse root;
     private Loss loss;
 
@@ -55,8 +56,9 @@ final class SlotFit
         }
     }
 
-    SlotFit(final Class<?> stateType, final Shape shape)
+    SlotFit(final Class<?> game, final Class<?> stateType, final Shape shape)
     {
+        this.game = game;
         root = TypeUse.of(null, stateType, shape);
     }
 
@@ -80,7 +82,8 @@ final class SlotFit
         }
         else if (use.shape.kind() == Shape.ValueKind.RECORD)
         {
-            note(value.getClass() != use.type || !(value instanceof Record) && !visited.add(value), Loss.IDENTITY);
+            note(value.getClass() != use.type || !(value instanceof Record) &&
+                (!visited.add(value) || Constants.nameOf(value, game) != null), Loss.IDENTITY);
             for (final TypeUse part : use.parts)
             {
                 visit(part, part.shape == null ? null : ObjectFields.valueOf(part.field, value));

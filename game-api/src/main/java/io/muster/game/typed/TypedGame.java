@@ -11,8 +11,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +60,9 @@ public abstract class TypedGame<S> implements Game
     private SlotFit fit;
     private ObjectWriter objects;
     private boolean isExact;
+
+    /** Those of the JDK, and by field of the state its comparator after {@link #start} or null. */
+    private Object[] comparators;
     private InputCall inputCall;
     private Publisher publisher;
     private History history;
@@ -98,10 +103,16 @@ public abstract class TypedGame<S> implements Game
     {
     }
 
-    /** Sends an event to one player, once and in order. The player gets it after the state of its tick. */
+    /**
+     * Sends an event to one player, once and in order. The player gets it after the state of its tick. Does nothing for
+     * a free seat or for {@link Game#NO_SEAT}.
+     */
     protected final void send(final int seat, final TypedEvent event)
     {
-        publisher.sendEvent(seat, numberOf(event), message);
+        if (seat != NO_SEAT || !isExact)
+        {
+            publisher.sendEvent(seat, numberOf(event), message);
+        }
     }
 
     /** Sends an event to all players and spectators. */
@@ -116,7 +127,7 @@ public abstract class TypedGame<S> implements Game
         final int number = type.writeEvent(event, message);
         if (number < 0)
         {
-            throw new IllegalArgumentException(event + " is of no class inside the game");
+            throw new IllegalArgumentException(event + " is of no class in the game, or in format 2 in its package");
         }
 
         return number;
@@ -172,6 +183,9 @@ public abstract class TypedGame<S> implements Game
         }
 
         start();
+        comparators = Stream.concat(Stream.of(Comparator.reverseOrder(), String.CASE_INSENSITIVE_ORDER),
+            Stream.of(ObjectFields.of(stateType).fields())
+            .map((field) -> ObjectKind.comparatorOf(ObjectFields.valueOf(field, state)))).toArray();
     }
 
     @Override
@@ -199,7 +213,14 @@ public abstract class TypedGame<S> implements Game
         else if (shape != null)
         {
             seenTicks[seat] = tick - ticksBehind;
-            inputCall.call(number - 1, seat, message);
+            try
+            {
+                inputCall.call(number - 1, seat, message);
+            }
+            catch (final Fields.Rejected rejected)
+            {
+                publisher.refuse(seat, inputs.get(number - 1).name() + ": " + rejected.getMessage());
+            }
         }
     }
 
@@ -264,6 +285,24 @@ public abstract class TypedGame<S> implements Game
         return writer.end() - offset;
     }
 
+    /** Passes the objects that a restored game has anyway, so a snapshot only names them. A free seat is null. */
+    final void visitHostObjects(final Consumer<Object> visitor)
+    {
+        visitor.accept(this);
+        visitor.accept(stage);
+        visitor.accept(stage.random());
+        visitor.accept(viewers);
+        for (final Object comparator : comparators)
+        {
+            visitor.accept(comparator);
+        }
+
+        for (int seat = 0; seat < stage.seatsMax(); seat++)
+        {
+            visitor.accept(stage.player(seat));
+        }
+    }
+
     /** An instance that may share its snapshots with a node of 25af58f2 writes them as that does, if it can. */
     private boolean needsObjects()
     {
@@ -272,7 +311,7 @@ public abstract class TypedGame<S> implements Game
             return true;
         }
 
-        fit = fit == null ? new SlotFit(stateType, type.shape().state()) : fit;
+        fit = fit == null ? new SlotFit(getClass(), stateType, type.shape().state()) : fit;
         final SlotFit.Loss loss = fit.lossOf(state);
         return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && isExact;
     }

@@ -2,14 +2,58 @@ package io.muster.game.typed;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
 
 /** A game in ordinary Java, whose state does not fit its declaration. The test changes that state. */
 @Rules(name = "dungeon", seatsMax = 2)
 public final class Dungeon extends TypedGame<Dungeon.Level>
 {
+    static final Mob KING = new Mob();
+    static final Map<String, Mob> BESTIARY = Map.of("rat", new Mob());
+
+    record Link(Object next)
+    {
+    }
+
+    record Bid(int coins)
+    {
+        Bid
+        {
+            Objects.checkIndex(coins, 100);
+        }
+    }
+
+    static final class Clan
+    {
+        final Set<Clan> allies = new HashSet<>();
+        final String name;
+
+        Clan(final String name)
+        {
+            this.name = name;
+        }
+
+        @Override
+        public boolean equals(final Object other)
+        {
+            return other instanceof Clan clan && clan.name.equals(name);
+        }
+
+        @Override
+        public int hashCode()
+        {
+            return name.hashCode();
+        }
+    }
+
     enum Mood
     {
         CALM, ANGRY
@@ -57,6 +101,12 @@ public final class Dungeon extends TypedGame<Dungeon.Level>
         broadcast(new Won(stage.player(seat).name() + " wins!", null));
     }
 
+    @Input
+    void bid(final int seat, final Bid bid)
+    {
+        state.target.hp = bid.coins();
+    }
+
     /** A game whose hidden fields have no slots. */
     @Rules(name = "vault", seatsMax = 1)
     public static final class Vault extends TypedGame<Vault.Secrets>
@@ -70,6 +120,8 @@ public final class Dungeon extends TypedGame<Dungeon.Level>
             Object anything;
             @SeenBy(SeenBy.Audience.NOBODY)
             Secrets inner;
+            @SeenBy(SeenBy.Audience.NOBODY)
+            final Queue<String> turns = new PriorityQueue<>(Comparator.comparingInt(String::length));
         }
     }
 }

@@ -38,8 +38,11 @@ final class Keep extends TypedGame<Keep.Yard>
     {
     }
 
-    record Spawned(int id) implements TypedEvent
+    sealed interface News extends TypedEvent
     {
+        record Spawned(int id) implements News
+        {
+        }
     }
 
     static class Body
@@ -83,13 +86,13 @@ final class Keep extends TypedGame<Keep.Yard>
     public void join(final int seat, final Player player)
     {
         state.knights.put(seat, new Knight()).seat = seat;
-        broadcast(new Spawned(seat));
+        broadcast(new News.Spawned(seat));
     }
 
     @Input
     void ping(final int seat)
     {
-        send(seat, new Spawned(seat));
+        send(seat, new News.Spawned(seat));
     }
 
     Yard past(final int seat)

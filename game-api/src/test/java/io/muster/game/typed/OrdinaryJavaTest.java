@@ -1,5 +1,7 @@
 package io.muster.game.typed;
 
+import io.muster.game.Player;
+import io.muster.game.Stage;
 import io.muster.game.typed.wire.Mirror;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -8,6 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -16,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -56,7 +60,7 @@ class OrdinaryJavaTest
         }
 
         assertEquals(Set.of(6, 7, 8, 9), ((Map<?, ?>)test.seenBy(0).get("mobs")).keySet());
-        assertFalse(Warnings.has("Level.mobs"));
+        assertFalse(Warnings.has("Dungeon.Level.mobs"));
     }
 
     @Test
@@ -68,7 +72,7 @@ class OrdinaryJavaTest
 
         assertEquals("a" + NAME, test.seenBy(0).get("winner"));
         assertEquals(List.of(new Mirror.Event("Won", Map.of("text", NAME + " w", "points", 0))), test.eventsOf(0));
-        assertTrue(Warnings.has("Level.winner") && Warnings.has("Won.text"));
+        assertTrue(Warnings.has("Dungeon.Level.winner") && Warnings.has("Dungeon.Won.text"));
         assertEquals("a" + NAME + NAME, restored().winner);
     }
 
@@ -97,7 +101,7 @@ class OrdinaryJavaTest
 
         assertEquals(List.of(List.of("a", "b"), List.of(1, 2)),
             Stream.of("log", "dice").map(test.seenBy(0)::get).toList());
-        assertTrue(Warnings.has("Level.log") && Warnings.has("Level.dice"));
+        assertTrue(Warnings.has("Dungeon.Level.log") && Warnings.has("Dungeon.Level.dice"));
         assertEquals(List.of("a", "b", "c"), restored().log);
         assertArrayEquals(level.dice, restored().dice);
     }
@@ -165,12 +169,103 @@ class OrdinaryJavaTest
     }
 
     @Test
+    void shouldKeepALongChainOfObjects()
+    {
+        IntStream.range(0, 50_000).forEach((i) -> vault.state().anything = new Dungeon.Link(vault.state().anything));
+
+        assertEquals(50_000, Stream.iterate(restored(vault, new VaultType()).anything, Objects::nonNull,
+            (link) -> ((Dungeon.Link)link).next()).count());
+    }
+
+    @Test
+    void shouldFillASetAfterTheFieldsThatItsKeysHash()
+    {
+        final Dungeon.Clan one = new Dungeon.Clan("a");
+        final Dungeon.Clan other = new Dungeon.Clan("b");
+        one.allies.add(other);
+        other.allies.add(one);
+        vault.state().anything = one;
+
+        final Dungeon.Clan copy = (Dungeon.Clan)restored(vault, new VaultType()).anything;
+        assertTrue(copy.allies.contains(other) && copy.allies.iterator().next().allies.contains(copy));
+    }
+
+    @Test
+    void shouldKeepConstantsAndTheObjectsOfTheHostAsThemselves()
+    {
+        vault.rehearsal().join(0, "ann");
+        final Player gone = new Player(9, "bob");
+        final Stage stage = ((Dungeon.Vault)vault.rehearsal().game()).stage;
+        vault.state().anything =
+            List.of(Dungeon.KING, Dungeon.BESTIARY.get("rat"), stage.random(), stage.player(0), gone);
+        final TypedRehearsal<Dungeon.Vault.Secrets> copy =
+            new TypedRehearsal<>(new VaultType(), vault.rehearsal().restored());
+
+        final List<?> kept = (List<?>)copy.state().anything;
+        final Stage other = ((Dungeon.Vault)copy.rehearsal().game()).stage;
+        final List<?> same = List.of(Dungeon.KING, Dungeon.BESTIARY.get("rat"), other.random(), other.player(0));
+        IntStream.range(0, same.size()).forEach((i) -> assertSame(same.get(i), kept.get(i)));
+        assertEquals("bob", ((Player)kept.get(4)).name());
+        assertEquals(gone.joinData(), ((Player)kept.get(4)).joinData());
+    }
+
+    @Test
+    void shouldRestoreAConstantInAFieldWithSlots()
+    {
+        level.target = Dungeon.KING;
+
+        assertSame(Dungeon.KING, restored().target);
+    }
+
+    @Test
+    void shouldKeepTheOrderOfSortedCollectionsAndOfAccesses()
+    {
+        final Map<Integer, Integer> recent = new LinkedHashMap<>(4, 1, true);
+        final Set<Integer> falling = new TreeSet<>(Comparator.reverseOrder());
+        List.of(1, 2).forEach((it) -> recent.put(it, falling.add(it) ? 1 : 0));
+        vault.state().turns.addAll(List.of("long", "s"));
+        vault.state().anything = List.of(recent, falling);
+
+        final Dungeon.Vault.Secrets copy = restored(vault, new VaultType());
+        final Map<?, ?> map = (Map<?, ?>)((List<?>)copy.anything).get(0);
+        map.get(1);
+        assertEquals("s [2, 1] [2, 1]", copy.turns.peek() + " " + map.keySet() + " " + ((List<?>)copy.anything).get(1));
+    }
+
+    @Test
+    void shouldRefuseAnInputThatTheConstructorOfItsRecordRejects()
+    {
+        test.input(0, "bid", Map.of("bid", Map.of("coins", -1)));
+        test.tick();
+
+        assertEquals(Map.of("reason", "bid: the values are no valid Bid"), test.eventsOf(0).get(0).fields());
+    }
+
+    @Test
+    void shouldSendAnEventForNoSeatToNobody()
+    {
+        ((Dungeon)test.rehearsal().game()).send(Dungeon.NO_SEAT, new Dungeon.Won("secret", 1));
+
+        assertEquals(List.of(), test.rehearsal().outputsTo(0));
+    }
+
+    @Test
+    void shouldNotMoveEntitiesWhenAToolReadsTheState()
+    {
+        IntStream.range(0, 5).forEach((id) -> level.mobs.put(id, new Dungeon.Mob()).hp = id);
+        level.mobs.remove(0);
+
+        assertEquals(4, ((Map<?, ?>)((Dungeon)test.rehearsal().game()).fields().get("mobs")).size());
+        assertEquals(1, level.mobs.iterator().next().hp);
+    }
+
+    @Test
     void shouldNameAFieldThatNoSnapshotCanKeepAtTheFirstTick()
     {
         vault.state().anything = new Random(1);
         vault.tick();
 
-        assertTrue(Warnings.has("Secrets.anything"));
+        assertTrue(Warnings.has("Dungeon.Vault.Secrets.anything"));
         assertNull(restored(vault, new VaultType()).anything);
     }
 

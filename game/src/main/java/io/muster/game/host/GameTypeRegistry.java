@@ -91,7 +91,8 @@ public final class GameTypeRegistry
                 type instanceof HeroHall.Type || type instanceof RealmType || type instanceof TypedArenaType);
         }
         require(!chosen.isEmpty(), "there is no game type on the class path");
-        require(chosen.size() <= NodeRegistration.GAME_TYPES_MAX, "too many game types for one node");
+        require(chosen.size() <= NodeRegistration.GAME_TYPES_MAX,
+            "too many game types for one node: " + chosen.size() + ", at most " + NodeRegistration.GAME_TYPES_MAX);
         return new GameTypeRegistry(chosen, jars);
     }
 

@@ -101,13 +101,13 @@ final class Codecs
         {
             case "boolean", "byte", "short", "int", "long", "float", "double" ->
                 number(type, UNBOXED.getOrDefault(name, name), site);
-            case "java.lang.String" -> text(site.limit(Max.class), site);
+            case "java.lang.String" -> text(site);
             default ->
             {
                 site.require(type.getKind() == TypeKind.DECLARED && !name.startsWith("java.") &&
                     declared.getTypeParameters().isEmpty(), type + " cannot be sent; use a number, a boolean, an" +
-                    " enum, a String, a class or a record of such fields, a collection, a map, an array or Entities," +
-                    " or hide it with @SeenBy(NOBODY)");
+                    " enum, a String, a class or a record of your own without type parameters, a List, a Set, a Map," +
+                    " an array or Entities, or hide it with @SeenBy(NOBODY)");
                 requireVisible(declared, site.variable());
                 yield declared.getKind() == ElementKind.ENUM ? constants(declared, site) : objects.of(declared, site);
             }
@@ -154,9 +154,11 @@ final class Codecs
             "return " + code.get(2) + ";", zero);
     }
 
-    private Codec text(final Max limit, final Site site)
+    private Codec text(final Site site)
     {
-        final int max = limit == null ? TEXT_BYTES : limit.value();
+        final Max limit = site.variable().getAnnotation(Max.class);
+        final int max = limit == null ? TEXT_BYTES : site.isOutermost() ? limit.value() : limit.text();
+        site.require(max > 0, "the text of @Max is at least 1");
         return source.add(site, "String", "text " + max,
             "Fields.putText(v, s, at, " + max + ", " + site.label() + ");", "return Slots.getText(s, at);");
     }

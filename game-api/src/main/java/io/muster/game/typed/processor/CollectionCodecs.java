@@ -24,7 +24,8 @@ final class CollectionCodecs
         "Collection", "ArrayList", "List", "ArrayList", "Queue", "ArrayDeque", "Deque", "ArrayDeque",
         "Set", "LinkedHashSet", "SortedSet", "TreeSet", "NavigableSet", "TreeSet",
         "Map", "LinkedHashMap", "SortedMap", "TreeMap", "NavigableMap", "TreeMap");
-    private static final Set<String> OTHER_CLASSES = Set.of("LinkedList", "HashSet", "EnumSet", "HashMap", "EnumMap");
+    private static final Set<String> OTHER_CLASSES =
+        Set.of("LinkedList", "PriorityQueue", "HashSet", "EnumSet", "HashMap", "EnumMap");
 
     private final Codecs codecs;
     private final CodecSource source;

@@ -52,8 +52,13 @@ final class ObjectCodecs
         final boolean isUnion = type.getModifiers().contains(Modifier.SEALED) && (source.format == 2 ||
             type.getModifiers().contains(Modifier.ABSTRACT)) && site.variable().getKind().isField();
         final Codec codec = isUnion ? union(type, site) : record(type, site);
-        return source.add(site, type, codec.text(), "if (!Fields.isMissing(v, " + site.label() + ")) " +
-            codec.write("v", 0), "return " + codec.read("old", 0) + ";").filled(codec.isFilled());
+        final String read = "return " + codec.read("old", 0) + ";";
+        // A constructor may reject what a player has sent, or the zeros that stand for null in a past state.
+        final String rejected = site.use() == Site.Use.INPUT ?
+            "throw new Fields.Rejected(\"" + type.getSimpleName() + "\");" : "return null;";
+        return source.add(site, type, codec.text(),
+            "if (!Fields.isMissing(v, " + site.label() + ")) " + codec.write("v", 0), codec.isFilled() ? read :
+            "try { " + read + " } catch (RuntimeException ex) { " + rejected + " }").filled(codec.isFilled());
     }
 
     private Codec union(final TypeElement type, final Site site)
@@ -171,6 +176,11 @@ final class ObjectCodecs
     {
         final VariableElement field = (VariableElement)site.variable();
         final int depth = open.size();
+        if (source.format == 2 && field.getModifiers().contains(Modifier.TRANSIENT))
+        {
+            return null;
+        }
+
         try
         {
             final Codec codec = codecs.of(field, site.use());
@@ -215,8 +225,11 @@ final class ObjectCodecs
         final Near near = field.getAnnotation(Near.class);
         final Owner owner = field.getAnnotation(Owner.class);
         final Site site = new Site(field, use, true);
-        site.require(Stream.of(seenBy, near, owner).filter(Objects::nonNull).count() <= (site.isInState() ? 1 : 0),
-            "a field has at most one of @SeenBy, @Near and @Owner, and only in the state");
+        final long marks = Stream.of(seenBy, near, owner).filter(Objects::nonNull).count();
+        site.require(marks <= 1, "a field has at most one of @SeenBy, @Near and @Owner");
+        site.require(marks == 0 || site.isInState(), field.getEnclosingElement().getSimpleName() + " is in an " +
+            use.name().toLowerCase(Locale.ROOT) + ", but " + field + " has @SeenBy, @Near or @Owner, which are only" +
+            " for the state; send the id, or a record of its own");
         site.require(owner == null || codec.text().startsWith("int "), "@Owner is for an int with a seat");
         site.require(seenBy == null || seenBy.value() == SeenBy.Audience.NOBODY || use == Site.Use.OWNED_STATE,
             "mark the seat of the owner with @Owner, in this class or in one around it");

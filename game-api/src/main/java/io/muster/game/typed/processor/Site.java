@@ -4,6 +4,7 @@ import io.muster.game.typed.MayBeNull;
 
 import java.lang.annotation.Annotation;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 
 /**
  * The place at which a game uses a type.
@@ -43,7 +44,14 @@ record Site(Element variable, Use use, boolean isOutermost)
     /** Returns the name for a warning, as a literal. */
     String label()
     {
-        return "\"" + variable.getEnclosingElement().getSimpleName() + "." + variable.getSimpleName() + "\"";
+        final StringBuilder name = new StringBuilder(variable.getSimpleName());
+        for (Element outer = variable.getEnclosingElement(); outer.getKind() != ElementKind.PACKAGE;
+            outer = outer.getEnclosingElement())
+        {
+            name.insert(0, outer.getSimpleName() + ".");
+        }
+
+        return "\"" + name + "\"";
     }
 
     void require(final boolean isValid, final String sentence)

@@ -7,6 +7,7 @@ import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 import io.muster.game.typed.wire.Shape;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -139,6 +140,9 @@ final class TypeSource
                 "clients cannot tell a hidden field from zero; choose @Rules(format = 2), or keep format = 1", game);
         }
 
+        otherEvents().filter((it) -> source.format == 1).forEach((it) -> messager.printMessage(Diagnostic.Kind.WARNING,
+            game.getSimpleName() + " cannot send " + it + "; declare it directly in the game, or @Rules(format = 2)",
+            game));
         ElementFilter.fieldsIn(game.getEnclosedElements()).stream()
             .filter((it) -> !it.getModifiers().contains(Modifier.STATIC) && isCollection(it.asType()))
             .forEach((it) -> messager.printMessage(Diagnostic.Kind.NOTE, it + " is empty again after a move or a" +
@@ -244,23 +248,47 @@ final class TypeSource
 
     private String events()
     {
-        final TypeMirror marker = environment.getElementUtils().getTypeElement(TypedEvent.class.getName()).asType();
         final Map<String, String> shapes = new LinkedHashMap<>();
-        for (final TypeElement event : ElementFilter.typesIn(game.getEnclosedElements()))
+        for (final TypeElement event : Stream.concat(ownEvents(), otherEvents().limit(source.format == 2 ?
+            Long.MAX_VALUE : 0)).toList())
         {
-            if (environment.getTypeUtils().isSubtype(event.asType(), marker))
-            {
-                final Codec codec = codecs.of(event.asType(), new Site(event, Site.Use.EVENT, false));
-                Mistake.unless(codec.shape().kind() == Shape.ValueKind.RECORD, event,
-                    "an event is a record or a class");
-                eventWrites.append(String.format(Locale.ROOT,
-                    "        if (event instanceof %s it) { Codecs.w%d(it, s, 0); return %d; }\n",
-                    event, codec.number(), shapes.size()));
-                add(shapes, event, codec.text());
-            }
+            final Codec codec = codecs.of(event.asType(), new Site(event, Site.Use.EVENT, false));
+            Mistake.unless(codec.shape().kind() == Shape.ValueKind.RECORD, event, "an event is a record or a class");
+            final String write = String.format(
+                Locale.ROOT, " { Codecs.w%d((%s)event, s, 0); return %d; }\n", codec.number(), event, shapes.size());
+            // The class of an event may extend that of another event, or be extended by a class that is no event.
+            eventWrites.insert(0, "        if (event != null && event.getClass() == " + event + ".class)" + write)
+                .append("        if (" + event + ".class.isInstance(event))" + write);
+            add(shapes, event, codec.text());
         }
 
         return recordOf(shapes);
+    }
+
+    private Stream<TypeElement> ownEvents()
+    {
+        return ElementFilter.typesIn(game.getEnclosedElements()).stream().filter(this::isEvent);
+    }
+
+    /** Returns the events that are deeper inside the game, or in its package outside all games. */
+    private Stream<TypeElement> otherEvents()
+    {
+        return Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))
+            .filter((it) -> isEvent(it) && !it.getEnclosingElement().equals(game))
+            .sorted(Comparator.comparing(Object::toString));
+    }
+
+    private static Stream<TypeElement> typesIn(final Element outer)
+    {
+        return ElementFilter.typesIn(outer.getEnclosedElements()).stream()
+            .filter((it) -> !it.getSuperclass().toString().startsWith(TypedGame.class.getName()))
+            .flatMap((it) -> Stream.concat(Stream.of(it), typesIn(it)));
+    }
+
+    private boolean isEvent(final TypeElement type)
+    {
+        return !type.getModifiers().contains(Modifier.ABSTRACT) && environment.getTypeUtils().isSubtype(
+            type.asType(), environment.getElementUtils().getTypeElement(TypedEvent.class.getName()).asType());
     }
 
     private void add(final Map<String, String> shapes, final Element message, final String shape)

@@ -85,6 +85,7 @@ class RulesCompilerTest
         "@Max(2) Map<String, Unit> units;                      | the game has format 2",
         "final int x = 1;                                      | the game has format 2",
         "@Max(10000) Entities<Unit> units; int more;           | the game has format 2",
+        "record Hit() implements TypedEvent {}                 | cannot send Demo.World.Hit",
         "@Owner int seat; @SeenBy(SeenBy.Audience.TEAM) int x; | cannot tell a hidden field from zero",
         "static class P { int x, y; } @Near(9) @Max(2) Entities<P> all; | spectators see all entities" })
     void shouldAdviseAtTheLineOfTheGame(final String field, final String sentence) throws IOException
