@@ -12,13 +12,16 @@ import java.util.List;
  */
 final class Grid
 {
-    /** The row under which the owners are filed. An entity in a cell of that row only shares a chain with them. */
-    private static final int OWNERS = Integer.MIN_VALUE;
-
-    /** Each entity has at least three slots, and so it has a link of each of its two chains. A link is plus one. */
+    /** The chains of the cells, and then those of the owners. An entity has a link of each; links are plus one. */
     private final int[] heads;
     private final int[] links;
+
+    /** From the slot of an entity on: its column, its row, and the first slot of its field. */
+    private final int[] cells;
+
+    /** A bit for each slot, and a bit for each word of those bits that is not zero. */
     private final long[] marks;
+    private final long[] markedWords;
 
     /** The offsets from the id of an entity of one class. That of the mark is 0 unless the entities are a union. */
     private record Fit(int mark, int owner, int x, boolean isFloatX, int y, boolean isFloatY)
@@ -72,9 +75,11 @@ final class Grid
 
     Grid(final int slots)
     {
-        heads = new int[BitUtil.findNextPositivePowerOfTwo(slots / 3 + 1)];
+        heads = new int[2 * BitUtil.findNextPositivePowerOfTwo(slots / 6 + 1)];
         links = new int[slots];
+        cells = new int[slots];
         marks = new long[slots / Long.SIZE + 1];
+        markedWords = new long[marks.length / Long.SIZE + 1];
     }
 
     void clear()
@@ -90,11 +95,13 @@ final class Grid
             if (state[entity] != 0)
             {
                 final Fit fit = layout.fitOf(state, entity);
-                link(entity, chainOf(at, layout.cellOf(state[entity + fit.x], fit.isFloatX),
-                    layout.cellOf(state[entity + fit.y], fit.isFloatY)));
+                cells[entity] = layout.cellOf(state[entity + fit.x], fit.isFloatX);
+                cells[entity + 1] = layout.cellOf(state[entity + fit.y], fit.isFloatY);
+                cells[entity + 2] = at;
+                link(entity, chainOf(at, cells[entity], cells[entity + 1]));
                 if (fit.owner >= 0)
                 {
-                    link(entity + 1, chainOf(at, state[entity + fit.owner], OWNERS));
+                    link(entity + 1, ownersAt() + chainOf(at, state[entity + fit.owner], 0));
                 }
             }
         }
@@ -109,34 +116,38 @@ final class Grid
     private int chainOf(final int at, final int column, final int row)
     {
         final int hash = (at + column * 0x9E37_79B9 + row) * 0x85EB_CA6B;
-        return (hash ^ hash >>> 15) & heads.length - 1;
+        return (hash ^ hash >>> 15) & ownersAt() - 1;
+    }
+
+    private int ownersAt()
+    {
+        return heads.length / 2;
     }
 
     /** Marks the entities of a field that are in the nine cells around a point, or belong to a seat. */
     void markNear(final Layout layout, final int[] state, final int at, final int seat, final int x, final int y)
     {
-        final int column = layout.cellOf(x, false);
-        final int row = layout.cellOf(y, false);
-        for (int cell = 0; cell <= 9; cell++)
+        final long firstColumn = layout.cellOf(x, false) - 1L;
+        final long firstRow = layout.cellOf(y, false) - 1L;
+        for (int cell = 0; cell < 9; cell++)
         {
-            final int chain =
-                cell == 9 ? chainOf(at, seat, OWNERS) : chainOf(at, column + cell % 3 - 1, row + cell / 3 - 1);
-            for (int link = heads[chain] - 1; link >= 0; link = links[link] - 1)
+            final long column = firstColumn + cell % 3;
+            final long row = firstRow + cell / 3;
+            for (int entity = heads[chainOf(at, (int)column, (int)row)] - 1; entity >= 0; entity = links[entity] - 1)
             {
-                // The chain also has links of other kinds and other fields.
-                final int entity = cell == 9 ? link - 1 : link;
-                if (entity < at || entity >= at + layout.slots || (entity - at) % layout.stride != 0)
+                if (cells[entity] == column && cells[entity + 1] == row && cells[entity + 2] == at)
                 {
-                    continue;
+                    mark(entity);
                 }
+            }
+        }
 
-                final Fit fit = layout.fitOf(state, entity);
-                if (seat != Views.SPECTATOR && fit.owner >= 0 && state[entity + fit.owner] == seat ||
-                    Math.abs((long)layout.cellOf(state[entity + fit.x], fit.isFloatX) - column) <= 1 &&
-                    Math.abs((long)layout.cellOf(state[entity + fit.y], fit.isFloatY) - row) <= 1)
-                {
-                    marks[entity / Long.SIZE] |= 1L << entity;
-                }
+        for (int entity = heads[ownersAt() + chainOf(at, seat, 0)] - 2; entity >= 0; entity = links[entity + 1] - 2)
+        {
+            if (seat != Views.SPECTATOR && cells[entity + 2] == at &&
+                state[entity + layout.fitOf(state, entity).owner] == seat)
+            {
+                mark(entity);
             }
         }
     }
@@ -145,22 +156,39 @@ final class Grid
     {
         for (int entity = at; entity < at + layout.slots; entity += layout.stride)
         {
-            marks[entity / Long.SIZE] |= state[entity] == 0 ? 0 : 1L << entity;
+            if (state[entity] != 0)
+            {
+                mark(entity);
+            }
         }
     }
 
-    /** Removes the first mark of a range of slots, and returns its entity; otherwise the end of the range. */
+    private void mark(final int entity)
+    {
+        marks[entity >> 6] |= 1L << entity;
+        markedWords[entity >> 12] |= 1L << (entity >> 6);
+    }
+
+    /**
+     * Removes the first mark from a slot on, and returns its entity; or returns an end if the mark is not before it.
+     * All marks before that slot have been taken.
+     */
     int takeMarked(final int from, final int to)
     {
-        int word = from / Long.SIZE;
-        long bits = marks[word] & -1L << from;
-        while (bits == 0 && word < to / Long.SIZE)
+        int group = from >> 12;
+        while (markedWords[group] == 0 && group < to >> 12)
         {
-            bits = marks[++word];
+            group++;
         }
 
-        final int entity = word * Long.SIZE + Long.numberOfTrailingZeros(bits);
-        marks[word] &= entity < to ? ~Long.lowestOneBit(bits) : -1L;
+        final int word = (group << 6) + Long.numberOfTrailingZeros(markedWords[group]);
+        final int entity = markedWords[group] == 0 ? to : (word << 6) + Long.numberOfTrailingZeros(marks[word]);
+        if (entity < to)
+        {
+            marks[word] &= marks[word] - 1;
+            markedWords[group] &= marks[word] == 0 ? markedWords[group] - 1 : -1L;
+        }
+
         return Math.min(entity, to);
     }
 }

@@ -23,6 +23,11 @@ final class PublishedState
     /** By the first slot of a segment, the first slot of the next segment. */
     final int[] ends;
 
+    /** By the first slot of a segment, the latest of its stamps. */
+    final int[] segmentStamps;
+
+    /** By slot, the first slot of its segment. */
+    private final int[] starts;
     private final int[] stamps;
     private final int[] blockStamps;
     private final boolean[] areSecret;
@@ -31,6 +36,8 @@ final class PublishedState
     {
         slots = new int[count];
         ends = new int[count];
+        segmentStamps = new int[count];
+        starts = new int[count];
         stamps = new int[count];
         blockStamps = new int[(count >> BLOCK_BITS) + 1];
         areSecret = new boolean[count];
@@ -45,6 +52,7 @@ final class PublishedState
         for (int start = 0; start < count; start = ends[start])
         {
             ends[start] = borders.nextSetBit(start + 1);
+            Arrays.fill(starts, start, ends[start], start);
         }
     }
 
@@ -55,10 +63,16 @@ final class PublishedState
             if (slots[slot] != state[slot] && !areSecret[slot])
             {
                 slots[slot] = state[slot];
-                stamps[slot] = tick;
-                blockStamps[slot >> BLOCK_BITS] = tick;
+                stamp(slot, tick);
             }
         }
+    }
+
+    private void stamp(final int slot, final int tick)
+    {
+        stamps[slot] = tick;
+        blockStamps[slot >> BLOCK_BITS] = Math.max(blockStamps[slot >> BLOCK_BITS], tick);
+        segmentStamps[starts[slot]] = Math.max(segmentStamps[starts[slot]], tick);
     }
 
     /** Returns the first slot of a range that has changed after a tick; otherwise the end of the range. */
@@ -93,10 +107,11 @@ final class PublishedState
         reader.getEnded(slots);
         reader.getEnded(stamps);
         Arrays.fill(blockStamps, 0);
+        Arrays.fill(segmentStamps, 0);
         for (int slot = 0; slot < slots.length; slot++)
         {
             slots[slot] ^= areSecret[slot] ? 0 : state[slot];
-            blockStamps[slot >> BLOCK_BITS] = Math.max(blockStamps[slot >> BLOCK_BITS], stamps[slot]);
+            stamp(slot, stamps[slot]);
         }
     }
 }

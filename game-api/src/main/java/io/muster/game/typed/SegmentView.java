@@ -61,9 +61,8 @@ final class SegmentView implements View, Sightlines.Hiding
             dropBefore(nextSlot);
             final boolean isKnown = earlierIndex < earlier.count && earlier.starts[earlierIndex] == nextSlot;
             final int since = isKnown && earlier.ticks[earlierIndex] >= 0 ? earlier.ticks[earlierIndex] : tick;
-            final int end = published.ends[nextSlot];
             earlierIndex += isKnown ? 1 : 0;
-            isChanged = isChanged || since == tick || published.nextChanged(nextSlot, end, tick - 1) < end;
+            isChanged |= since == tick || published.segmentStamps[nextSlot] == tick;
             add(nextSlot, since <= settledTick ? SETTLED : since);
         }
 
@@ -133,7 +132,7 @@ final class SegmentView implements View, Sightlines.Hiding
         for (int i = found >= 0 ? found : Math.max(0, -found - 2); i < count; i++)
         {
             final int start = starts[i];
-            if (ticks[i] >= 0)
+            if (ticks[i] >= 0 && (base == 0 || ticks[i] > base || published.segmentStamps[start] > base))
             {
                 final int end = published.ends[start];
                 final int stop = putSegment(writer, ticks[i] > base, base, Math.max(from, start), end, endMax);
