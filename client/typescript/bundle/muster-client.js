@@ -589,31 +589,31 @@ c>=a&&c<=d&&(r==="float"||Number.isInteger(c))),r==="long"||r==="double"?`a ${r}
 gn(r,c,t,n)}}function fn(i){return typeof i=="bigint"?BigInt.asIntN(64,i)===i:Number.isSafeInteger(i)}
 function gn(i,e,t,n){switch(i){case"long":y.setBigInt64(0,BigInt(e),!0);break;case"double":y.setFloat64(
 0,e,!0);break;case"float":y.setFloat32(0,e,!0);break;default:y.setInt32(0,e,!0)}t[n]=y.getInt32(0,!0),
-(i==="long"||i==="double")&&(t[n+1]=y.getInt32(4,!0))}var j=63,je=32,ot=80,bn=/^record 3 state - format2 (\d+)/,In=245,En=0,at=1,Sn=2,dt=128,yn=127,P=class{constructor(e,t){
-this.bytes=e;this.at=t}bytes;at;varint(){let e=0;for(let t=0,n=128;n>=128;t+=7)n=this.bytes[this.at++]??
-0,e|=(n&127)<<t;return e}runs(e){for(let t=0;this.at<this.bytes.length;){let[n,s]=[this.varint(),this.
-bytes[this.at++]];if(s===0)return n;t+=n;for(let r=s;r>0;r--){let o=this.varint();e(t++,o>>>1^-(o&1))}}
-return 0}};function B(i){return i>>>7?[i&127|128,...B(i>>>7)]:[i]}var Ie=class{constructor(e){this.listener=
-e}listener;shape;state;tick=0;#e=new R(new Int32Array(0));#t=0;#n=!1;#s=[];#i=0;#r=[0,1].map(()=>({tick:0,
-base:0,count:0,parts:[]}));#o=[];#a=[];get isAckDue(){return this.#n||this.tick!==this.#t}onState(e,t){
-return e>=j&&e<ot?this.#u(e,t):e>=je&&this.#d(e,new P(t,0)),e>=je}onEvent(e,t){let[n,s]=e;if(n!==In)
-this.#a.push({tick:-1,deliver:()=>t?.()});else if(s!==En){let r=s===at?0:new P(e,2).runs(()=>{});this.#a.
-push({tick:r,deliver:()=>this.#c(s,e)})}else this.shape?this.#d(je,new P(e,2)):this.#o.push(e);this.
-release()}release(e=this.shape?this.tick:-1){for(;this.#a.length>0&&this.#a[0].tick<=e;)this.#a.shift()?.
-deliver()}#c(e,t){if(e===at)this.listener.onEvent("InputRefused",{reason:I(t.subarray(2))});else if(this.
-shape){let[n,{shape:s}]=[...this.shape.events.members][e-Sn],r=new Int32Array(s.slots);new P(t,2).runs(
-(o,a)=>r[o]=a),this.listener.onEvent(n,A(s,new R(r),0))}}input(e,t,n=0){let s=[...this.shape?.inputs.
-members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(`the game has n\
-o input ${e}`);let o=[r,...B(this.tick),...B(n)];if(e!==void 0){let{shape:a}=s[r-1][1],d=new Int32Array(
-a.slots);be(a,t,d,0,e);let u=0,c=-1;d.forEach((l,h)=>{l!==0&&((c<0||h!==u||o[c]===yn)&&(c=o.push(...B(
-h-u),0)-1),o[c]++,o.push(...B(l<<1^l>>31)),u=h+1)})}return this.#t=this.tick,this.#n=!1,Uint8Array.from(
-o)}#u(e,t){if(this.shape)return;let n=e===j?I(t):"";this.#i||=Number(bn.exec(n)?.[1]??0),e>j&&(this.#s[e-
-j-1]=t),this.#i>0&&(n=this.#s.filter(Boolean).length===this.#i?I(Uint8Array.from(this.#s.splice(0).flatMap(
-r=>[...r]))):""),n&&(this.shape=fe(n),this.#e=new R(new Int32Array(this.shape.state.slots)),this.listener.
-onShape(this.shape),this.#o.splice(0).forEach(s=>this.onEvent(s)),this.#m())}#d(e,t){let n=t.bytes[t.
-at++],s=t.varint(),r=s-t.varint(),o=this.#r[+(r>0)];if(s<=this.tick||s<o.tick)return;(s!==o.tick||r!==
-o.base)&&Object.assign(o,{tick:s,base:r,count:0,parts:[]});let a=e<j?n&~dt:e-ot;o.parts[a]=t,o.count=
-n&dt?a+1:o.count,this.#n||=r>this.tick,this.#m()}#m(){for(let{tick:e,base:t,count:n,parts:s}of this.#r)
+(i==="long"||i==="double")&&(t[n+1]=y.getInt32(4,!0))}var j=63,je=32,ot=80,bn=/^record 3 state - format2-for-a-newer-SDK (\d+)/,In=245,En=0,at=1,Sn=2,dt=128,
+yn=127,P=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){let e=0;for(let t=0,n=128;n>=
+128;t+=7)n=this.bytes[this.at++]??0,e|=(n&127)<<t;return e}runs(e){for(let t=0;this.at<this.bytes.length;){
+let[n,s]=[this.varint(),this.bytes[this.at++]];if(s===0)return n;t+=n;for(let r=s;r>0;r--){let o=this.
+varint();e(t++,o>>>1^-(o&1))}}return 0}};function B(i){return i>>>7?[i&127|128,...B(i>>>7)]:[i]}var Ie=class{constructor(e){
+this.listener=e}listener;shape;state;tick=0;#e=new R(new Int32Array(0));#t=0;#n=!1;#s=[];#i=0;#r=[0,
+1].map(()=>({tick:0,base:0,count:0,parts:[]}));#o=[];#a=[];get isAckDue(){return this.#n||this.tick!==
+this.#t}onState(e,t){return e>=j&&e<ot?this.#u(e,t):e>=je&&this.#d(e,new P(t,0)),e>=je}onEvent(e,t){
+let[n,s]=e;if(n!==In)this.#a.push({tick:-1,deliver:()=>t?.()});else if(s!==En){let r=s===at?0:new P(
+e,2).runs(()=>{});this.#a.push({tick:r,deliver:()=>this.#c(s,e)})}else this.shape?this.#d(je,new P(e,
+2)):this.#o.push(e);this.release()}release(e=this.shape?this.tick:-1){for(;this.#a.length>0&&this.#a[0].
+tick<=e;)this.#a.shift()?.deliver()}#c(e,t){if(e===at)this.listener.onEvent("InputRefused",{reason:I(
+t.subarray(2))});else if(this.shape){let[n,{shape:s}]=[...this.shape.events.members][e-Sn],r=new Int32Array(
+s.slots);new P(t,2).runs((o,a)=>r[o]=a),this.listener.onEvent(n,A(s,new R(r),0))}}input(e,t,n=0){let s=[
+...this.shape?.inputs.members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(
+`the game has no input ${e}`);let o=[r,...B(this.tick),...B(n)];if(e!==void 0){let{shape:a}=s[r-1][1],
+d=new Int32Array(a.slots);be(a,t,d,0,e);let u=0,c=-1;d.forEach((l,h)=>{l!==0&&((c<0||h!==u||o[c]===yn)&&
+(c=o.push(...B(h-u),0)-1),o[c]++,o.push(...B(l<<1^l>>31)),u=h+1)})}return this.#t=this.tick,this.#n=
+!1,Uint8Array.from(o)}#u(e,t){if(this.shape)return;let n=e===j?I(t):"";this.#i||=Number(bn.exec(n)?.[1]??
+0),e>j&&(this.#s[e-j-1]=t),this.#i>0&&(n=this.#s.filter(Boolean).length===this.#i?I(Uint8Array.from(
+this.#s.splice(0).flatMap(r=>[...r]))):""),n&&(this.shape=fe(n),this.#e=new R(new Int32Array(this.shape.
+state.slots)),this.listener.onShape(this.shape),this.#o.splice(0).forEach(s=>this.onEvent(s)),this.#m())}#d(e,t){
+let n=t.bytes[t.at++],s=t.varint(),r=s-t.varint(),o=this.#r[+(r>0)];if(s<=this.tick||s<o.tick)return;
+(s!==o.tick||r!==o.base)&&Object.assign(o,{tick:s,base:r,count:0,parts:[]});let a=e<j?n&~dt:e-ot;o.parts[a]=
+t,o.count=n&dt?a+1:o.count,this.#n||=r>this.tick,this.#m()}#m(){for(let{tick:e,base:t,count:n,parts:s}of this.#r)
 if(this.shape&&n>0&&t<=this.tick&&e>this.tick&&s.filter(Boolean).length===n){let r=this.#e=new R(this.#e.
 values),o=t===0?new Int32Array(r.values.length):void 0;s.splice(0).forEach(a=>a.runs((d,u)=>o?o[d]=u:
 r.set(d,u))),o?.forEach((a,d)=>r.set(d,a)),this.state=A(this.shape.state,r,0,this.state),this.tick=e,

@@ -18,6 +18,9 @@ export interface TypedGame<S, I, E> {
     readonly ticksPerSecond: number;
     readonly shape: string;
 
+    /** Generated types of format 2 have it, so that they do not compile with an SDK that cannot read them. */
+    readonly format?: 2;
+
     /** Never set; only the compiler uses it. */
     readonly types?: { state: S, inputs: I, events: E };
 }

@@ -12,7 +12,7 @@ namespace Muster.Typed
         private const int ShapeKey = 63;
         private const int FirstPartKey = 32;
         private const int FirstLargePartKey = 80;
-        private const string Notice = "record 3 state - format2 ";
+        private const string Notice = "record 3 state - format2-for-a-newer-SDK ";
         private const byte EventMark = 0xF5;
         private const int DeltaEvent = 0;
         private const int RefusalEvent = 1;

@@ -8,7 +8,7 @@ import { read, write } from './values.js';
 const SHAPE_KEY = 63;
 const FIRST_PART_KEY = 32;
 const FIRST_LARGE_PART_KEY = 80;
-const NOTICE = /^record 3 state - format2 (\d+)/;
+const NOTICE = /^record 3 state - format2-for-a-newer-SDK (\d+)/;
 const EVENT_MARK = 0xF5;
 const DELTA_EVENT = 0;
 const REFUSAL_EVENT = 1;

@@ -70,7 +70,8 @@ public final class TypeScriptTypes
         });
         return String.format(Locale.ROOT, TYPESCRIPT, types, typeOf(state, ""),
             typeOf(game.member("inputs").shape(), ""), typeOf(game.member("events").shape(), ""), quoted(type.name()),
-            type.ticksPerSecond(), quoted(type.shape().text()));
+            type.ticksPerSecond(),
+            quoted(type.shape().text()) + (type.shape().format() == 2 ? ",\n" + INDENT + "format: 2" : ""));
     }
 
     private String typeOf(final Shape shape, final String indent)

@@ -55,13 +55,20 @@ public final class CurrentStates
     /**
      * Schedules each value to be sent again under a new number, unless the value is still unacknowledged.
      *
-     * @param keepsOrder true to renumber the player's own values even then. A spectator's client of 25af58f2 drops a
-     *                   whole state that arrives after a later delta.
+     * @param isSpectator true to send the broadcasts first, and then all own values in their order. A client of
+     *                    25af58f2 drops a whole state that arrives after a later delta, or with it before the types.
      */
-    public void copyTo(final UnackedStates unacked, final boolean keepsOrder)
+    public void copyTo(final UnackedStates unacked, final boolean isSpectator)
     {
-        own.copyTo(unacked, ALL_KEYS, keepsOrder);
+        if (!isSpectator)
+        {
+            own.copyTo(unacked, ALL_KEYS, false);
+        }
         broadcasts.copyTo(unacked, broadcastKeys, false);
+        if (isSpectator)
+        {
+            own.copyTo(unacked, ALL_KEYS, true);
+        }
     }
 
     /** Passes the values that only this player was sent to a visitor. */

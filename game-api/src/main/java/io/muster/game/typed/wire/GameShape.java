@@ -42,7 +42,7 @@ public record GameShape(String text, Shape state, Shape inputs, Shape events)
      * The text under {@link #SHAPE_KEY} in format 2, around the number of the pieces. A client that knows only format
      * 1 reads it as a game with other types.
      */
-    public static final String NOTICE_START = "record 3 state - format2 ";
+    public static final String NOTICE_START = "record 3 state - format2-for-a-newer-SDK ";
     public static final String NOTICE_END = " inputs - record 0 events - record 0";
 
     /** @throws IllegalArgumentException if the text is not that of a game. */
