@@ -37,7 +37,7 @@ final class BannedTexts
         ban(ENGINE, "\\b(\\w*Random|UUID)\\b|Math\\s*(\\.|::)\\s*random", "a seed that is derived from the log"),
         ban(ENGINE, "\\b(Thread\\w*|Runnable|Executor\\w*|synchronized|volatile)\\b", "the one thread of the engine"),
         ban(ENGINE, "\\bjava\\.util\\.\\w*Hash(Map|Set)\\b", "an Agrona map to look up, slots to visit"),
-        ban(ANY, "\\b(String\\s*\\.\\s*format|\\w+\\s*\\.\\s*printf)\\(\\s*(?!Locale\\b)\\S", LOCALE),
+        ban(ANY, "\\b(String\\s*\\.\\s*format|\\w++\\s*+\\.\\s*printf)\\(\\s*(?!Locale\\b)\\S", LOCALE),
         ban(ANY, "\\.\\s*formatted\\(|\\.\\s*to(Upper|Lower)Case\\(\\s*\\)|\\bofPattern\\(\\s*\\)", LOCALE),
         ban(ANY, "::\\s*(to(Upper|Lower)Case|format|formatted|printf)\\b", LOCALE),
         ban(ANY, "\\b(Decimal|Number|Message|SimpleDate)Format\\b|\\bFormatter\\b", LOCALE),
@@ -83,7 +83,7 @@ final class BannedTexts
     {
         final String name = tree.name(file);
         final String text = SourceTree.text(file);
-        final String code = NO_CODE.matcher(text).replaceAll((match) -> match.group().replaceAll("[^\n]", " "));
+        final String code = NO_CODE.matcher(text).replaceAll((match) -> blanked(match.group()));
 
         final List<String> errors = new ArrayList<>();
         CODE.stream().filter((ban) -> name.matches(ban.where)).forEach((ban) -> ban.find(name, code, errors));
@@ -92,6 +92,16 @@ final class BannedTexts
             TEXT.forEach((ban) -> ban.find(name, text, errors));
         }
         return errors;
+    }
+
+    private static String blanked(final String text)
+    {
+        final char[] chars = text.toCharArray();
+        for (int i = 0; i < chars.length; i++)
+        {
+            chars[i] = chars[i] == '\n' ? '\n' : ' ';
+        }
+        return new String(chars);
     }
 
     private static BannedText ban(final String where, final String text, final String instead)

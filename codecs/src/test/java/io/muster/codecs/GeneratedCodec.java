@@ -16,7 +16,9 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -26,6 +28,8 @@ final class GeneratedCodec
     private static final int ENTRIES_MAX = 5;
     private static final int DATA_BYTES_MAX = 300;
 
+    /** By the class, the name and the number of arguments. A field has always the same types of arguments. */
+    private final Map<List<?>, Method> methods = new HashMap<>();
     private final String packageName;
     private final Message message;
 
@@ -56,7 +60,7 @@ final class GeneratedCodec
         return new DecodedMessage(values, (int)call(header, "encodedLength") + (int)call(decoder, "encodedLength"));
     }
 
-    private static void write(final Object encoder, final Field field, final List<String> values, final Random random)
+    private void write(final Object encoder, final Field field, final List<String> values, final Random random)
     {
         if (field.groupFields() != null)
         {
@@ -92,7 +96,7 @@ final class GeneratedCodec
         }
     }
 
-    private static void read(final Object decoder, final Field field, final List<String> values)
+    private void read(final Object decoder, final Field field, final List<String> values)
     {
         if (field.groupFields() != null)
         {
@@ -207,13 +211,14 @@ final class GeneratedCodec
         }
     }
 
-    private static Object call(final Object target, final String name, final Object... arguments)
+    private Object call(final Object target, final String name, final Object... arguments)
     {
         try
         {
-            return Arrays.stream(target.getClass().getMethods())
+            return methods.computeIfAbsent(List.of(target.getClass(), name, arguments.length), (key) ->
+                Arrays.stream(target.getClass().getMethods())
                 .filter((method) -> method.getName().equals(name) && takes(method, arguments))
-                .findFirst().orElseThrow(() -> new IllegalStateException(target.getClass() + " has no " + name))
+                .findFirst().orElseThrow(() -> new IllegalStateException(target.getClass() + " has no " + name)))
                 .invoke(target, arguments);
         }
         catch (final ReflectiveOperationException ex)
