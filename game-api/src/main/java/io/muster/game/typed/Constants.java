@@ -42,14 +42,18 @@ final class Constants
         }
     }
 
-    private Constants()
+    private final Map<Object, Name> names = new IdentityHashMap<>();
+
+    /** @param holders the game, and the other classes of its package that have constants. */
+    Constants(final Stream<Class<?>> holders)
     {
+        holders.forEach((holder) -> BY_HOST.get(holder.getNestHost()).forEach(names::putIfAbsent));
     }
 
-    /** Returns null unless an object is a constant of the file of the game, or of the file of its own class. */
-    static Name nameOf(final Object object, final Class<?> game)
+    /** Returns null unless an object is a constant of a holder, or of the top-level class around its own class. */
+    Name nameOf(final Object object)
     {
-        final Name name = BY_HOST.get(game.getNestHost()).get(object);
+        final Name name = names.get(object);
         return name != null ? name : BY_HOST.get(object.getClass().getNestHost()).get(object);
     }
 
@@ -90,6 +94,14 @@ final class Constants
     private static Object valueOf(final Field field)
     {
         field.setAccessible(true);
-        return ObjectFields.valueOf(field, null);
+        try
+        {
+            return ObjectFields.valueOf(field, null);
+        }
+        catch (final LinkageError ignore)
+        {
+            // A class that cannot be initialized has given the game no object.
+            return null;
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.muster.game.typed;
 import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.lang.reflect.Array;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,6 +66,12 @@ enum ObjectKind
         final boolean isNameless = type.getModule().isNamed() && type.getEnclosingClass() != null;
         return type == ArrayList.class || isNameless && value instanceof List<?> ? LIST :
             !isNameless ? null : value instanceof Set<?> ? HASH_SET : value instanceof Map<?, ?> ? HASH_MAP : null;
+    }
+
+    /** Returns the kind of all elements of an array of primitives; otherwise null. */
+    static ObjectKind ofElements(final Object array)
+    {
+        return array instanceof Object[] || Array.getLength(array) == 0 ? null : of(Array.get(array, 0));
     }
 
     /** Returns the comparator of a sorted collection; otherwise null. */

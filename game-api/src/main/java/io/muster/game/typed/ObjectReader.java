@@ -53,9 +53,13 @@ final class ObjectReader
         {
             objects.add(state);
             filled.add(state);
-            for (due.add(state); !due.isEmpty() || !dueTables.isEmpty();)
+            for (due.add(state); !in.isMalformed() && (!due.isEmpty() || !dueTables.isEmpty());)
             {
                 getContents((due.isEmpty() ? dueTables : due).remove());
+            }
+            if (in.isMalformed())
+            {
+                throw new IllegalArgumentException("the snapshot is cut off, as one beyond 4 MiB is");
             }
             insertions.forEach(Runnable::run);
         }
@@ -94,7 +98,7 @@ final class ObjectReader
             case NULL -> null;
             case EARLIER -> objects.get(in.getVarint());
             case BOOLEAN -> in.getByte() != 0;
-            case BYTE -> (byte)in.getVarint();
+            case BYTE -> (byte)in.getByte();
             case SHORT -> (short)in.getVarint();
             case CHAR -> (char)in.getVarint();
             case INT -> in.getVarint();
@@ -122,9 +126,10 @@ final class ObjectReader
     {
         if (object.getClass().isArray())
         {
+            final ObjectKind kind = ObjectKind.ofElements(object);
             for (int i = 0; i < Array.getLength(object); i++)
             {
-                Array.set(object, i, read(null));
+                Array.set(object, i, kind == null ? read(null) : create(kind));
             }
         }
         else if (object instanceof Entities<?>)
@@ -136,7 +141,11 @@ final class ObjectReader
             for (final Field field : ObjectFields.of(object.getClass()).fields())
             {
                 final boolean isFinal = Modifier.isFinal(field.getModifiers()) && !field.getType().isPrimitive();
-                ObjectFields.set(field, object, read(isFinal ? field.get(object) : null));
+                final Object value = read(isFinal ? field.get(object) : null);
+                if (!in.isMalformed())
+                {
+                    ObjectFields.set(field, object, value);
+                }
             }
         }
         else if (object instanceof Map<?, ?>)

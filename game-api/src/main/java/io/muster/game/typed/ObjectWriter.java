@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
  */
 final class ObjectWriter
 {
+    /** No node copies a larger snapshot. Ending there keeps a game that leaks from holding up its worker. */
+    private static final int BYTES_MAX = 4 << 20;
+
     private final Map<Object, Integer> objects = new IdentityHashMap<>();
     private final Map<Class<?>, Integer> classes = new HashMap<>();
 
@@ -43,13 +47,16 @@ final class ObjectWriter
     private final Consumer<Object> numberer = this::number;
     private final RunWriter out;
     private final TypedGame<?> game;
+    private final Constants constants;
     private final boolean isFormat2;
     private int count;
+    private int endMax;
 
     ObjectWriter(final RunWriter out, final TypedGame<?> game)
     {
         this.out = out;
         this.game = game;
+        constants = game.type.constantsOf(game.getClass());
         isFormat2 = game.type.shape().format() == 2;
     }
 
@@ -60,13 +67,22 @@ final class ObjectWriter
         due.clear();
         dueTables.clear();
         count = 0;
+        endMax = out.end() + BYTES_MAX;
         game.visitHostObjects(numberer);
         number(state);
         putFields(state, null);
-        while (!due.isEmpty() || !dueTables.isEmpty())
+        while (out.end() <= endMax && (!due.isEmpty() || !dueTables.isEmpty()))
         {
             final Deque<Object> next = due.isEmpty() ? dueTables : due;
-            putContents(next.remove(), (ObjectKind)next.remove(), (Field)next.remove());
+            final Object value = next.remove();
+            final ObjectKind kind = (ObjectKind)next.remove();
+            final Field field = (Field)next.remove();
+            putContents(value, kind, field);
+            if (out.end() > endMax)
+            {
+                Warnings.add(ObjectFields.nameOf(field), "takes the snapshot beyond 4 MiB, so the game cannot move" +
+                    " and gets no new standby");
+            }
         }
     }
 
@@ -84,7 +100,7 @@ final class ObjectWriter
         final ObjectKind kind = value == null ? ObjectKind.NULL :
             objects.containsKey(value) ? ObjectKind.EARLIER : ObjectKind.of(value);
         final Constants.Name constant = kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ?
-            Constants.nameOf(value, game.getClass()) : null;
+            constants.nameOf(value) : null;
         if (constant != null)
         {
             out.putByte(ObjectKind.STATIC.ordinal());
@@ -116,7 +132,7 @@ final class ObjectWriter
     private boolean canKeep(final Object value)
     {
         return value == null || objects.containsKey(value) || ObjectKind.of(value) != null ||
-            Constants.nameOf(value, game.getClass()) != null;
+            constants.nameOf(value) != null;
     }
 
     private void enqueue(final ObjectKind kind, final Object value, final Field field)
@@ -141,7 +157,8 @@ final class ObjectWriter
             case EARLIER -> out.putVarint(objects.get(value));
             case BOOLEAN -> out.putByte((Boolean)value ? 1 : 0);
             case CHAR -> out.putVarint((Character)value);
-            case BYTE, SHORT, INT -> out.putVarint(((Number)value).intValue());
+            case BYTE -> out.putByte((Byte)value);
+            case SHORT, INT -> out.putVarint(((Number)value).intValue());
             case FLOAT -> out.putVarint(Float.floatToIntBits((Float)value));
             case LONG -> putLong((Long)value);
             case DOUBLE -> putLong(Double.doubleToLongBits((Double)value));
@@ -192,7 +209,11 @@ final class ObjectWriter
         else
         {
             out.putVarint(((Collection<?>)value).size());
-            inOrder(kind, (Collection<?>)value, false).forEach((element) -> write(element, field));
+            for (final Iterator<?> next = inOrder(kind, (Collection<?>)value, false).iterator();
+                next.hasNext() && out.end() <= endMax;)
+            {
+                write(next.next(), field);
+            }
         }
     }
 
@@ -260,15 +281,20 @@ final class ObjectWriter
 
     private void putArray(final Object array, final Field field)
     {
-        for (int i = 0; i < Array.getLength(array); i++)
+        final ObjectKind kind = ObjectKind.ofElements(array);
+        for (int i = 0; i < Array.getLength(array) && out.end() <= endMax; i++)
         {
             if (array instanceof int[] ints)
             {
-                out.putByte(ObjectKind.INT.ordinal()).putVarint(ints[i]);
+                out.putVarint(ints[i]);
+            }
+            else if (kind != null)
+            {
+                putHead(kind, Array.get(array, i), field);
             }
             else
             {
-                write(Array.get(array, i), field);
+                write(((Object[])array)[i], field);
             }
         }
     }

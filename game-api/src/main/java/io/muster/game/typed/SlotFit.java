@@ -27,7 +27,7 @@ final class SlotFit
     }
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Class<?> game;
+    private final Constants constants;
     private final TypeUse root;
     private Loss loss;
 
@@ -56,9 +56,9 @@ final class SlotFit
         }
     }
 
-    SlotFit(final Class<?> game, final Class<?> stateType, final Shape shape)
+    SlotFit(final Constants constants, final Class<?> stateType, final Shape shape)
     {
-        this.game = game;
+        this.constants = constants;
         root = TypeUse.of(null, stateType, shape);
     }
 
@@ -83,7 +83,7 @@ final class SlotFit
         else if (use.shape.kind() == Shape.ValueKind.RECORD)
         {
             note(value.getClass() != use.type || !(value instanceof Record) &&
-                (!visited.add(value) || Constants.nameOf(value, game) != null), Loss.IDENTITY);
+                (!visited.add(value) || constants.nameOf(value) != null), Loss.IDENTITY);
             for (final TypeUse part : use.parts)
             {
                 visit(part, part.shape == null ? null : ObjectFields.valueOf(part.field, value));

@@ -311,7 +311,7 @@ public abstract class TypedGame<S> implements Game
             return true;
         }
 
-        fit = fit == null ? new SlotFit(getClass(), stateType, type.shape().state()) : fit;
+        fit = fit == null ? new SlotFit(type.constantsOf(getClass()), stateType, type.shape().state()) : fit;
         final SlotFit.Loss loss = fit.lossOf(state);
         return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && isExact;
     }

@@ -4,6 +4,9 @@ import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.typed.wire.GameShape;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The base of the game types that the compiler generates for {@link Rules}.
  *
@@ -15,6 +18,7 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     final int rewindTicks;
 
     private final GameShape shape;
+    private volatile Constants constants;
 
     protected TypedGameType(final String shapeText, final int rewindTicks)
     {
@@ -46,6 +50,23 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     protected Rules.Spectators spectatorsSee()
     {
         return Rules.Spectators.UNDECIDED;
+    }
+
+    /** Returns the other classes in the package of the game whose constants a state may have. */
+    protected List<Class<?>> constantHolders()
+    {
+        return List.of();
+    }
+
+    /** Two threads may both create them, with the same result. */
+    final Constants constantsOf(final Class<?> game)
+    {
+        if (constants == null)
+        {
+            constants = new Constants(Stream.concat(Stream.of(game), constantHolders().stream()));
+        }
+
+        return constants;
     }
 
     protected abstract G newRules();

@@ -17,7 +17,6 @@ import java.util.Set;
 public final class Dungeon extends TypedGame<Dungeon.Level>
 {
     static final Mob KING = new Mob();
-    static final Map<String, Mob> BESTIARY = Map.of("rat", new Mob());
 
     record Link(Object next)
     {
@@ -120,6 +119,8 @@ public final class Dungeon extends TypedGame<Dungeon.Level>
             Object anything;
             @SeenBy(SeenBy.Audience.NOBODY)
             Secrets inner;
+            @SeenBy(SeenBy.Audience.NOBODY)
+            List<byte[]> hoard;
             @SeenBy(SeenBy.Audience.NOBODY)
             final Queue<String> turns = new PriorityQueue<>(Comparator.comparingInt(String::length));
         }

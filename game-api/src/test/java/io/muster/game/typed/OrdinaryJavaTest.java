@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -33,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A state may be beyond its declaration. Players then see what fits, and a snapshot keeps all of it. */
@@ -178,6 +180,21 @@ class OrdinaryJavaTest
     }
 
     @Test
+    void shouldKeepAMillionBytesAndEndASnapshotThatNoNodeWouldCopy()
+    {
+        final byte[] map = new byte[1 << 20];
+        Arrays.fill(map, (byte)-1);
+        vault.state().anything = map;
+        assertArrayEquals(map, (byte[])restored(vault, new VaultType()).anything);
+
+        vault.state().hoard = Stream.generate(map::clone).limit(20).toList();
+
+        assertEquals(4, vault.rehearsal().snapshot().length >> 20);
+        assertTrue(Warnings.has("Dungeon.Vault.Secrets.hoard"));
+        assertThrows(IllegalArgumentException.class, vault.rehearsal()::restored);
+    }
+
+    @Test
     void shouldFillASetAfterTheFieldsThatItsKeysHash()
     {
         final Dungeon.Clan one = new Dungeon.Clan("a");
@@ -197,13 +214,13 @@ class OrdinaryJavaTest
         final Player gone = new Player(9, "bob");
         final Stage stage = ((Dungeon.Vault)vault.rehearsal().game()).stage;
         vault.state().anything =
-            List.of(Dungeon.KING, Dungeon.BESTIARY.get("rat"), stage.random(), stage.player(0), gone);
+            List.of(Dungeon.KING, Bestiary.MOBS.get("rat"), stage.random(), stage.player(0), gone);
         final TypedRehearsal<Dungeon.Vault.Secrets> copy =
             new TypedRehearsal<>(new VaultType(), vault.rehearsal().restored());
 
         final List<?> kept = (List<?>)copy.state().anything;
         final Stage other = ((Dungeon.Vault)copy.rehearsal().game()).stage;
-        final List<?> same = List.of(Dungeon.KING, Dungeon.BESTIARY.get("rat"), other.random(), other.player(0));
+        final List<?> same = List.of(Dungeon.KING, Bestiary.MOBS.get("rat"), other.random(), other.player(0));
         IntStream.range(0, same.size()).forEach((i) -> assertSame(same.get(i), kept.get(i)));
         assertEquals("bob", ((Player)kept.get(4)).name());
         assertEquals(gone.joinData(), ((Player)kept.get(4)).joinData());

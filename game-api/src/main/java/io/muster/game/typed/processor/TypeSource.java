@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import javax.annotation.processing.Messager;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -191,6 +192,8 @@ final class TypeSource
         add.accept("boolean wantsStandby", rules.wantsStandby());
         final String spectators = Rules.Spectators.class.getCanonicalName();
         add.accept(spectators + " spectatorsSee", spectators + "." + rules.spectatorsSee());
+        add.accept("java.util.List<Class<?>> constantHolders", neighbours().filter(TypeSource::hasConstants)
+            .map((it) -> it + ".class").sorted().collect(Collectors.joining(", ", "java.util.List.of(", ")")));
         for (final ExecutableElement method : ElementFilter.methodsIn(game.getEnclosedElements()))
         {
             final String name = method.getSimpleName().toString();
@@ -206,6 +209,22 @@ final class TypeSource
         }
 
         return methods.toString();
+    }
+
+    /** Returns the top-level classes in the package of the game, without games and their types. */
+    private Stream<TypeElement> neighbours()
+    {
+        return ElementFilter.typesIn(environment.getElementUtils().getPackageOf(game).getEnclosedElements()).stream()
+            .filter((it) -> !it.getSuperclass().toString().startsWith(TypedGame.class.getName()));
+    }
+
+    /** True if a class has a constant whose type names a class outside the JDK. */
+    private static boolean hasConstants(final TypeElement type)
+    {
+        return Stream.concat(Stream.of(type), typesIn(type))
+            .flatMap((it) -> ElementFilter.fieldsIn(it.getEnclosedElements()).stream())
+            .anyMatch((it) -> it.getKind() == ElementKind.FIELD && it.getModifiers().contains(Modifier.STATIC) &&
+            it.asType().toString().replaceAll("java\\.[\\w.]+", "").matches(".*\\p{Lu}.*"));
     }
 
     private String inputs()
