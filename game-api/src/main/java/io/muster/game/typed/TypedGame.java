@@ -347,7 +347,9 @@ public abstract class TypedGame<S> implements Game
     /** Returns the whole state, with its hidden fields, as {@link Values} has it. */
     public final Map<String, Object> fields()
     {
-        return Values.readRecord(type.shape().state(), capture(), 0);
+        final Map<String, Object> fields = Values.readRecord(type.shape().state(), capture(), 0);
+        ServerFields.add(fields, state, type.shape().state());
+        return fields;
     }
 
     /** Returns the state as a player may see it now, as {@link Values} has it. @param seat -1 for the spectators. */

@@ -195,6 +195,19 @@ class OrdinaryJavaTest
     }
 
     @Test
+    void shouldShowToolsTheFieldsWithoutSlots()
+    {
+        vault.state().counts.put(Dungeon.Mood.ANGRY, 2);
+        vault.state().anything = List.of(new Dungeon.Bid(3));
+        vault.state().inner = vault.state();
+
+        final Map<String, Object> fields = ((Dungeon.Vault)vault.rehearsal().game()).fields();
+        assertEquals(Map.of("ANGRY", 2), fields.get("counts"));
+        assertEquals(List.of(Map.of("coins", 3)), fields.get("anything"));
+        assertTrue(fields.get("inner").toString().contains("inner=Secrets"), fields::toString);
+    }
+
+    @Test
     void shouldFillASetAfterTheFieldsThatItsKeysHash()
     {
         final Dungeon.Clan one = new Dungeon.Clan("a");

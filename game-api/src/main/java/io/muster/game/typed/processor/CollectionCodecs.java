@@ -57,7 +57,7 @@ final class CollectionCodecs
         final String name = type instanceof DeclaredType it ? it.asElement().getSimpleName().toString() : "";
         final Codec element = arguments.size() == 2 ?
             entry(arguments.get(0), arguments.get(1), site.inner()) : codecs.of(arguments.get(0), site.inner());
-        final int extra = source.format == 1 ? 1 : name.equals("Entities") ? 2 : 0;
+        final int extra = name.equals("Entities") ? source.format : 0;
         site.require((long)max * (extra + element.slots()) <= source.slotsMax(),
             site.variable().getSimpleName() + " has more than " + source.slotsMax() + " slots; lower its @Max");
 

@@ -313,7 +313,7 @@ final class TypeSource
     private void add(final Map<String, String> shapes, final Element message, final String shape)
     {
         Mistake.unless(shapes.put(message.getSimpleName().toString(), shape) == null, message,
-            "players call an input by its name, so two inputs cannot share one");
+            "clients know inputs and events by their names, so two of them cannot share one");
         Mistake.unless(shapes.size() <= MESSAGES_MAX && source.parse(shape).slots() <= MESSAGE_SLOTS_MAX, message,
             "a game has at most " + MESSAGES_MAX + " inputs and as many events, each of " + MESSAGE_SLOTS_MAX +
             " slots");
