@@ -30,7 +30,7 @@ enum ObjectKind
 {
     NULL, EARLIER, BOOLEAN, BYTE, SHORT, CHAR, INT, LONG, FLOAT, DOUBLE, TEXT, CONSTANT, OPTIONAL, STATIC, BUFFER,
     RECORD, OBJECT, ARRAY, ENTITIES, LIST, LINKED_LIST, DEQUE, PRIORITY_QUEUE, SET, HASH_SET, TREE_SET, ENUM_SET, MAP,
-    ACCESS_MAP, HASH_MAP, TREE_MAP, ENUM_MAP;
+    ACCESS_MAP, HASH_MAP, TREE_MAP, ENUM_MAP, UNORDERED_SET, UNORDERED_MAP;
 
     private static final long ACCESS_ORDER = ObjectFields.offsetOf(LinkedHashMap.class, "accessOrder");
     private static final Pattern VIEWS = Pattern.compile("Unmodifiable|Synchronized|Checked|Sub|KeySet|EntrySet");
@@ -44,12 +44,17 @@ enum ObjectKind
         Map.entry(LinkedHashSet.class, SET), Map.entry(HashSet.class, HASH_SET), Map.entry(TreeSet.class, TREE_SET),
         Map.entry(LinkedHashMap.class, MAP), Map.entry(HashMap.class, HASH_MAP), Map.entry(TreeMap.class, TREE_MAP),
         Map.entry(EnumMap.class, ENUM_MAP), Map.entry(PriorityQueue.class, PRIORITY_QUEUE),
-        Map.entry(UnsafeBuffer.class, BUFFER));
+        Map.entry(UnsafeBuffer.class, BUFFER), Map.entry(HashTables.UnorderedSet.class, UNORDERED_SET),
+        Map.entry(HashTables.UnorderedMap.class, UNORDERED_MAP));
 
     /** Returns null for a value that no snapshot can keep. */
     static ObjectKind of(final Object value)
     {
         final Class<?> type = value.getClass();
+        if ((type == HashMap.class || type == HashSet.class) && !HashTables.isPlain(value))
+        {
+            return type == HashMap.class ? UNORDERED_MAP : UNORDERED_SET;
+        }
         if (type == LinkedHashMap.class && UnsafeApi.getBoolean(value, ACCESS_ORDER))
         {
             return ACCESS_MAP;
@@ -64,8 +69,8 @@ enum ObjectKind
         }
         // The classes of List.of, Arrays.asList, Set.of and the like have no name that a field could declare.
         final boolean isNameless = type.getModule().isNamed() && type.getEnclosingClass() != null;
-        return type == ArrayList.class || isNameless && value instanceof List<?> ? LIST :
-            !isNameless ? null : value instanceof Set<?> ? HASH_SET : value instanceof Map<?, ?> ? HASH_MAP : null;
+        return type == ArrayList.class || isNameless && value instanceof List<?> ? LIST : !isNameless ? null :
+            value instanceof Set<?> ? UNORDERED_SET : value instanceof Map<?, ?> ? UNORDERED_MAP : null;
     }
 
     /** Returns the kind of all elements of an array of primitives; otherwise null. */
@@ -105,6 +110,11 @@ enum ObjectKind
 
     boolean isHashed()
     {
+        return hasCapacity() || this == UNORDERED_SET || this == UNORDERED_MAP;
+    }
+
+    boolean hasCapacity()
+    {
         return this == HASH_SET || this == HASH_MAP;
     }
 
@@ -121,6 +131,8 @@ enum ObjectKind
             case HASH_SET -> new HashSet<>();
             case MAP, ACCESS_MAP -> new LinkedHashMap<>(0, 1, this == ACCESS_MAP);
             case HASH_MAP -> new HashMap<>();
+            case UNORDERED_SET -> new HashTables.UnorderedSet();
+            case UNORDERED_MAP -> new HashTables.UnorderedMap();
             default -> null;
         };
     }

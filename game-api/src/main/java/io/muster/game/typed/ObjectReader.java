@@ -124,6 +124,11 @@ final class ObjectReader
     @SuppressWarnings("unchecked")
     private void getContents(final Object object) throws ReflectiveOperationException
     {
+        if (ObjectKind.of(object).hasCapacity())
+        {
+            HashTables.setCapacity(object, in.getVarint());
+        }
+
         if (object.getClass().isArray())
         {
             final ObjectKind kind = ObjectKind.ofElements(object);

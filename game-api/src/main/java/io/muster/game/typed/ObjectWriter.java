@@ -185,6 +185,12 @@ final class ObjectWriter
 
     private void putContents(final Object value, final ObjectKind kind, final Field field)
     {
+        final boolean isSorted = kind.isHashed() && !(kind.hasCapacity() && HashTables.hasStableHashes(value));
+        if (kind.hasCapacity())
+        {
+            out.putVarint(HashTables.capacityOf(value));
+        }
+
         if (kind == ObjectKind.RECORD || kind == ObjectKind.OBJECT)
         {
             putFields(value, field);
@@ -200,7 +206,7 @@ final class ObjectWriter
         else if (value instanceof Map<?, ?> map)
         {
             out.putVarint(map.size());
-            inOrder(kind, map.entrySet(), true).forEach((entry) ->
+            inOrder(isSorted, map.entrySet(), true).forEach((entry) ->
             {
                 write(((Map.Entry<?, ?>)entry).getKey(), field);
                 write(((Map.Entry<?, ?>)entry).getValue(), field);
@@ -209,7 +215,7 @@ final class ObjectWriter
         else
         {
             out.putVarint(((Collection<?>)value).size());
-            for (final Iterator<?> next = inOrder(kind, (Collection<?>)value, false).iterator();
+            for (final Iterator<?> next = inOrder(isSorted, (Collection<?>)value, false).iterator();
                 next.hasNext() && out.end() <= endMax;)
             {
                 write(next.next(), field);
@@ -323,12 +329,12 @@ final class ObjectWriter
     }
 
     /**
-     * The order of a hash table depends on its history and on addresses, so a copy has another order. Keys that were
-     * written before have their number, and values have their text.
+     * The order of some hash tables depends on addresses, so a copy has another order, and they are sorted. Keys that
+     * were written before have their number, and values have their text.
      */
-    private Iterable<?> inOrder(final ObjectKind kind, final Collection<?> all, final boolean areEntries)
+    private Iterable<?> inOrder(final boolean isSorted, final Collection<?> all, final boolean areEntries)
     {
-        final Stream<Map.Entry<String, Optional<?>>> keyed = !kind.isHashed() ? null : all.stream().map((it) ->
+        final Stream<Map.Entry<String, Optional<?>>> keyed = !isSorted ? null : all.stream().map((it) ->
         {
             final Object key = areEntries ? ((Map.Entry<?, ?>)it).getKey() : it;
             return Map.entry(objects.containsKey(key) ? "#" + objects.get(key) : "" + key, Optional.ofNullable(it));

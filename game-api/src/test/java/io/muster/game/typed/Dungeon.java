@@ -114,7 +114,7 @@ public final class Dungeon extends TypedGame<Dungeon.Level>
         {
             int open;
             @SeenBy(SeenBy.Audience.NOBODY)
-            final Map<Mood, Integer> counts = new HashMap<>();
+            final Map<Mood, Integer> counts = new HashMap<>(Map.of(Mood.CALM, 1));
             @SeenBy(SeenBy.Audience.NOBODY)
             Object anything;
             @SeenBy(SeenBy.Audience.NOBODY)

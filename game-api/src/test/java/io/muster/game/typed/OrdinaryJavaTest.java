@@ -159,6 +159,7 @@ class OrdinaryJavaTest
     @Test
     void shouldKeepHiddenMapsAndCyclesAndLeaveThemOutOfTheShape()
     {
+        vault.state().counts.clear();
         vault.state().counts.put(Dungeon.Mood.ANGRY, 2);
         vault.state().inner = vault.state();
         vault.state().anything = new ArrayDeque<>(List.of(new long[][]{ { 4 } }, 5));
@@ -197,6 +198,7 @@ class OrdinaryJavaTest
     @Test
     void shouldShowToolsTheFieldsWithoutSlots()
     {
+        vault.state().counts.clear();
         vault.state().counts.put(Dungeon.Mood.ANGRY, 2);
         vault.state().anything = List.of(new Dungeon.Bid(3));
         vault.state().inner = vault.state();
@@ -205,6 +207,26 @@ class OrdinaryJavaTest
         assertEquals(Map.of("ANGRY", 2), fields.get("counts"));
         assertEquals(List.of(Map.of("coins", 3)), fields.get("anything"));
         assertTrue(fields.get("inner").toString().contains("inner=Secrets"), fields::toString);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void shouldIterateAHashMapAndAHashSetAsTheOriginalDoesAlsoLater()
+    {
+        final Map<String, Integer> scores = new HashMap<>();
+        IntStream.range(0, 300).forEach((i) -> scores.put("p" + i * 7_919 % 1_000, i));
+        scores.values().removeIf((it) -> it % 9 != 0);
+        final Set<String> names = new HashSet<>(scores.keySet());
+        vault.state().anything = List.of(scores, names);
+
+        final List<?> copy = (List<?>)restored(vault, new VaultType()).anything;
+        for (final List<?> both : List.of(copy, List.of(scores, names)))
+        {
+            IntStream.range(0, 50).forEach((i) -> ((Map<String, Integer>)both.get(0)).put("q" + i, i));
+            IntStream.range(0, 50).forEach((i) -> ((Set<String>)both.get(1)).add("q" + i));
+        }
+
+        assertEquals(List.of(scores, names).toString(), copy.toString());
     }
 
     @Test
