@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,9 +24,15 @@ class DeclarationsIT
     {
         MusterProcess.assumeInstalled("npm");
         MusterProcess.assumeInstalled("dotnet");
-        final Path jar = TavernJar.writeDeclaredTo(folder, SEEDS);
+        final Path jar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source);
+        final Sdks sdks =
+            new Sdks(folder, new Operator(folder), List.of(TavernJar.writeTo(folder), jar), "npm", "dotnet");
 
-        new Sdks(folder, new Operator(folder), List.of(TavernJar.writeTo(folder), jar), "npm", "dotnet")
-            .checkDeclared(jar, SEEDS);
+        sdks.checkDeclared(jar, jar, SEEDS);
+
+        // The types of format 1 still fit when their games change to format 2.
+        final List<Integer> earlier = SEEDS.stream().filter((seed) -> seed % 3 == 0).toList();
+        sdks.checkDeclared(TavernJar.writeDeclaredTo(Files.createDirectory(folder.resolve("later")), earlier,
+            (source) -> source.replace("format = 1", "format = 2")), jar, earlier);
     }
 }

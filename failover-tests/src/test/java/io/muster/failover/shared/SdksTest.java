@@ -41,7 +41,7 @@ class SdksTest
     @BeforeAll
     static void build(final SharedCluster cluster) throws IOException
     {
-        declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS);
+        declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source);
         sdks = new Sdks(folder, cluster.operator, List.of(cluster.tavernJar, declaredJar), "npm", "dotnet");
     }
 
@@ -75,7 +75,7 @@ class SdksTest
     @Test
     void shouldShowEachUserItsViewOfGeneratedGames() throws Exception
     {
-        sdks.checkDeclared(declaredJar, SEEDS);
+        sdks.checkDeclared(declaredJar, declaredJar, SEEDS);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.muster.failover.shared;
 
 import io.muster.console.local.FileTrees;
 import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * A cluster of {@code muster up}, with an operator and players. Its timeouts are so long that a busy machine trips none
@@ -49,6 +52,8 @@ final class SharedCluster implements AutoCloseable
         players.logOut();
         Await.until(Operator.COMMAND_S, () -> "the end of all instances:\n" + operator.run("find instances"),
             () -> operator.awaitApi().get("/v1/instances").path("items").isEmpty());
+        operator.cluster().nodes(ProcessKind.GAME).forEach((node) -> operator.cluster().status(node).ifPresent((it) ->
+            assertEquals(0, it.number("standbys_diverged_total"), node::logText)));
     }
 
     /** Stops the cluster. Returns the folder with its data and logs. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
@@ -30,13 +31,14 @@ public final class TavernJar
             List.of(SOURCES.resolve("tavern/Tavern.java"), SOURCES.resolve("swarm/Swarm.java")));
     }
 
-    /** Writes a jar with the game of the {@link Declaration} of each seed. */
-    public static Path writeDeclaredTo(final Path folder, final List<Integer> seeds) throws IOException
+    /** Writes a jar with the game of the {@link Declaration} of each seed, after a change of its source. */
+    public static Path writeDeclaredTo(final Path folder, final List<Integer> seeds, final UnaryOperator<String> change)
+        throws IOException
     {
         final List<Path> sources = new ArrayList<>();
         for (final int seed : seeds)
         {
-            sources.add(Files.writeString(folder.resolve("G" + seed + ".java"), Declaration.of(seed)));
+            sources.add(Files.writeString(folder.resolve("G" + seed + ".java"), change.apply(Declaration.of(seed))));
         }
         return writeTo(folder, "declared", sources);
     }
