@@ -16,6 +16,8 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.codecs.TimerEventEncoder;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.muster.codecs.ChangeSettingsEncoder;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.console.command.ProgressLine;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
@@ -48,6 +50,8 @@ final class LogGenerator implements AutoCloseable
     private AeronArchive client;
     private ExclusivePublication publication;
     private long timeMs = BEGIN_MS;
+    /** The engine counts only the commands of nodes. */
+    private long operatorCommands;
 
     /** @param dir becomes the directory of a replica. */
     LogGenerator(final Path dir)
@@ -75,7 +79,7 @@ final class LogGenerator implements AutoCloseable
             }
         }
         awaitRecorded();
-        return engine.commandsApplied();
+        return engine.commandsApplied() + operatorCommands;
     }
 
     /** Launches the archive of the directory, which may already hold recordings. */
@@ -148,6 +152,7 @@ final class LogGenerator implements AutoCloseable
         frame.putBytes(SESSION_BYTES, buffer, 0, length);
         final long position = offer(SESSION_BYTES + length);
         engine.apply(timeMs, position, buffer, 0, length);
+        operatorCommands += FrameSchema.templateId(buffer, 0) == ChangeSettingsEncoder.TEMPLATE_ID ? 1 : 0;
     }
 
     private void tick()
