@@ -19,6 +19,7 @@ import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.typed.processor.RulesCompiler;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.capture.CaptureSettings;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.spi.ToolProvider;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -96,22 +100,28 @@ class RoomJournalTest
         assertEquals(List.of(3L, 2L, 1L, 0L), statesCompared.stream().distinct().toList());
     }
 
-    /** A standby starts from a state in the same way. */
+    /** A standby starts from a state in the same way. The game is compiled here, to keep it off the class path. */
     @Test
-    void shouldReplayATypedGameOfLevelSixThatReleasesASeatInAnInput(@TempDir final Path dir)
+    void shouldReplayATypedGameOfLevelSixThatReleasesASeatInAnInput(@TempDir final Path dir) throws Exception
     {
-        record(dir, RoomJournalTest::playBouncer);
-
-        assertEquals(3, replay(new BouncerType(), 0).states());
-        for (int first = 0; first < steps.size(); first++)
+        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-implicit:none",
+            "-processor", RulesCompiler.class.getName(), "-cp", System.getProperty("java.class.path"),
+            "-d", dir.toString(), Path.of(getClass().getResource("/Bouncer.java").toURI()).toString()));
+        try (URLClassLoader loader = new URLClassLoader(new URL[]{ dir.toUri().toURL() }))
         {
-            assertNull(replay(new BouncerType(), first).difference(), "from step " + first);
+            final GameType type = (GameType)loader.loadClass("BouncerType").getConstructor().newInstance();
+            record(dir.resolve("capture"), (journal) -> playBouncer(type, journal));
+
+            assertEquals(3, replay(type, 0).states());
+            for (int first = 0; first < steps.size(); first++)
+            {
+                assertNull(replay(type, first).difference(), "from step " + first);
+            }
         }
     }
 
-    private static void playBouncer(final Journal journal)
+    private static void playBouncer(final GameType type, final Journal journal)
     {
-        final GameType type = new BouncerType();
         final PreparedGame prepared =
             new PreparedGame(new GameSetup(type, new AttributeSchema(type), 2, 1, GameParameters.NONE));
         final JournaledGame game = journal.of(7, prepared);

@@ -1,5 +1,3 @@
-package io.muster.game.journal;
-
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
 import io.muster.game.typed.TypedEvent;
