@@ -66,8 +66,6 @@ public final class InstanceReplay
     private long partFromTick;
     private long messages;
     private boolean isPassed;
-    /** True if the last part has ended where the present part begins, so no step is missing. */
-    private boolean isContinued;
     private long firstTick;
     /** The tick in which the live run was stopped, or -1; null until it is needed. */
     private Long stoppedTick;
@@ -207,7 +205,6 @@ public final class InstanceReplay
             {
                 break;
             }
-            isContinued = rerun.tick() == partToTick;
             notes.add("tick " + firstTick + " to " + rerun.tick() + " in " + part.capture() + ": identical; the " +
                 "journal continues at tick " + partToTick + " in " + parts.get(i + 1).capture());
         }
@@ -276,7 +273,7 @@ public final class InstanceReplay
             rerun.finish(reader.buffer(), reader.offset());
             return false;
         }
-        if (messages++ == 0 && any.step() > 1 && partFromTick == 0 && !isContinued)
+        if (messages++ == 0 && any.step() > 1 && partFromTick == 0)
         {
             notes.add("the first " + (any.step() - 1) + " steps are missing from the capture");
         }
