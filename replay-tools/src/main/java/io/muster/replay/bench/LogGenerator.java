@@ -79,7 +79,13 @@ final class LogGenerator implements AutoCloseable
             }
         }
         awaitRecorded();
-        return engine.commandsApplied() + operatorCommands;
+        return engine.commandsApplied();
+    }
+
+    /** Returns the number of further commands in the log, which {@link #make} does not count. */
+    long operatorCommands()
+    {
+        return operatorCommands;
     }
 
     /** Launches the archive of the directory, which may already hold recordings. */

@@ -143,7 +143,7 @@ public final class ReplayBenchmark implements MusterCommand
         final long beganNs = System.nanoTime();
         try (LogGenerator maker = new LogGenerator(dir))
         {
-            commands = maker.make(requestedCommands, progress);
+            commands = maker.make(requestedCommands, progress) + maker.operatorCommands();
         }
         madePerSecond = perSecond(beganNs);
         files = LogDirectory.open(dir);
