@@ -1,4 +1,5 @@
-# The backup writes to this volume, and the admin pod reads it. docs/packages.md shows how to use ReadWriteMany.
+# The backup writes to this volume, and the admin pod reads it. docs/operating/packages.md shows how to use
+# ReadWriteMany.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: backups }

@@ -15,7 +15,7 @@ data:
     2=master-2.master.muster.svc.cluster.local:20000
   # The public name of the service "players".
   MUSTER_PLAYER_HOST: play.example.com
-  # For more than one world node: a database server. docs/packages.md lists the steps.
+  # For more than one world node: a database server. docs/operating/packages.md lists the steps.
   # MUSTER_STORE_URL: postgresql://postgres.example.com:5432/store?user=muster
   # MUSTER_STORE_PASSWORD_FILE: /etc/muster/database/store.password
   # MUSTER_ACCOUNTS_URL: postgresql://postgres.example.com:5432/accounts?user=muster

@@ -1,4 +1,4 @@
-# A cluster for Kubernetes 1.28 or later. docs/packages.md lists the two secrets that it needs.
+# A cluster for Kubernetes 1.28 or later. docs/operating/packages.md lists the two secrets that it needs.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: muster

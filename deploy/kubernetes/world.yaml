@@ -25,7 +25,7 @@ metadata: { name: world }
 spec:
   serviceName: world
   # SQLite cannot be shared between machines, so one pod has the databases on its volume. A second pod would have
-  # other databases, and ends with an error. docs/packages.md shows how to run several pods with PostgreSQL.
+  # other databases, and ends with an error. docs/operating/packages.md shows how to run several pods with PostgreSQL.
   replicas: 1
   podManagementPolicy: Parallel
   minReadySeconds: 10

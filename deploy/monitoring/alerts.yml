@@ -10,19 +10,19 @@ groups:
         labels: {severity: page}
         annotations:
           summary: No master leads, so logins and joins wait
-          runbook: docs/monitoring.md#musternoleader
+          runbook: docs/operating/monitoring.md#musternoleader
       - alert: MusterNotReleased
         expr: muster_master_witness_delay_seconds > 10 and muster_master_is_leader == 1
         labels: {severity: page}
         annotations:
           summary: The leader has no witness, so it sends nothing
-          runbook: docs/monitoring.md#musternotreleased
+          runbook: docs/operating/monitoring.md#musternotreleased
       - alert: MusterReplicasDisagree
         expr: increase(muster_master_disagreements_total[5m]) > 0
         labels: {severity: page}
         annotations:
           summary: Two replicas have different states
-          runbook: docs/monitoring.md#musterreplicasdisagree
+          runbook: docs/operating/monitoring.md#musterreplicasdisagree
       - alert: MusterMemberDown
         expr: >-
           sum by (cluster) (muster_ready{kind="master"})
@@ -31,7 +31,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: The cluster cannot lose another master
-          runbook: docs/monitoring.md#mustermemberdown
+          runbook: docs/operating/monitoring.md#mustermemberdown
       - alert: MusterMemberDown
         expr: >-
           sum by (cluster) (muster_ready{kind="master"})
@@ -40,7 +40,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: The cluster cannot lose another master
-          runbook: docs/monitoring.md#mustermemberdown
+          runbook: docs/operating/monitoring.md#mustermemberdown
       - alert: MusterReplicaBehind
         expr: >-
           max by (cluster) (muster_master_log_commit_bytes offset 30s)
@@ -49,13 +49,13 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A master is more than 8 MiB behind the log
-          runbook: docs/monitoring.md#musterreplicabehind
+          runbook: docs/operating/monitoring.md#musterreplicabehind
       - alert: MusterElections
         expr: quantile by (cluster) (0.5, increase(muster_master_elections_total{cause="other"}[15m])) >= 3
         labels: {severity: ticket}
         annotations:
           summary: The leader changes often without a request
-          runbook: docs/monitoring.md#musterelections
+          runbook: docs/operating/monitoring.md#musterelections
       - alert: MusterDiskSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, instance, node, le)
@@ -64,7 +64,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: Syncs of the log take more than 100 ms
-          runbook: docs/monitoring.md#musterdiskslow
+          runbook: docs/operating/monitoring.md#musterdiskslow
       - alert: MusterDiskSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, instance, node, le)
@@ -73,14 +73,14 @@ groups:
         labels: {severity: page}
         annotations:
           summary: Syncs of the log take more than 500 ms
-          runbook: docs/monitoring.md#musterdiskslow
+          runbook: docs/operating/monitoring.md#musterdiskslow
       - alert: MusterDiskFills
         expr: predict_linear(muster_disk_free_bytes{dir="data"}[4h], 4 * 3600) < ignoring (dir) muster_disk_low_bytes
         for: 30m
         labels: {severity: page}
         annotations:
           summary: The disk of a master will be full within four hours
-          runbook: docs/monitoring.md#musterdiskfills
+          runbook: docs/operating/monitoring.md#musterdiskfills
       - alert: MusterShmFills
         expr: >-
           aeron_mapped_bytes / ignoring (dir) muster_disk_size_bytes{dir="driver"} > 0.8
@@ -89,7 +89,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: The buffers of the media driver have little space left
-          runbook: docs/monitoring.md#mustershmfills
+          runbook: docs/operating/monitoring.md#mustershmfills
       - alert: MusterSnapshotOld
         expr: >-
           time() - (muster_master_snapshot_last_success_timestamp_seconds > 0 or process_start_time_seconds)
@@ -97,7 +97,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A master has missed three snapshots
-          runbook: docs/monitoring.md#mustersnapshotold
+          runbook: docs/operating/monitoring.md#mustersnapshotold
       - alert: MusterBackupOld
         # Each cluster must show a recent backup, so the alert also fires if the series are gone.
         expr: >-
@@ -109,7 +109,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: The newest backup is old, damaged or missing
-          runbook: docs/monitoring.md#musterbackupold
+          runbook: docs/operating/monitoring.md#musterbackupold
       - alert: MusterControlSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, le) (rate(muster_control_seconds_bucket[5m]))) > 0.1
@@ -119,7 +119,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: Commands take more than 100 ms, or are refused
-          runbook: docs/monitoring.md#mustercontrolslow
+          runbook: docs/operating/monitoring.md#mustercontrolslow
       - alert: MusterTicksLate
         expr: >-
           histogram_quantile(0.99, sum by (cluster, instance, node, le)
@@ -132,7 +132,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A game node runs ticks late, or skips them
-          runbook: docs/monitoring.md#mustertickslate
+          runbook: docs/operating/monitoring.md#mustertickslate
       - alert: MusterGameCrashed
         expr: >-
           max by (cluster) (muster_master_crashes_total) > max by (cluster) (muster_master_crashes_total offset 15m)
@@ -140,7 +140,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A game has crashed in the last 15 minutes
-          runbook: docs/monitoring.md#mustergamecrashed
+          runbook: docs/operating/monitoring.md#mustergamecrashed
       - alert: MusterCaptureLost
         expr: >-
           muster_capture_suspended == 1
@@ -149,35 +149,35 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A node does not capture, or has lost captured messages in the last 15 minutes
-          runbook: docs/monitoring.md#mustercapturelost
+          runbook: docs/operating/monitoring.md#mustercapturelost
       - alert: MusterResultsMissed
         # A node misses results at its start, before the first scrape, so increase() would not show them.
         expr: muster_match_results_missed_total > 0
         labels: {severity: ticket}
         annotations:
           summary: A match node has missed results, so its ratings differ from those of the others
-          runbook: docs/monitoring.md#musterresultsmissed
+          runbook: docs/operating/monitoring.md#musterresultsmissed
       - alert: MusterFull
         expr: muster_session_connections / muster_session_connections_limit > 0.85
         for: 5m
         labels: {severity: ticket, limit: connections}
         annotations:
           summary: More than 85 % of the limit of connections is in use
-          runbook: docs/monitoring.md#musterfull
+          runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterFull
         expr: muster_game_instances / muster_game_instances_limit > 0.85
         for: 5m
         labels: {severity: ticket, limit: instances}
         annotations:
           summary: More than 85 % of the limit of instances is in use
-          runbook: docs/monitoring.md#musterfull
+          runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterFull
         expr: muster_match_tickets / muster_match_tickets_limit > 0.85
         for: 5m
         labels: {severity: ticket, limit: tickets}
         annotations:
           summary: More than 85 % of the limit of tickets is in use
-          runbook: docs/monitoring.md#musterfull
+          runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterFull
         # Histories and tables of one record are full by design. The feed refuses requests when it is half full.
         expr: >-
@@ -188,21 +188,21 @@ groups:
         labels: {severity: ticket, limit: records}
         annotations:
           summary: A table of the masters is near its limit
-          runbook: docs/monitoring.md#musterfull
+          runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterFull
         expr: muster_master_outbox_max_bytes / muster_master_outbox_limit_bytes > 0.85
         for: 5m
         labels: {severity: ticket, limit: events}
         annotations:
           summary: More than 85 % of the limit of events is in use
-          runbook: docs/monitoring.md#musterfull
+          runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterFull
         expr: process_open_fds{job="muster"} / process_max_fds > 0.85
         for: 5m
         labels: {severity: ticket, limit: files}
         annotations:
           summary: More than 85 % of the limit of files is in use
-          runbook: docs/monitoring.md#musterfull
+          runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterWorldNodeDown
         expr: >-
           (up{job="muster",kind="world"} unless on (cluster, node) (muster_world_slots > 0 or muster_draining == 1))
@@ -211,7 +211,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A world node serves no slots, and is not draining
-          runbook: docs/monitoring.md#musterworldnodedown
+          runbook: docs/operating/monitoring.md#musterworldnodedown
       - alert: MusterNoWorldNode
         expr: >-
           (count by (cluster) (up{job="muster",kind="world"}) unless sum by (cluster) (muster_world_slots) > 0)
@@ -221,28 +221,28 @@ groups:
         labels: {severity: page}
         annotations:
           summary: No world node is in service, so saves wait and accounts cannot log in
-          runbook: docs/monitoring.md#musternoworldnode
+          runbook: docs/operating/monitoring.md#musternoworldnode
       - alert: MusterStoreAway
         expr: max by (cluster) (muster_world_store_away) > 0
         for: 30s
         labels: {severity: page}
         annotations:
           summary: A database of the store does not reply, so saves wait and loads fail
-          runbook: docs/monitoring.md#musterstoreaway
+          runbook: docs/operating/monitoring.md#musterstoreaway
       - alert: MusterSinkBehind
         expr: max by (cluster, sink) (muster_events_behind_seconds) > 300
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: Events have waited for a sink for more than five minutes
-          runbook: docs/monitoring.md#mustersinkbehind
+          runbook: docs/operating/monitoring.md#mustersinkbehind
       - alert: MusterGrantsOwed
         expr: max by (cluster) (muster_world_grants_owed) > 0
         for: 30m
         labels: {severity: ticket}
         annotations:
           summary: Accounts cannot take rewards or guild assets that they are owed
-          runbook: docs/monitoring.md#mustergrantsowed
+          runbook: docs/operating/monitoring.md#mustergrantsowed
       - alert: MusterScoresRefused
         expr: >-
           max by (cluster, code) (
@@ -253,33 +253,33 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: The master refuses scores or leaderboards
-          runbook: docs/monitoring.md#musterscoresrefused
+          runbook: docs/operating/monitoring.md#musterscoresrefused
       - alert: MusterAccountsAway
         expr: max by (cluster) (muster_world_accounts_away) > 0
         for: 30s
         labels: {severity: page}
         annotations:
           summary: The database of accounts does not reply, so new logins fail
-          runbook: docs/monitoring.md#musteraccountsaway
+          runbook: docs/operating/monitoring.md#musteraccountsaway
       - alert: MusterSpoolBehind
         expr: muster_game_spool_oldest_seconds > 60
         for: 1m
         labels: {severity: ticket}
         annotations:
           summary: A write has waited in the spool of a game node for more than a minute
-          runbook: docs/monitoring.md#musterspoolbehind
+          runbook: docs/operating/monitoring.md#musterspoolbehind
       - alert: MusterSpoolFull
         expr: muster_game_spool_bytes / muster_game_spool_limit_bytes > 0.4
         labels: {severity: page}
         annotations:
           summary: The spool of a game node is 40 % full, and from 50 % the node refuses new games that save
-          runbook: docs/monitoring.md#musterspoolfull
+          runbook: docs/operating/monitoring.md#musterspoolfull
       - alert: MusterOwnersParked
         expr: muster_game_spool_parked_owners > 0
         labels: {severity: ticket}
         annotations:
           summary: The store has refused a write for good, and later writes of that player wait
-          runbook: docs/monitoring.md#musterownersparked
+          runbook: docs/operating/monitoring.md#musterownersparked
       - alert: MusterDrainStuck
         expr: >-
           muster_draining == 1 and (muster_game_instances > 0 or muster_session_users > 0)
@@ -288,43 +288,43 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: A drain has ended, and the node is not empty
-          runbook: docs/monitoring.md#musterdrainstuck
+          runbook: docs/operating/monitoring.md#musterdrainstuck
       - alert: MusterMixed
         expr: count by (cluster) (count by (cluster, version) (muster_build_info)) > 1
         for: 24h
         labels: {severity: ticket}
         annotations:
           summary: The nodes have had different builds for a day
-          runbook: docs/monitoring.md#mustermixed
+          runbook: docs/operating/monitoring.md#mustermixed
       - alert: MusterUpgradeUnfinished
         expr: min by (cluster) (muster_feature_level_supported) > max by (cluster) (muster_feature_level)
         for: 7d
         labels: {severity: ticket}
         annotations:
           summary: A higher feature level has been possible for a week
-          runbook: docs/monitoring.md#musterupgradeunfinished
+          runbook: docs/operating/monitoring.md#musterupgradeunfinished
       - alert: MusterCertificate
         expr: (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
           summary: The certificate of a session node or of the admin process expires within 14 days
-          runbook: docs/monitoring.md#mustercertificate
+          runbook: docs/operating/monitoring.md#mustercertificate
       - alert: MusterLogins
         expr: increase(muster_logins_failed_total[5m]) > 20
         labels: {severity: ticket}
         annotations:
           summary: The admin process has refused more than 20 invalid tokens in 5 minutes
-          runbook: docs/monitoring.md#musterlogins
+          runbook: docs/operating/monitoring.md#musterlogins
       - alert: MusterUp
         expr: up{job="muster"} == 0 or muster_live == 0 or absent(up{job="muster"})
         for: 1m
         labels: {severity: page}
         annotations:
           summary: A node does not reply, or one of its threads hangs
-          runbook: docs/monitoring.md#musterup
+          runbook: docs/operating/monitoring.md#musterup
       - alert: Watchdog
         expr: vector(1)
         labels: {severity: none}
         annotations:
           summary: This alert always fires, to show that alerts arrive
-          runbook: docs/monitoring.md#watchdog
+          runbook: docs/operating/monitoring.md#watchdog

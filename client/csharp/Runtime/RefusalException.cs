@@ -3,7 +3,9 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The exception with which a task of the SDK fails. docs/protocol.md explains each code.</summary>
+    /// <summary>
+    /// The exception with which a task of the SDK fails. docs/reference/protocol.md explains each code.
+    /// </summary>
     public sealed class RefusalException : Exception
     {
         public RefusalException(RefusalCode code, string sentence = "")

@@ -9,7 +9,7 @@ const PROFILES_PER_CALL = 200;
 export type AccountDescription = Omit<Messages['AccountDescribed'], 'callId'>;
 export type Profile = Messages['ProfilesRead']['profiles'][0];
 
-/** The account of the player. docs/accounts.md has the rules. */
+/** The account of the player. docs/clients/accounts.md has the rules. */
 export class Account {
     /** @internal */
     constructor(private readonly session: Session) {}

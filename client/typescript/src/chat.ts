@@ -174,7 +174,7 @@ export class ChatReader extends Emitter<{
     }
 }
 
-/** docs/chat.md has the rules. */
+/** docs/clients/social.md has the rules. */
 export class Chat {
     readonly #readers = new Set<ChatReader>();
     #lastMessageId = BigInt(randomId());

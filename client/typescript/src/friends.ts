@@ -23,7 +23,7 @@ function listOf({ relations }: Message<'FriendsListed'>): FriendList {
     };
 }
 
-/** The events begin with the first `list`, and outlive connections. docs/friends.md has the rules. */
+/** The events begin with the first `list`, and outlive connections. docs/clients/social.md has the rules. */
 export class Friends extends Emitter<{ change: [list: FriendList], presence: [presence: Presence] }> {
     /** By account, for the friends and the player itself. */
     readonly presences = new Map<string, Presence>();

@@ -42,7 +42,7 @@ function fold(text: string): string {
         .map(it => it === '\u0131' ? it : it.toLowerCase().toUpperCase().toLowerCase()).join('').normalize('NFKC');
 }
 
-/** The guild of the account. docs/guilds.md has the rules. */
+/** The guild of the account. docs/clients/social.md has the rules. */
 export class Guild extends Emitter<{
     membership: [membership: Membership | undefined],
     change: [change: GuildChange],

@@ -19,7 +19,7 @@ export interface ScoreOptions {
     cursor?: string;
 }
 
-/** docs/leaderboards.md has the rules. */
+/** docs/games/leaderboards.md has the rules. */
 export class Leaderboards {
     /** @internal */
     constructor(private readonly session: Session) {}

@@ -26,7 +26,7 @@ export interface PartyState {
     shared: Uint8Array;
 }
 
-/** The party of the player. docs/parties.md has the rules. */
+/** The party of the player. docs/clients/social.md has the rules. */
 export class Party extends Emitter<{
     change: [party: PartyState | undefined, cause: { change: PartyChange, userId: string, refusal: RefusalCode }],
     invitations: [invitations: PartyInvitation[]]

@@ -3,7 +3,7 @@ import type { RefusalCode } from './generated/protocol.js';
 /** The codes of the protocol, and those that only the SDK gives. */
 export type Code = RefusalCode | 'REPLY_LOST' | 'TYPES_MISMATCH' | 'CONNECTION_FAILED';
 
-/** The error with which a promise of the SDK is rejected. docs/protocol.md explains each code. */
+/** The error with which a promise of the SDK is rejected. docs/reference/protocol.md explains each code. */
 export class Refusal extends Error {
     override readonly name = 'Refusal';
 

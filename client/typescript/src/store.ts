@@ -63,7 +63,10 @@ export async function listDocuments(readPage: (afterName?: string) => Promise<Me
     return documents;
 }
 
-/** The documents and balances of the account. docs/store.md says which collections a player may read and write. */
+/**
+ * The documents and balances of the account. docs/reference/store.md says which collections a player may read and
+ * write.
+ */
 export class Store {
     /** @internal */
     constructor(private readonly session: Session) {}

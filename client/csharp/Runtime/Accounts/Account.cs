@@ -6,7 +6,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The account of the player. docs/accounts.md has the rules.</summary>
+    /// <summary>The account of the player. docs/clients/accounts.md has the rules.</summary>
     public sealed class Account
     {
         private readonly Session _session;

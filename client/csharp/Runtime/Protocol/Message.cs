@@ -13,7 +13,9 @@ namespace Muster.Protocol
         internal abstract void Read(Block block);
     }
 
-    /// <summary>A message between a player and a session node. docs/protocol.md describes its fields.</summary>
+    /// <summary>
+    /// A message between a player and a session node. docs/reference/protocol.md describes its fields.
+    /// </summary>
     public abstract class Message : Entry
     {
         private const int HeaderBytes = 8;

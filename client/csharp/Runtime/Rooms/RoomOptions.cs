@@ -5,7 +5,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The properties of a new room. docs/rooms.md has the rules.</summary>
+    /// <summary>The properties of a new room. docs/games/rooms.md has the rules.</summary>
     public sealed class RoomOptions
     {
         /// <summary>0 for the most that the game allows.</summary>

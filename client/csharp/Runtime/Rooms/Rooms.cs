@@ -6,7 +6,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>Finds and enters rooms and areas. docs/rooms.md and docs/areas.md have the rules.</summary>
+    /// <summary>Finds and enters rooms and areas. docs/games/rooms.md and docs/games/rooms.md have the rules.</summary>
     public sealed class Rooms : Entries
     {
         internal Rooms(Session session, Func<NewSeat?> latest) : base(session, latest, false)

@@ -5,7 +5,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>A proof of an account. docs/accounts.md has the rules.</summary>
+    /// <summary>A proof of an account. docs/clients/accounts.md has the rules.</summary>
     public sealed class Credential
     {
         private readonly CredentialKind _kind;

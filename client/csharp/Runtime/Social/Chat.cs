@@ -41,7 +41,7 @@ namespace Muster
                 MessagesMax = messagesMax };
     }
 
-    /// <summary>Channels and private messages. docs/chat.md has the rules.</summary>
+    /// <summary>Channels and private messages. docs/clients/social.md has the rules.</summary>
     public sealed class Chat
     {
         internal const int PageMessages = 50;

@@ -6,7 +6,9 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The events begin with the first list, and outlive connections. docs/friends.md has the rules.</summary>
+    /// <summary>
+    /// The events begin with the first list, and outlive connections. docs/clients/social.md has the rules.
+    /// </summary>
     public sealed class Friends
     {
         private readonly Dictionary<long, PresenceChanged> _presences = new();

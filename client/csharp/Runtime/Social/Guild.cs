@@ -7,7 +7,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The guild of the account. docs/guilds.md has the rules.</summary>
+    /// <summary>The guild of the account. docs/clients/social.md has the rules.</summary>
     public sealed class Guild
     {
         private const int PageItems = 50;

@@ -4,7 +4,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The scores of accounts. docs/leaderboards.md has the rules.</summary>
+    /// <summary>The scores of accounts. docs/games/leaderboards.md has the rules.</summary>
     public sealed class Leaderboards
     {
         private readonly Session _session;

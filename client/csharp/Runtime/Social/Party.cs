@@ -6,7 +6,7 @@ using Muster.Protocol;
 
 namespace Muster
 {
-    /// <summary>The party of the player. docs/parties.md has the rules.</summary>
+    /// <summary>The party of the player. docs/clients/social.md has the rules.</summary>
     public sealed class Party
     {
         private readonly Session _session;

@@ -8,7 +8,7 @@ using Muster.Protocol;
 namespace Muster
 {
     /// <summary>
-    /// What the rules of a queue, and the game, know of the player. docs/matchmaking.md has the limits.
+    /// What the rules of a queue, and the game, know of the player. docs/games/matchmaking.md has the limits.
     /// </summary>
     public sealed class TicketOptions
     {

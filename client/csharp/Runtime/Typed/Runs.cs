@@ -2,7 +2,7 @@ using System.Collections.Generic;
 
 namespace Muster.Typed
 {
-    /// <summary>Reads and writes varints and runs of slots, as docs/typed-wire.md describes them.</summary>
+    /// <summary>Reads and writes varints and runs of slots, as docs/reference/typed-wire.md describes them.</summary>
     internal sealed class Runs
     {
         private const int RunMax = 127;

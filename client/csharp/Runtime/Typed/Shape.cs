@@ -4,7 +4,9 @@ using System.Linq;
 
 namespace Muster.Typed
 {
-    /// <summary>The type of a value of a typed game. docs/typed-wire.md describes its text and its slots.</summary>
+    /// <summary>
+    /// The type of a value of a typed game. docs/reference/typed-wire.md describes its text and its slots.
+    /// </summary>
     internal sealed class Shape
     {
         private readonly Dictionary<string, int> _indexes = new();

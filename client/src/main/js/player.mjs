@@ -1,4 +1,4 @@
-// A player over WebSocket, for browsers. It follows "How to write a client" in docs/protocol.md: after a lost
+// A player over WebSocket, for browsers. It follows "How to write a client" in docs/reference/protocol.md: after a lost
 // connection it resumes, and no request, input or output is lost or applied twice.
 
 import { Callbacks } from './callbacks.mjs';

@@ -1,4 +1,4 @@
-// The declaration of a typed game. docs/typed-wire.md describes its text and its slots.
+// The declaration of a typed game. docs/reference/typed-wire.md describes its text and its slots.
 
 export interface Shape {
     kind: string;

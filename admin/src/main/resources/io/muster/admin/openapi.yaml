@@ -1777,6 +1777,6 @@ components:
         type: {type: string}
         title: {type: string, description: What the code means in general.}
         status: {type: integer}
-        code: {type: string, description: "A code of Muster, such as M0314; see docs/errors.md."}
+        code: {type: string, description: "A code of Muster, such as M0314; see docs/reference/errors.md."}
         detail: {type: string, description: What happened in this case.}
         retryAfterMs: {type: integer, description: When to repeat the request.}

@@ -31,7 +31,7 @@ final class SampleRepository
         write("pom.xml", "<module>" + String.join("</module><module>", MODULES) + "</module>");
         write("ARCHITECTURE.md", "\n## Terms\n\n| word | means |\n|---|---|\n| node | one |\n\n## Modules\n\n" +
             MODULES.stream().map((name) -> "| `" + name + "` | it | codecs |\n").collect(Collectors.joining()));
-        write("docs/decisions/README.md", "none\n");
+        write("docs/internals/decisions/README.md", "none\n");
         write("codecs/src/main/sbe/muster.xml", SCHEMA);
         write("codecs/src/main/sbe/samples.xml", SCHEMA.replaceAll("<sbe:message .*\n", ""));
         MODULES.forEach((module) ->

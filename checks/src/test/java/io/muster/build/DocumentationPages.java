@@ -83,12 +83,12 @@ final class DocumentationPages
     /** Every decision is on the list of decisions. */
     List<String> unlistedDecisions()
     {
-        final Path directory = tree.root().resolve("docs/decisions");
+        final Path directory = tree.root().resolve("docs/internals/decisions");
         final String list = Files.exists(directory) ? SourceTree.text(directory.resolve("README.md")) : "";
         return tree.pages().stream()
             .filter((page) -> page.getParent().equals(directory) && !page.endsWith("README.md"))
             .filter((page) -> !list.contains("(" + page.getFileName() + ")"))
-            .map((page) -> "docs/decisions/README.md does not list " + page.getFileName())
+            .map((page) -> "docs/internals/decisions/README.md does not list " + page.getFileName())
             .toList();
     }
 }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Checks that each long test is in one group of the table in docs/testing.md. Otherwise no command would run it. */
+/** Checks that each long test is in one group of docs/internals/testing.md. Otherwise no command would run it. */
 final class LongTestGroups
 {
     private static final Pattern GROUP = Pattern.compile("(?m)^\\| `-Dlong=(\\w+)` ");
@@ -19,7 +19,7 @@ final class LongTestGroups
 
     List<String> violations()
     {
-        final List<String> groups = matches(GROUP, tree.root().resolve("docs/testing.md"));
+        final List<String> groups = matches(GROUP, tree.root().resolve("docs/internals/testing.md"));
         return tree.testSources().stream().filter((file) -> file.toString().endsWith("IT.java"))
             .filter((file) ->
             {

@@ -106,15 +106,15 @@ class TextCheckTest
         planted.java("game", "A", "package io.muster.game.rules;\nclass A {}\n");
         planted.java("client", "package-info", "/** Rules. */\npackage io.muster.client;\n");
         planted.write("node/README.md", "# node\n\n- **Receives** this.\n- and more\n");
-        planted.write("docs/decisions/0001-a.md", "[gone](../gone.md)");
+        planted.write("docs/internals/decisions/0001-a.md", "[gone](../gone.md)");
 
         assertEquals(
             List.of(
                 "game/src/main/java/io/muster/game/rules: no package-info.java that names the owner thread",
                 "client/src/main/java/io/muster/client: no package-info.java that names the owner thread",
                 "node/README.md has lines [Receives, and], not [Receives, Sends, Owns, Never, Start]",
-                "docs/decisions/0001-a.md: the link to ../gone.md has no target",
-                "docs/decisions/README.md does not list 0001-a.md"),
+                "docs/internals/decisions/0001-a.md: the link to ../gone.md has no target",
+                "docs/internals/decisions/README.md does not list 0001-a.md"),
             pages());
     }
 
@@ -139,7 +139,7 @@ class TextCheckTest
     void shouldFindALongTestThatNoGroupRuns()
     {
         final String tag = "@Tag(\"disks\")\n";
-        planted.write("docs/testing.md", "| `-Dlong=disks` | full disks |\n");
+        planted.write("docs/internals/testing.md", "| `-Dlong=disks` | full disks |\n");
         planted.write("game/src/test/java/GoodIT.java", tag + "class GoodIT {}");
         planted.write("game/src/test/java/NoneIT.java", "class NoneIT {}");
         planted.write("game/src/test/java/TwoIT.java", tag + tag + "class TwoIT {}");

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DocTest
 {
     private static final Path PRELUDE = Path.of("src/test/resources/protocol-prelude.md");
-    private static final Path PAGE = SchemaFile.ROOT.resolve("docs/protocol.md");
+    private static final Path PAGE = SchemaFile.ROOT.resolve("docs/reference/protocol.md");
     private static final String REWRITE = "./mvnw -q -pl codecs test -Dtest=DocTest -Dprotocol.rewrite=true";
 
     @Test
@@ -27,7 +27,8 @@ class DocTest
             Files.writeString(PAGE, expected);
         }
         assertTrue(Files.exists(PAGE) && Files.readString(PAGE).equals(expected),
-            "docs/protocol.md differs from the schemas and its prelude; this command rewrites it: " + REWRITE);
+            "docs/reference/protocol.md differs from the schemas and its prelude; this command rewrites it: " +
+            REWRITE);
     }
 
     @Test

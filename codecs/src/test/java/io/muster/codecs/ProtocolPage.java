@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code docs/protocol.md}: the prelude, then tables of all messages and types of the schemas. Offsets and
- * lengths are those that SBE's parser computes.
+ * Writes {@code docs/reference/protocol.md}: the prelude, then tables of all messages and types of the schemas. Offsets
+ * and lengths are those that SBE's parser computes.
  */
 final class ProtocolPage
 {

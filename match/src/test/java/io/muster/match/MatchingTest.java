@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** A number names the complaint of docs/matchmaking.md that a test answers. */
+/** A number names the complaint of docs/games/matchmaking.md that a test answers. */
 class MatchingTest
 {
     private static final String NEAR = "{'name':'r','type':'batchDistance','batchAttribute':'n','maxDistance':10}";

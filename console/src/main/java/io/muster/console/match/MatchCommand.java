@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     name = "match",
     header = "Watch and explain matchmaking, and try rules.",
     description = {
-        "The commands try, import and rerun need no cluster. See docs/matchmaking.md."
+        "The commands try, import and rerun need no cluster. See docs/games/matchmaking.md."
     },
     subcommands = {
         MatchStatusCommand.class, ListTicketsCommand.class, MatchRangesCommand.class, ExplainMatchCommand.class,

@@ -14,7 +14,8 @@ import java.nio.file.Path;
     name = "import",
     header = "Translate PlayFab or Open Match rules.",
     description = {
-        "It checks the file and prints it as a FlexMatch rule set, with the extensions of docs/match-rules.md." +
+        "It checks the file and prints it as a FlexMatch rule set, with the extensions of" +
+            " docs/reference/match-rules.md." +
             " Notes go to standard error."
     },
     footer = {

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
     header = "Run rules on a file of tickets, and explain the result.",
     description = {
         "A ticket has an id, the second of its creation (at), attributes and latencies. A party has a list of" +
-            " players instead. A count makes several alike. See docs/match-rules.md."
+            " players instead. A count makes several alike. See docs/reference/match-rules.md."
     },
     footer = {
         "  ./muster match try docs/examples/duel.json docs/examples/tickets.json"

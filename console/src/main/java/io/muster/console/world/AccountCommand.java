@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     header = "Find accounts, see what they own, grant, ban, mute, rename, export and delete.",
     description = {
         "ACCOUNT is an id, a name, an e-mail address, or the subject of an issuer or of Steam. Each change and each" +
-            " export is recorded; ./muster audit lists them. See docs/store-operations.md."
+            " export is recorded; ./muster audit lists them. See docs/operating/players.md."
     },
     subcommands = {
         FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, FriendsCommand.class,

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "asset",
     header = "Decide which currencies and items players may pass to each other.",
-    description = "Under master.strict, only tradable assets move through guilds. See docs/assets.md.",
+    description = "Under master.strict, only tradable assets move through guilds. See docs/games/saving.md.",
     subcommands = {AssetCommand.ListAssets.class, AssetCommand.PutAsset.class},
     exitCodeList = {
         "0:done",

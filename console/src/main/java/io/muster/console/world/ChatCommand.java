@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     header = "Read the history of a chat channel, and delete messages.",
     description = {
         "A channel is a name, announcements, or one of guild, party, instance, inbox, sent and notifications with" +
-            " a colon and an id. See docs/chat.md."
+            " a colon and an id. See docs/clients/social.md."
     },
     subcommands = {ChatHistoryCommand.class, RemoveMessageCommand.class},
     exitCodeList = {

@@ -13,7 +13,7 @@ import java.io.PrintWriter;
 @Command(
     name = "events",
     header = "Show the sinks of the event stream, and how far each is behind.",
-    description = "Events wait in the store until their sink has confirmed them. See docs/events.md.",
+    description = "Events wait in the store until their sink has confirmed them. See docs/reference/events.md.",
     exitCodeList = { "0:done", "5:no world node replies" },
     footer = "  ./muster events --json")
 public final class EventsCommand implements MusterCommand

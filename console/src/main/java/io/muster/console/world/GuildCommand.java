@@ -20,7 +20,7 @@ import java.io.PrintWriter;
 @Command(
     name = "guild",
     header = "Find guilds, see their members and audit trails, and overrule their leaders.",
-    description = "Each change is recorded; ./muster audit lists them. See docs/guilds.md.",
+    description = "Each change is recorded; ./muster audit lists them. See docs/clients/social.md.",
     subcommands = {
         GuildCommand.FindGuilds.class, GuildCommand.ShowGuild.class, GuildCommand.ListGuildAudit.class,
         GuildCommand.RenameGuild.class, GuildCommand.ClearTexts.class,

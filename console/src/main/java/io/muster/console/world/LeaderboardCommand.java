@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "leaderboard",
     header = "Show and define leaderboards, write and strike scores, and close seasons.",
-    description = "See docs/leaderboards.md.",
+    description = "See docs/games/leaderboards.md.",
     subcommands = {
         LeaderboardCommand.ListBoards.class, LeaderboardCommand.ShowEntries.class, LeaderboardCommand.ListSeasons.class,
         LeaderboardCommand.PutBoard.class, LeaderboardCommand.WriteScore.class, LeaderboardCommand.StrikeScore.class,

@@ -51,8 +51,9 @@ class JavaSamplesTest
         }
 
         assertEquals("", String.join("\n", errors), "a Java sample must be a whole source file that compiles");
-        assertTrue(withSamples.containsAll(List.of("docs/client-guide.md", "docs/game-guide.md", "docs/matchmaking.md",
-            "client/src/main/java/io/muster/client/package-info.java")), "samples are only in " + withSamples);
+        assertTrue(withSamples.containsAll(List.of("docs/clients/java.md", "docs/games/bytes.md",
+            "docs/games/matchmaking.md", "client/src/main/java/io/muster/client/package-info.java")),
+            "samples are only in " + withSamples);
     }
 
     @Test

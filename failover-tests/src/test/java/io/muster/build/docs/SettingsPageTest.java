@@ -28,10 +28,10 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Compares {@code docs/settings.md} with the settings that the processes declare. */
+/** Compares {@code docs/reference/settings.md} with the settings that the processes declare. */
 class SettingsPageTest
 {
-    private static final Path PAGE = Path.of(System.getProperty("muster.root", ".."), "docs/settings.md");
+    private static final Path PAGE = Path.of(System.getProperty("muster.root", ".."), "docs/reference/settings.md");
     private static final String REWRITE = "./mvnw -q -pl failover-tests -am test -Dtest=SettingsPageTest " +
         "-Dsurefire.failIfNoSpecifiedTests=false -Dsettings.rewrite=true";
     private static final Pattern PRINTED = Pattern.compile("(\\S+) = .*?  # \\((.*?)\\) (.*)");
@@ -51,12 +51,12 @@ class SettingsPageTest
         # Settings
 
         Which settings exist, and what are their defaults? This page is generated from the code by `SettingsPageTest`.
-        [operations.md](operations.md#settings) has complete files to start from.
+        [cluster.md](../operating/cluster.md#settings) has complete files to start from.
 
-        A process reads a file in [HOCON](decisions/0005-typesafe-config.md) (`--config FILE`), and `--set NAME=VALUE`
-        overrides the file. It rejects an unknown or invalid setting at start. `--print-settings` prints the values that
-        result. [files.md](files.md) has the formats, and the spellings of numbers, durations such as `500ms`, and sizes
-        such as `64k`.
+        A process reads a file in [HOCON](../internals/decisions/0005-typesafe-config.md) (`--config FILE`), and
+        `--set NAME=VALUE` overrides the file. It rejects an unknown or invalid setting at start. `--print-settings`
+        prints the values that result. [files.md](files.md) has the formats, and the spellings of numbers, durations
+        such as `500ms`, and sizes such as `64k`.
 
         The limits and timeouts that `./muster settings list` shows belong to the cluster after its first start. Change
         them with `./muster settings set`. All other settings change with a restart of the process.
@@ -71,7 +71,7 @@ class SettingsPageTest
             Files.writeString(PAGE, expected);
         }
         assertTrue(Files.exists(PAGE) && Files.readString(PAGE).equals(expected),
-            "docs/settings.md differs from the settings in the code; this command rewrites it: " + REWRITE);
+            "docs/reference/settings.md differs from the settings in the code; this command rewrites it: " + REWRITE);
     }
 
     private static String page()

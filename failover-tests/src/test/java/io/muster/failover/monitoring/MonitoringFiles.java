@@ -14,7 +14,7 @@ public final class MonitoringFiles
 {
     static final Path ROOT = Path.of(System.getProperty("muster.root", "..")).toAbsolutePath();
     static final Path DIR = ROOT.resolve("deploy/monitoring");
-    static final Path PAGE = ROOT.resolve("docs/monitoring.md");
+    static final Path PAGE = ROOT.resolve("docs/operating/monitoring.md");
 
     private static final Pattern SELECTOR =
         Pattern.compile("\\b(?:muster|aeron|jvm|process)_[a-z0-9_]*[a-z]\\b(\\{[^}]*=[^}]*})?");

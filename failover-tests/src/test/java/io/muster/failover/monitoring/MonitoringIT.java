@@ -55,7 +55,7 @@ class MonitoringIT
         final List<String> headings = matches("(?m)^### (\\w+)$", Files.readString(MonitoringFiles.PAGE));
 
         assertEquals(headings, matches("alert: (\\w+)", MonitoringFiles.rules()));
-        assertEquals(headings, matches("runbook: docs/monitoring.md#(\\w+)", MonitoringFiles.rules()));
+        assertEquals(headings, matches("runbook: docs/operating/monitoring.md#(\\w+)", MonitoringFiles.rules()));
     }
 
     private static List<String> matches(final String pattern, final String text)

@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The cells of docs/sanctions.md that span several processes, from the operator's commands to the SDK. */
+/** The cells of docs/reference/sanctions.md that span several processes, from the operator's commands to the SDK. */
 @OnSharedCluster
 class SanctionsTest
 {

@@ -6,7 +6,7 @@ package io.muster.node.error;
  * <p>
  * Codes from 100 belong to nodes, from 201 to the {@code muster} command, 211 and 212 to its launch script, from 231 to
  * the replay tools, from 251 to benchmarks, from 261 to the simulation, from 301 to operations. {@code
- * docs/errors.md} is generated from this enum.
+ * docs/reference/errors.md} is generated from this enum.
  */
 public enum ErrorCode
 {
@@ -100,7 +100,7 @@ public enum ErrorCode
     STORE_FOREIGN(500, ErrorCode.SYSTEM, "the database of a world node is not the cluster's own",
         "give all world nodes the same store.url and accounts.url; SQLite serves the world nodes of one machine"),
     DATABASE_URL_INVALID(501, ErrorCode.REQUEST, "the URL of a database has the wrong form, or contains a password",
-        "docs/store.md has the forms"),
+        "docs/reference/store.md has the forms"),
     DATABASE_PASSWORD_WRONG(502, ErrorCode.SYSTEM, "a database refuses the user or its password",
         "check the user in the URL, and store.passwordFile or accounts.passwordFile"),
     DATABASE_TOO_NEW(503, ErrorCode.SYSTEM, "a later version of Muster has migrated a database; nothing was changed",
@@ -306,7 +306,7 @@ public enum ErrorCode
         "retry, or ask another world node"),
     JSON_MALFORMED(401, ErrorCode.REQUEST, "a file of rules or tickets is not JSON, or is too large or too deep", ""),
     RULES_INVALID(402, ErrorCode.REQUEST, "a property of rules or tickets is missing, unknown or invalid",
-        "docs/match-rules.md lists the properties"),
+        "docs/reference/match-rules.md lists the properties"),
     RULES_UNSATISFIABLE(403, ErrorCode.REQUEST, "no match can ever satisfy a rule set", ""),
     TICKETS_TOO_MANY(910, ErrorCode.REQUEST, "a file has more than a million players, or more than the heap holds",
         "divide the file, or give Java more heap, as with JAVA_TOOL_OPTIONS=-Xmx2g"),
@@ -358,7 +358,7 @@ public enum ErrorCode
         "the message names the cause; ./muster nodes lists the other game nodes"),
     FIELD_MISFIT(1110, ErrorCode.SYSTEM,
         "a field of a typed game has a value that players or snapshots do not get whole; the game goes on",
-        "raise its @Max, give it a value, or use a type that docs/typed-games.md lists"),
+        "raise its @Max, give it a value, or use a type that docs/games/typed-games.md lists"),
     AREA_REFUSED(1102, ErrorCode.REFUSED, "the master has refused the definition of an area; nothing was changed",
         "the message names the cause; ./muster area lists the areas"),
     FILE_LOST(880, ErrorCode.SYSTEM,
@@ -417,7 +417,7 @@ public enum ErrorCode
         return exitStatus;
     }
 
-    /** Returns the general meaning, as in {@code docs/errors.md}. */
+    /** Returns the general meaning, as in {@code docs/reference/errors.md}. */
     public String sentence()
     {
         return sentence;

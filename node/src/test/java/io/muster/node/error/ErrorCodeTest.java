@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class ErrorCodeTest
 {
-    private static final Path PAGE = Path.of(System.getProperty("muster.root", "..")).resolve("docs/errors.md");
+    private static final Path PAGE = Path.of(System.getProperty("muster.root", ".."), "docs/reference/errors.md");
     private static final String PRELUDE = """
         # Error codes
 

@@ -223,7 +223,8 @@ public final class BackupRun
         }
         if (!copied.containsAll(clusterIds))
         {
-            progress.accept("warning: the backup lacks the store or the accounts; see --store, and docs/backup.md");
+            progress.accept(
+                "warning: the backup lacks the store or the accounts; see --store, and docs/operating/backup.md");
         }
     }
 

@@ -42,7 +42,7 @@ final class ShardAdder
         }
         if (!url.toString().matches("[^?]*(\\?" + PARAMETER + "(&" + PARAMETER + ")*)?"))
         {
-            throw refusal(url + " has a parameter that is not allowed for a shard; docs/store.md lists them");
+            throw refusal(url + " has a parameter that is not allowed for a shard; docs/reference/store.md lists them");
         }
         try (SqlDatabase added = new SqlDatabase(firstUrl.resolve(url), password, 1))
         {

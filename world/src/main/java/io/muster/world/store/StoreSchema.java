@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The tables of a shard. {@code docs/store.md} describes their columns. */
+/** The tables of a shard. {@code docs/reference/store.md} describes their columns. */
 final class StoreSchema
 {
     static final Schema SCHEMA =

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The catalogue of events, which {@code docs/events.md} lists. A version of a type may gain fields, and never loses
- * one. Events name players by their ids, and never contain a name or an address.
+ * The catalogue of events, which {@code docs/reference/events.md} lists. A version of a type may gain fields, and never
+ * loses one. Events name players by their ids, and never contain a name or an address.
  */
 public enum EventType
 {

@@ -121,11 +121,11 @@ class ShippingTest
     @Test
     void shouldListEachTypeWithItsFieldsInTheDocs() throws IOException
     {
-        final String page = Files.readString(Path.of("../docs/events.md"));
+        final String page = Files.readString(Path.of("../docs/reference/events.md"));
         for (final EventType type : EventType.values())
         {
             final String row = "| `" + type.type() + "` | `" + String.join("`, `", type.fields()) + "` |";
-            assertTrue(page.contains(row), "docs/events.md lacks " + row);
+            assertTrue(page.contains(row), "docs/reference/events.md lacks " + row);
         }
     }
 }

@@ -20,7 +20,7 @@ const stateOf = sink => sink.problem ? [state('failing', 'bad'), ' ', sink.probl
     sink.isFull ? state('full', 'warn') : state('up');
 
 const sinks = status => !status.sinks.length ?
-    emptyState('The event stream is off', 'No world node has a sink; see docs/events.md.') :
+    emptyState('The event stream is off', 'No world node has a sink; see docs/reference/events.md.') :
     table('Sinks', [
         ['Sink', sink => sink.sink],
         ['Target', sink => sink.target, 'text p2'],

@@ -35,7 +35,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Scenarios in the simulated cluster. A number names the complaint of docs/matchmaking.md that a test answers. */
+/**
+ * Scenarios in the simulated cluster. A number names the complaint of docs/games/matchmaking.md that a test answers.
+ */
 class MatchScenarioTest
 {
     private final MatchFeature match = new MatchFeature();

@@ -17,7 +17,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-/** The row of docs/sanctions.md about tickets. */
+/** The row of docs/reference/sanctions.md about tickets. */
 class SanctionedTicketTest
 {
     private final MatchFeature match = new MatchFeature(4);

@@ -44,7 +44,9 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The rows of docs/sanctions.md about documents, reports, profiles, rewards and the store. Bob is sanctioned. */
+/**
+ * The rows of docs/reference/sanctions.md about documents, reports, profiles, rewards and the store. Bob is sanctioned.
+ */
 class SanctionedCallsTest implements PlayerFacet
 {
     private static final long LOBBY = ChatChannels.parse("lobby");

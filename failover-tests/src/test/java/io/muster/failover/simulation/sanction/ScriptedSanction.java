@@ -15,7 +15,7 @@ import io.muster.failover.simulation.world.SimulatedWorld;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The columns of docs/sanctions.md, for scripts of the simulated world. */
+/** The columns of docs/reference/sanctions.md, for scripts of the simulated world. */
 public enum ScriptedSanction
 {
     BAN, MUTE, BLOCK, KICK, DELETION;

@@ -1,5 +1,5 @@
 /**
- * The wire format of typed games, for games and for clients; docs/typed-wire.md describes it. Each object belongs to
- * the thread that has created it.
+ * The wire format of typed games, for games and for clients; docs/reference/typed-wire.md describes it. Each object
+ * belongs to the thread that has created it.
  */
 package io.muster.game.typed.wire;

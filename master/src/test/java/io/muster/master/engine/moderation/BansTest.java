@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The cells of docs/sanctions.md about bans and deletions that the master decides. */
+/** The cells of docs/reference/sanctions.md about bans and deletions that the master decides. */
 class BansTest
 {
     private final Community community = new Community(FeatureLevel.FAIR_PLAY);

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The cells of docs/sanctions.md about blocks and kicks that the master decides. */
+/** The cells of docs/reference/sanctions.md about blocks and kicks that the master decides. */
 class KeptOutTest
 {
     private final Community community = new Community(FeatureLevel.FAIR_PLAY);

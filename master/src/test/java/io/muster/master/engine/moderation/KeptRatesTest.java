@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The rates of docs/sanctions.md that the master counts. */
+/** The rates of docs/reference/sanctions.md that the master counts. */
 class KeptRatesTest
 {
     /** Of both rates. */

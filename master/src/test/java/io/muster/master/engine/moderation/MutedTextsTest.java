@@ -16,7 +16,9 @@ import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The cells of docs/sanctions.md about mutes that the master decides, and the texts that operators replace. */
+/**
+ * The cells of docs/reference/sanctions.md about mutes that the master decides, and the texts that operators replace.
+ */
 class MutedTextsTest
 {
     private final Community community = new Community(FeatureLevel.FAIR_PLAY);

@@ -15,7 +15,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The cells of docs/sanctions.md in which a sanction leaves something in the master as it is. */
+/** The cells of docs/reference/sanctions.md in which a sanction leaves something in the master as it is. */
 class UnaffectedTest
 {
     private final Community community = new Community(FeatureLevel.FAIR_PLAY);
