@@ -38,6 +38,10 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
+            <artifactId>muster-world</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
             <artifactId>muster-console</artifactId>
         </dependency>
         <dependency>

@@ -156,7 +156,9 @@ public final class Muster implements Runnable
     {
         final CommandLine command = ex.getCommandLine();
         final PrintWriter err = command.getErr();
-        err.println(ErrorCode.OPTION_INVALID.exception(ex.getMessage()).report());
+        // The parser quotes an argument that it cannot place, which may be a URL with a password.
+        err.println(ErrorCode.OPTION_INVALID.exception(
+            ex.getMessage().replaceAll("(?i)(?<=://)\\S*(?=@)|(?<=password=)\\S*", "***")).report());
         UnmatchedArgumentException.printSuggestions(ex, err);
         err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return ErrorCode.OPTION_INVALID.exitStatus();

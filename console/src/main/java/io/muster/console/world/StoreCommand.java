@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** The commands that show and repair the store. */
 @Command(
     name = "store",
-    header = "Watch the store, release parked owners, and add shards.",
+    header = "Watch the store, release parked owners, add shards, and copy to PostgreSQL.",
     description = {
         "The store keeps the documents and balances of accounts. A write waits in the spool of its game node until" +
             " the store has it. See docs/operating/players.md."

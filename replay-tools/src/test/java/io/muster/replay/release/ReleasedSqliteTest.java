@@ -77,7 +77,7 @@ class ReleasedSqliteTest
         }
     }
 
-    private static void send(final Path directory, final ReleasedDatabases databases) throws IOException
+    static void send(final Path directory, final ReleasedDatabases databases) throws IOException
     {
         try (SpoolDirectory disk = new SpoolDirectory(directory))
         {

@@ -5,6 +5,7 @@ import io.muster.node.status.Counters;
 import io.muster.world.friend.FriendChanges;
 import io.muster.world.link.Outbox;
 import io.muster.world.sql.DatabasePassword;
+import io.muster.world.sql.Schema;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
 import org.agrona.CloseHelper;
@@ -21,6 +22,9 @@ import java.util.function.IntSupplier;
 /** The accounts of one world node: creates their parts, and repeats each second what is unfinished. */
 public final class Accounts implements AutoCloseable
 {
+    /** The tables of the database of accounts. */
+    public static final Schema SCHEMA = AccountTables.SCHEMA;
+
     private static final long SWEEP_MS = 1_000;
 
     private final ScheduledExecutorService sweeper =

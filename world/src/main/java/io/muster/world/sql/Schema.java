@@ -89,14 +89,19 @@ public record Schema(String name, List<Step> steps)
             steps.get(step).apply(sql);
             sql.update("UPDATE muster_schema SET version = ? WHERE name = ?", step + 1, name);
         }
+        return storedId(sql);
+    }
+
+    /** Returns a negative number for an unfinished {@link DatabaseCopy}. */
+    long storedId(final Sql sql) throws SQLException
+    {
         return sql.first("SELECT id FROM muster_schema WHERE name = ?", (row) -> row.getLong(1), name);
     }
 
     /** Returns the version of a database, 0 for an empty one. Throws if this build must not touch the database. */
     int versionOf(final Sql sql, final DatabaseUrl url) throws SQLException
     {
-        final List<String> tables = sql.list(sql.isSqlite() ? "SELECT name FROM sqlite_schema" :
-            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()", (row) -> row.getString(1));
+        final List<String> tables = tablesOf(sql);
         final Integer version = !tables.contains("muster_schema") ? null : storedVersion(sql);
         if (version == null && sql.isSqlite() && !tables.isEmpty())
         {
@@ -108,6 +113,12 @@ public record Schema(String name, List<Step> steps)
                 ", and this build knows versions up to " + steps.size());
         }
         return version == null ? 0 : version;
+    }
+
+    static List<String> tablesOf(final Sql sql) throws SQLException
+    {
+        return sql.list(sql.isSqlite() ? "SELECT name FROM sqlite_schema" :
+            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()", (row) -> row.getString(1));
     }
 
     /** Returns null if the database lacks this schema. */

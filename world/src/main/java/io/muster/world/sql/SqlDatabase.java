@@ -79,7 +79,8 @@ public final class SqlDatabase implements AutoCloseable
      * Creates the tables of the first feature level, in one transaction. Several nodes may do so at the same time.
      *
      * @return the random id that the database got when it was created, from 1 to 2^53 - 1.
-     * @throws CodedException    DATABASE_TOO_NEW, DATABASE_UNUSABLE or DATABASE_PASSWORD_WRONG; nothing was changed.
+     * @throws CodedException    DATABASE_TOO_NEW, DATABASE_UNUSABLE, DATABASE_PASSWORD_WRONG or COPY_UNFINISHED;
+     *                           nothing was changed.
      * @throws DatabaseException if a later attempt may succeed.
      */
     public long migrate(final Schema schema)
@@ -99,8 +100,15 @@ public final class SqlDatabase implements AutoCloseable
                 file = FileIdentity.of(url.file()).orElse(null);
             }
             final int version = schema.versionAt(Schema.FIRST_LEVEL);
-            migration = transact(connection, true,
-                (sql) -> new Migration(schema, schema.migrate(sql, url, version), schema.storedVersion(sql)));
+            migration = transact(connection, true, (sql) ->
+            {
+                final long id = schema.migrate(sql, url, version);
+                if (id < 0)
+                {
+                    throw ErrorCode.COPY_UNFINISHED.exception(url + " has only a part of the " + schema.name());
+                }
+                return new Migration(schema, id, schema.storedVersion(sql));
+            });
             return migration.id();
         }
         catch (final SQLException ex)
