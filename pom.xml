@@ -6,7 +6,7 @@
 
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Muster</name>
     <description>The backend of instance-based online games: a replicated master, session nodes and game nodes.</description>
@@ -675,6 +675,33 @@
             </plugins>
         </pluginManagement>
         <plugins>
+            <plugin>
+                <!-- After a pull, the jars of the former version would be on the class path of ./muster too. -->
+                <artifactId>maven-clean-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>delete-other-versions</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>clean</goal>
+                        </goals>
+                        <configuration>
+                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                            <filesets>
+                                <fileset>
+                                    <directory>${project.build.directory}/lib</directory>
+                                    <includes>
+                                        <include>muster-*.jar</include>
+                                    </includes>
+                                    <excludes>
+                                        <exclude>*-${project.version}.jar</exclude>
+                                    </excludes>
+                                </fileset>
+                            </filesets>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
                 <version>3.6.2</version>

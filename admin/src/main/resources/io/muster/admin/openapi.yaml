@@ -485,7 +485,7 @@ paths:
   /v1/upgrade:
     get:
       operationId: getUpgrade
-      summary: The feature level of the cluster, and the version of each process.
+      summary: The feature level of the cluster, and the release and the version of each process.
       x-role: viewer
       responses:
         "200": {$ref: "#/components/responses/Record"}

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 record SourceTree(Path root)
 {
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    private static final Pattern TEXT_FILE = Pattern.compile(
+        "[\\w-]+|.+\\.(java|ts|mjs|cs|sh|xml|ya?ml|json|conf|jvm|service|timer|txt)");
+    private static final List<String> FOREIGN = List.of("target", "node_modules", "Build~", "releases");
 
     /** The repository that is being built. */
     static SourceTree ofBuild()
@@ -80,6 +83,22 @@ record SourceTree(Path root)
             files(root.resolve("docs"), ".md").stream(),
             modules().stream().flatMap((module) -> list(root.resolve(module), ".md").stream()))
             .flatMap((pages) -> pages).toList();
+    }
+
+    /** Returns the sources, scripts and settings of the root and of all modules, without built and frozen files. */
+    List<Path> texts()
+    {
+        return Stream.of(Stream.of(root.resolve("muster"), root.resolve(".ci/run"), root.resolve("pom.xml")),
+            modules().stream().map(this::module).flatMap(SourceTree::below)).flatMap((files) -> files)
+            .filter((file) -> Files.isRegularFile(file) && TEXT_FILE.matcher(file.getFileName().toString()).matches())
+            .toList();
+    }
+
+    private static Stream<Path> below(final Path directory)
+    {
+        return list(directory, "").stream()
+            .filter((path) -> !path.equals(directory) && !FOREIGN.contains(path.getFileName().toString()))
+            .flatMap((path) -> Files.isDirectory(path) ? below(path) : Stream.of(path));
     }
 
     /** Returns the path from the root, with slashes, for messages. */

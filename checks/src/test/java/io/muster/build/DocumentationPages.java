@@ -13,6 +13,7 @@ final class DocumentationPages
     private static final List<String> README_LINES = List.of("Receives", "Sends", "Owns", "Never", "Start");
     private static final Pattern OWNER = Pattern.compile("(?s)/\\*\\*.*\\b(thread|agent|loop)s?\\b.*\\*/");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(#[^)\\s]+)?\\)");
+    private static final Pattern PATH = Pattern.compile("\\b(docs/[\\w/-]+\\.md)(#[\\w-]+)?");
 
     private final SourceTree tree;
 
@@ -62,6 +63,18 @@ final class DocumentationPages
                 .filter((link) -> !exists(page, link.group(1), link.group(2)))
                 .map((link) -> tree.name(page) + ": the link to " + link.group().replaceAll("]\\(|\\)", "") +
                     " has no target"))
+            .toList();
+    }
+
+    /** A path such as that of a runbook, in a message, an alert, a script or a comment, leads to a page too. */
+    List<String> brokenPaths()
+    {
+        // The first has violations as examples, and the second names the files of other repositories.
+        return tree.texts().stream()
+            .filter((file) -> !file.endsWith("TextCheckTest.java") && !file.endsWith("SOURCES.txt"))
+            .flatMap((file) -> PATH.matcher(SourceTree.text(file)).results()
+                .filter((path) -> !exists(tree.root().resolve("README.md"), path.group(1), path.group(2)))
+                .map((path) -> tree.name(file) + ": " + path.group() + " does not exist"))
             .toList();
     }
 

@@ -119,6 +119,18 @@ class TextCheckTest
     }
 
     @Test
+    void shouldFindAMessageOrAnAlertThatNamesAMissingPage()
+    {
+        planted.write("docs/a.md", "# A\n\n## Kept\n");
+        planted.java("game", "A", "package io.muster.game;\nclass A { String hint = \"see docs/gone.md\"; }\n");
+        planted.write("node/alerts.yml", "runbook: docs/a.md#kept\nrunbook: docs/a.md#gone\n");
+
+        assertEquals(List.of("game/src/main/java/io/muster/game/A.java: docs/gone.md does not exist",
+            "node/alerts.yml: docs/a.md#gone does not exist"),
+            new DocumentationPages(planted.tree()).brokenPaths().stream().sorted().toList());
+    }
+
+    @Test
     void shouldFindWhatIsNotInPlainLanguage()
     {
         planted.java("game", "A", "package io.muster.game;\n/** Whether it ends. */\nclass A { }\n");

@@ -46,6 +46,7 @@ class TidyTest
     void shouldHaveNoBrokenLinks()
     {
         expectNone(new DocumentationPages(tree).brokenLinks());
+        expectNone(new DocumentationPages(tree).brokenPaths());
         expectNone(new DocumentationPages(tree).unlistedDecisions());
     }
 

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 /** The version of this build, as in its pom. Nodes send it to the master, and {@code muster --version} prints it. */
 public final class BuildVersion
 {
-    /** Such as {@code 0.1.0}. */
-    public static final String NAME = "0.1.0-SNAPSHOT";
+    /** Such as {@code 0.4.0}. The first two numbers name the release. */
+    public static final String NAME = "0.4.0-SNAPSHOT";
 
     private BuildVersion()
     {

@@ -66,14 +66,14 @@ final class UpgradeFinalizer
             }
             if (!isOfVersion(master))
             {
-                throw new CodedException(ErrorCode.BUILDS_DIFFER, master.name() + " runs " + master.version() +
+                throw new CodedException(ErrorCode.BUILDS_DIFFER, master.name() + " runs " + master.describe() +
                     ", not " + version);
             }
         }
         final List<ProcessVersion> old = versions.below(versions.levelMax());
         if (!old.isEmpty())
         {
-            throw notUpgraded(old.stream().map((it) -> it.name() + " runs " + it.version())
+            throw notUpgraded(old.stream().map((it) -> it.name() + " runs " + it.describe())
                 .collect(Collectors.joining(", ")));
         }
         final boolean isNeeded = versions.levelMax() > versions.levelInForce();

@@ -42,6 +42,8 @@ public final class CommandRegistry
             .forEach((command) -> main.getSubcommands().get(command.parent()).addSubcommand(command));
         main.addSubcommand(new HelpCommand());
         complete(main);
+        main.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        main.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::list);
         OptionRangeValidator.acceptSeparators(main);
         // A text such as @daily or @ada would be replaced by the contents of a file with that name.
         return main.setExpandAtFiles(false).setUsageHelpWidth(WIDTH);

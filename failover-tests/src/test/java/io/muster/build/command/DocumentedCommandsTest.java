@@ -1,6 +1,7 @@
 package io.muster.build.command;
 
 import io.muster.console.Muster;
+import io.muster.console.command.CommandGroup;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -44,6 +45,16 @@ class DocumentedCommandsTest
     void shouldExistInTheExamplesOfAllCommands()
     {
         assertEquals(List.of(), unknownExamples(PARSER).toList());
+    }
+
+    @Test
+    void shouldEachHaveAGroupInTheHelp()
+    {
+        assertEquals(List.of("completion", "help"), PARSER.getSubcommands().keySet().stream()
+            .filter((name) -> CommandGroup.of(name) == CommandGroup.OTHER).sorted().toList(), "see CommandGroup");
+        final String help = PARSER.getUsageMessage();
+        PARSER.getSubcommands().keySet().forEach((name) -> assertTrue(help.contains("\n  " + name + " "), name));
+        assertTrue(help.matches("(?s).*\nMake a game:\n  new [^\n]*\n.*\nOther commands:\n  completion .*"), help);
     }
 
     private static Stream<String> unknownExamples(final CommandLine command)

@@ -17,19 +17,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import static io.muster.build.docs.PageSample.ROOT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Compiles the Java samples of the documentation against the classes of this build. A sample is a block marked as
  * {@code java} in a Markdown page, or a preformatted code block in a package-info. Each sample is a whole source file
- * with its imports, so that a reader can copy it. The samples of one page may use each other.
+ * with its imports, so that a reader can copy it. The samples may use each other.
  */
 class JavaSamplesTest
 {
-    private static final Path ROOT = Path.of(System.getProperty("muster.root", "..")).toAbsolutePath().normalize();
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
-    private static final Pattern IN_PAGE = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");
     private static final Pattern IN_JAVADOC = Pattern.compile("(?ms)<pre>\\{@code\n(.*?)^ \\* }</pre>");
 
     @TempDir
@@ -38,22 +37,18 @@ class JavaSamplesTest
     @Test
     void shouldCompileEverySample() throws IOException
     {
-        final List<String> withSamples = new ArrayList<>();
-        final List<String> errors = new ArrayList<>();
-        for (final Path file : documents())
+        final List<PageSample> samples = new ArrayList<>(PageSample.all("java"));
+        for (final MatchResult module : MODULE.matcher(Files.readString(ROOT.resolve("pom.xml"))).results().toList())
         {
-            final List<Sample> samples = samplesOf(file);
-            if (!samples.isEmpty())
-            {
-                withSamples.add(ROOT.relativize(file).toString());
-                errors.addAll(errorsOf(samples));
-            }
+            samples.addAll(samplesIn(ROOT.resolve(module.group(1)), 1));
+            samples.addAll(samplesIn(ROOT.resolve(module.group(1)).resolve("src/main"), Integer.MAX_VALUE));
         }
 
-        assertEquals("", String.join("\n", errors), "a Java sample must be a whole source file that compiles");
-        assertTrue(withSamples.containsAll(List.of("docs/clients/java.md", "docs/games/bytes.md",
-            "docs/games/matchmaking.md", "client/src/main/java/io/muster/client/package-info.java")),
-            "samples are only in " + withSamples);
+        assertEquals("", String.join("\n", errorsOf(samples)),
+            "a Java sample must be a whole source file that compiles, and its classes need names of their own");
+        final List<String> pages = samples.stream().map((it) -> ROOT.relativize(it.page()).toString()).toList();
+        assertTrue(pages.containsAll(List.of("docs/clients/java.md", "docs/games/bytes.md", "docs/games/typed-games.md",
+            "client/src/main/java/io/muster/client/package-info.java")), "samples are only in " + pages);
     }
 
     @Test
@@ -70,70 +65,57 @@ class JavaSamplesTest
             ```
             """);
 
-        final List<String> errors = errorsOf(samplesOf(page));
+        final List<String> errors = errorsOf(PageSample.of(page, "java"));
 
         assertEquals(1, errors.size());
         assertTrue(errors.get(0).startsWith(page + ":6: cannot find symbol"), errors.get(0));
     }
 
-    /** Returns the pages of the root, of docs and of the modules, and the package-infos of the main sources. */
-    private static List<Path> documents() throws IOException
+    /** Returns the samples of the pages and package-infos in a directory. */
+    private static List<PageSample> samplesIn(final Path directory, final int depth) throws IOException
     {
-        final List<Path> documents = new ArrayList<>(documentsIn(ROOT, 1));
-        documents.addAll(documentsIn(ROOT.resolve("docs"), Integer.MAX_VALUE));
-        for (final MatchResult module : MODULE.matcher(Files.readString(ROOT.resolve("pom.xml"))).results().toList())
-        {
-            documents.addAll(documentsIn(ROOT.resolve(module.group(1)), 1));
-            documents.addAll(documentsIn(ROOT.resolve(module.group(1)).resolve("src/main"), Integer.MAX_VALUE));
-        }
-        return documents;
-    }
-
-    private static List<Path> documentsIn(final Path directory, final int depth) throws IOException
-    {
+        final List<PageSample> samples = new ArrayList<>();
         try (Stream<Path> files = Files.exists(directory) ? Files.walk(directory, depth) : Stream.empty())
         {
-            return files.filter((file) -> isPage(file) || file.endsWith("package-info.java")).sorted().toList();
+            for (final Path file : files.sorted().toList())
+            {
+                if (PageSample.isPage(file))
+                {
+                    samples.addAll(PageSample.of(file, "java"));
+                }
+                else if (file.endsWith("package-info.java"))
+                {
+                    PageSample.of(file, IN_JAVADOC).forEach((sample) ->
+                        samples.add(new PageSample(file, sample.source().replaceAll("(?m)^ \\*", ""))));
+                }
+            }
         }
+        return samples;
     }
 
-    private static boolean isPage(final Path file)
-    {
-        return file.toString().endsWith(".md");
-    }
-
-    /** Empty lines replace the text before a sample, so that the compiler reports the lines of the document. */
-    private static List<Sample> samplesOf(final Path file) throws IOException
-    {
-        final String text = Files.readString(file);
-        return (isPage(file) ? IN_PAGE : IN_JAVADOC).matcher(text).results()
-            .map((block) -> new Sample(file, text.substring(0, block.start(1)).replaceAll("[^\n]", "") +
-                (isPage(file) ? block.group(1) : block.group(1).replaceAll("(?m)^ \\*", ""))))
-            .toList();
-    }
-
-    /** A use of a deprecated bridge counts as an error. */
-    private List<String> errorsOf(final List<Sample> samples)
+    /** Compiles all samples in one run. A warning counts as an error, such as for the use of a deprecated bridge. */
+    private List<String> errorsOf(final List<PageSample> samples)
     {
         final DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        final List<String> options = List.of("-proc:none", "-Xlint:deprecation,removal,unchecked",
+        final List<String> options = List.of("-processor", "io.muster.game.typed.processor.RulesCompiler",
+            "-implicit:none", "-Xlint:deprecation,removal,unchecked",
             "-cp", System.getProperty("java.class.path"), "-d", folder.toString());
-        ToolProvider.getSystemJavaCompiler().getTask(null, null, diagnostics, options, null, samples).call();
+        ToolProvider.getSystemJavaCompiler()
+            .getTask(null, null, diagnostics, options, null, samples.stream().map(Sample::new).toList()).call();
         return diagnostics.getDiagnostics().stream()
-            .map((error) -> samples.get(0).file + ":" + error.getLineNumber() + ": " + error.getMessage(Locale.ROOT))
+            .map((error) -> (error.getSource() == null ? "" : error.getSource().getName()) + ":" +
+                error.getLineNumber() + ": " + error.getMessage(Locale.ROOT))
             .toList();
     }
 
     private static final class Sample extends SimpleJavaFileObject
     {
-        private final Path file;
         private final String source;
 
-        Sample(final Path file, final String source)
+        Sample(final PageSample sample)
         {
-            super(file.toUri(), Kind.SOURCE);
-            this.file = file;
-            this.source = source;
+            super(sample.page().toUri(), Kind.SOURCE);
+            source = sample.source();
         }
 
         @Override

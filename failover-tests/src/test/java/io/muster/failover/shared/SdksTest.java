@@ -1,5 +1,6 @@
 package io.muster.failover.shared;
 
+import io.muster.build.docs.PageSample;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.Driver;
@@ -17,15 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-/** Runs the linters of the SDKs, their scenarios on the shared cluster, and their property tests. */
+/** Runs the linters of the SDKs, their scenarios on the shared cluster and property tests, and compiles samples. */
 @OnSharedCluster
 class SdksTest
 {
@@ -41,8 +44,28 @@ class SdksTest
     @BeforeAll
     static void build(final SharedCluster cluster) throws IOException
     {
-        declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source);
+        declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source, writeSamples());
         sdks = new Sdks(folder, cluster.operator, List.of(cluster.tavernJar, declaredJar), "npm", "dotnet");
+    }
+
+    /** Adds the samples of the docs to the sources that the builds compile. Returns the game that they play. */
+    private static Path writeSamples() throws IOException
+    {
+        final List<PageSample> typeScript = PageSample.all("ts");
+        final List<PageSample> cSharp = PageSample.all("csharp");
+        assertFalse(typeScript.isEmpty() || cSharp.isEmpty(), "the docs have no samples");
+        for (final PageSample sample : typeScript)
+        {
+            Files.writeString(Files.createDirectories(folder.resolve("npm")).resolve(sample.name() + ".ts"),
+                sample.source().replace("'./generated/", "'./"));
+        }
+        for (final PageSample sample : cSharp)
+        {
+            Files.writeString(
+                Files.createDirectories(folder.resolve("dotnet")).resolve(sample.name() + ".g.cs"), sample.source());
+        }
+        return Files.writeString(folder.resolve("Tag.java"), PageSample.all("java").stream().map(PageSample::source)
+            .filter((source) -> source.contains("class Tag ")).findFirst().orElseThrow());
     }
 
     @AfterEach

@@ -31,11 +31,16 @@ public final class TavernJar
             List.of(SOURCES.resolve("tavern/Tavern.java"), SOURCES.resolve("swarm/Swarm.java")));
     }
 
-    /** Writes a jar with the game of the {@link Declaration} of each seed, after a change of its source. */
-    public static Path writeDeclaredTo(final Path folder, final List<Integer> seeds, final UnaryOperator<String> change)
+    /**
+     * Writes a jar with the game of the {@link Declaration} of each seed, after a change of its source.
+     *
+     * @param others the source files of further games.
+     */
+    public static Path writeDeclaredTo(
+        final Path folder, final List<Integer> seeds, final UnaryOperator<String> change, final Path... others)
         throws IOException
     {
-        final List<Path> sources = new ArrayList<>();
+        final List<Path> sources = new ArrayList<>(List.of(others));
         for (final int seed : seeds)
         {
             sources.add(Files.writeString(folder.resolve("G" + seed + ".java"), change.apply(Declaration.of(seed))));

@@ -100,7 +100,7 @@ public final class Witness
     {
         if (schemaVersion <= Schema1Log.VERSION && !hasAgreed)
         {
-            throw ErrorCode.OTHER_MASTER_TOO_OLD.exception("master " + memberId + " runs release 022749e, which " +
+            throw ErrorCode.OTHER_MASTER_TOO_OLD.exception("master " + memberId + " runs release 0.1, which " +
                 "cannot be upgraded one master at a time; stop all processes, then start them with this version");
         }
         return schemaVersion > Schema1Log.VERSION;

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 public final class ReplayedMaster implements AutoCloseable
 {
     /** Explains the digests in a log of release 022749e. */
-    public static final String SCHEMA_1_NOTE = "the log has schema 1 (release 022749e): users, instances and seats " +
+    public static final String SCHEMA_1_NOTE = "the log has schema 1 (release 0.1): users, instances and seats " +
         "are as that release had them; its digests are not compared, and those shown here differ from them";
 
     private static final long PROGRESS_ENTRIES = 1 << 12;

@@ -137,7 +137,7 @@ final class TypeSource
         if (rules.format() == 0 && (source.format == 2 || GameLimits.has(declared, "owner|team")))
         {
             messager.printMessage(Diagnostic.Kind.NOTE, source.format == 2 ?
-                "the game has format 2, which the SDKs of 25af58f2 cannot read; confirm with @Rules(format = 2)" :
+                "the game has format 2, which the SDKs of 0.3 cannot read; confirm with @Rules(format = 2)" :
                 "clients cannot tell a hidden field from zero; choose @Rules(format = 2), or keep format = 1", game);
         }
 

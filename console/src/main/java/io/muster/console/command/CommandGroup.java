@@ -1,0 +1,65 @@
+package io.muster.console.command;
+
+import picocli.CommandLine.Help;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A section of {@code ./muster --help}: the commands that one kind of user needs, in the order of their use. */
+public enum CommandGroup
+{
+    AUTHORS("Make a game", "new dev generate bots crashes replay log"),
+    TRIALS("Try Muster on this machine", "demo up down realm cache-classes"),
+    PROCESSES("Run a server, or a process of a cluster", "serve node admin host leave"),
+    WATCHING("Watch a cluster", "status top find nodes instances events operations operation audit"),
+    CHANGES("Change a cluster",
+        "settings start stop restart drain move promote demote replace roll upgrade token"),
+    STORAGE("Keep the data", "backup restore snapshot store"),
+    LIVE_GAMES("Manage live games", "queue match area leaderboard asset close-instance"),
+    SUPPORT("Support and moderate players", "account users kick guild chat reports notify"),
+    DEVELOPERS("Test Muster itself", "bench drill simulate record"),
+    /** Also has each command that no group names, such as that of a further module. */
+    OTHER("Other commands", "completion help");
+
+    private final String heading;
+    private final List<String> commands;
+
+    CommandGroup(final String heading, final String commands)
+    {
+        this.heading = heading;
+        this.commands = List.of(commands.split(" "));
+    }
+
+    public static CommandGroup of(final String command)
+    {
+        return Stream.of(values()).filter((group) -> group.commands.contains(command)).findFirst().orElse(OTHER);
+    }
+
+    /** Returns the commands of the main command by groups. The archive lacks some, so a group may be missing. */
+    static String list(final Help main)
+    {
+        final Map<String, Help> rows = new LinkedHashMap<>();
+        main.subcommands().entrySet().stream()
+            .sorted(Map.Entry.comparingByKey(Comparator.comparing(CommandGroup::of)
+                .thenComparingInt((command) -> of(command).commands.indexOf(command))))
+            .forEach((row) -> rows.put(row.getKey(), row.getValue()));
+
+        // All groups are one table, so that their columns align. A wrapped line has a deeper indent than a name.
+        final StringBuilder text = new StringBuilder();
+        CommandGroup last = null;
+        for (final String line : main.commandList(rows).lines().toList())
+        {
+            final CommandGroup group = line.startsWith("   ") ? last : of(line.strip().split(" ")[0]);
+            if (group != last)
+            {
+                text.append(System.lineSeparator()).append(group.heading).append(':').append(System.lineSeparator());
+                last = group;
+            }
+            text.append(line).append(System.lineSeparator());
+        }
+        return text.toString();
+    }
+}
