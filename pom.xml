@@ -30,6 +30,7 @@
         <module>client</module>
         <module>console</module>
         <module>admin</module>
+        <module>server</module>
         <module>benchmarks</module>
         <module>replay-tools</module>
         <module>deploy</module>
@@ -129,6 +130,11 @@
             seconds, while C2 would occupy the cores for half a minute. The serial collector: the others start threads.
         -->
         <jvm.options.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.options.quick>
+        <!--
+            Flags of `muster serve`. The heap starts small. The direct memory is a limit for the master's tables and
+            the players' buffers. No ExitOnOutOfMemoryError: the game node names the instance, and then stops the server.
+        -->
+        <jvm.options.server>-Xms32m -Xmx1g -XX:MaxDirectMemorySize=1g -XX:+UseG1GC -XX:-UsePerfData</jvm.options.server>
 
         <!--
             Every test has a deadline, in a thread of its own, so that a hang fails one test and not the build. The
@@ -395,6 +401,11 @@
             <dependency>
                 <groupId>io.muster</groupId>
                 <artifactId>muster-admin</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.muster</groupId>
+                <artifactId>muster-server</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

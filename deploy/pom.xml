@@ -20,7 +20,7 @@
         <!-- The archive and its bill of materials contain these two, and all that they need at run time. -->
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-admin</artifactId>
+            <artifactId>muster-server</artifactId>
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>

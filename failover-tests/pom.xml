@@ -69,7 +69,7 @@
         <!-- The source checks read the classes of all modules, so this one must be compiled before. -->
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-admin</artifactId>
+            <artifactId>muster-server</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

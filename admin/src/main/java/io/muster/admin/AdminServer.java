@@ -43,13 +43,16 @@ final class AdminServer implements AutoCloseable
     private final HttpServer server;
     private final ClusterMonitor monitor;
     private final CertificateWatcher<KeyCertOptions> certificate;
+    private final MetricsPage metrics;
 
     private AdminServer(
         final Vertx vertx,
         final HttpServer server,
         final ClusterMonitor monitor,
-        final CertificateWatcher<KeyCertOptions> certificate)
+        final CertificateWatcher<KeyCertOptions> certificate,
+        final MetricsPage metrics)
     {
+        this.metrics = metrics;
         this.vertx = vertx;
         this.server = server;
         this.monitor = monitor;
@@ -95,7 +98,7 @@ final class AdminServer implements AutoCloseable
             await(server.listen(settings.port(), settings.host()));
             certificate.start((renewed) -> server.updateSSLOptions(options(renewed).getSslOptions(), true)
                 .onFailure((failure) -> warn(CodedException.of(failure).getMessage())));
-            return new AdminServer(vertx, server, monitor, certificate);
+            return new AdminServer(vertx, server, monitor, certificate, metrics);
         }
         catch (final RuntimeException ex)
         {
@@ -144,6 +147,11 @@ final class AdminServer implements AutoCloseable
         {
             throw ErrorCode.API_UNREACHABLE.exception("the server did not start within " + START_S + " s", ex);
         }
+    }
+
+    String metrics()
+    {
+        return metrics.text();
     }
 
     int port()

@@ -70,6 +70,11 @@ final class MetricsPage
             // Throws for an invalid token. Each role may read the metrics.
             caller.get();
         }
+        return text();
+    }
+
+    String text()
+    {
         final MetricsText text = new MetricsText();
         text.metric("muster_logins_failed_total", "requests with an invalid token").add(audit.failedLogins());
         sources.forEach((source) -> source.accept(text));

@@ -11,10 +11,10 @@ import picocli.CommandLine.Spec;
 /** Stops the cluster that {@code up} started. */
 @Command(
     name = "down",
-    header = "Stop the cluster that `up` started.",
+    header = "Stop the cluster that `up` started, or a server.",
     description = {
         "The world nodes stop after the nodes that save through them, and the masters stop last." +
-            " Only processes that `muster up` started are stopped." +
+            " Only processes that `up`, `serve` or `dev` started are stopped." +
             " The data remain, and the next `up` continues with them."
     },
     footer = {

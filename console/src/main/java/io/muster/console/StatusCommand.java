@@ -101,8 +101,11 @@ public final class StatusCommand implements MusterCommand
                 reported.textOrDash(NodeStatus.INSTANCES));
         }
         // A hosts file has neither the ports for players nor the restarts.
-        for (final LocalNode node : options.data().isPresent() ? cluster.nodes(ProcessKind.SESSION) :
-            List.<LocalNode>of())
+        final Optional<ClusterFile> file = options.data().map(BackgroundCluster::file);
+        file.map(ClusterFile::server)
+            .ifPresent((server) -> out.println("Players reach this server at " + server.url() + "."));
+        final Optional<ClusterFile> ofUp = file.filter((known) -> known.server() == null);
+        for (final LocalNode node : ofUp.isPresent() ? cluster.nodes(ProcessKind.SESSION) : List.<LocalNode>of())
         {
             out.println("Players reach " + node + " at TCP " + Endpoint.of(node.spec().host(), node.spec().tcpPort()) +
                 " and WebSocket " + Endpoint.of(node.spec().host(), node.spec().webSocketPort()) + ".");
@@ -113,7 +116,7 @@ public final class StatusCommand implements MusterCommand
             StrictNotice.of(leader).ifPresent(out::println);
         });
         printWaiting(out, cluster);
-        options.data().ifPresent((data) -> printRestarts(out, BackgroundCluster.file(data)));
+        ofUp.ifPresent((known) -> printRestarts(out, known));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));
     }
 
@@ -155,9 +158,12 @@ public final class StatusCommand implements MusterCommand
         for (final LocalNode node : cluster.nodes())
         {
             final Optional<NodeStatus> status = cluster.status(node);
+            final boolean isHere = file.stream().flatMap((known) -> known.nodes().stream())
+                .anyMatch((process) -> process.name().equals(node.name()));
             final ObjectNode entry = nodes.addObject().put("name", node.name())
-                .put("alive", file.isPresent() ? node.isAlive() : status.isPresent());
-            file.ifPresent((known) -> entry.put("restarts", known.node(node.name()).restarts()));
+                .put("alive", isHere ? node.isAlive() : status.isPresent());
+            file.filter((known) -> isHere)
+                .ifPresent((known) -> entry.put("restarts", known.node(node.name()).restarts()));
             node.process().ifPresent((process) -> entry.put("pid", process.pid()));
             status.ifPresent((reported) -> entry.set("status", reported.values()));
         }

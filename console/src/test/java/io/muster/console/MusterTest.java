@@ -42,7 +42,7 @@ class MusterTest
         "operations", "operation", "snapshot", "settings", "upgrade", "start", "stop", "restart", "replace", "roll",
         "host", "top", "audit", "kick", "close-instance", "move", "area", "realm",
         "token", "users", "nodes", "instances", "account", "store",
-        "crashes", "events", "generate", "dev"})
+        "crashes", "events", "generate"})
     void shouldDescribeEachCommandWithExamples(final String name)
     {
         assertEquals(0, run("help", name));

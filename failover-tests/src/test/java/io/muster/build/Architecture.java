@@ -77,12 +77,12 @@ final class Architecture
     List<String> misplacedLibraries()
     {
         return Stream.of(
-            only("io.netty..", "session", "world.web", "benchmarks.play"),
+            only("io.netty..", "session", "world.web", "server.page", "benchmarks.play"),
             only("com.typesafe.config..", "node"),
             only("com.sun.net.httpserver.."),
-            only("picocli..", "console", "admin", "replay", "benchmarks", "failover"),
+            only("picocli..", "console", "admin", "server", "replay", "benchmarks", "failover"),
             only("org.jline..", "replay"),
-            only("io.vertx..", "admin"),
+            only("io.vertx..", "admin", "server.page"),
             only("org.yaml.snakeyaml..", "admin"),
             only("uk.co.real_logic.."),
             only("com.googlecode.cqengine..", "benchmarks"),

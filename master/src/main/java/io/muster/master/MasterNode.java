@@ -56,6 +56,7 @@ public final class MasterNode implements Node
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private MasterProbes probes;
+    private boolean isAlone = true;
 
     public MasterNode(final Settings settings)
     {
@@ -74,10 +75,23 @@ public final class MasterNode implements Node
         return new OpenFileLimit.SocketDemand(2 * settings.sessionsMax, "nodes (twice master.sessionsMax)");
     }
 
+    /**
+     * Returns the handler for the threads of this node, for a process that has other nodes too. Call it before the
+     * start, which otherwise sets this handler for all threads.
+     */
+    public Thread.UncaughtExceptionHandler takeThreadFailureHandler(final ErrorHandler onFailure)
+    {
+        isAlone = false;
+        return new ThreadFailureHandler(settings.dir, onFailure);
+    }
+
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        Thread.setDefaultUncaughtExceptionHandler(new ThreadFailureHandler(settings.dir, onFailure));
+        if (isAlone)
+        {
+            Thread.setDefaultUncaughtExceptionHandler(new ThreadFailureHandler(settings.dir, onFailure));
+        }
         Preflight.checkContainer(settings.memory.bytesMax(settings.engine, FeatureLevel.FIRST));
         Preflight.checkWritable(settings.dir);
         Preflight.checkDiskSpace(settings.dir, settings.node.diskBytesMin);

@@ -19,6 +19,18 @@ public interface Node extends AutoCloseable
      */
     String start(ErrorHandler onFailure);
 
+    /** True once the start is complete. The main thread polls this after {@link #start}, and then prints its text. */
+    default boolean hasStarted()
+    {
+        return true;
+    }
+
+    /** Returns the time for {@link #close}, after which the process is halted. */
+    default int closeLimitS()
+    {
+        return NodeProcess.CLOSE_LIMIT_S;
+    }
+
     /** Returns the sockets that the node needs at the limits of its settings. */
     default OpenFileLimit.SocketDemand socketDemand()
     {

@@ -12,14 +12,17 @@ import static io.muster.node.error.ErrorCode.ARGUMENT_UNKNOWN;
  * The command line of a node.
  *
  * @param config          the settings file, or {@code null}.
+ * @param baseConfig      a file for the settings that the first one lacks, or {@code null}.
  * @param overrides       settings that take precedence over the file.
  * @param stopsWithParent true if the node stops when its standard input is closed.
  */
-record NodeArguments(Path config, Map<String, String> overrides, boolean printsSettings, boolean stopsWithParent)
+record NodeArguments(
+    Path config, Path baseConfig, Map<String, String> overrides, boolean printsSettings, boolean stopsWithParent)
 {
     static NodeArguments parse(final String[] args)
     {
         Path config = null;
+        Path baseConfig = null;
         boolean printsSettings = false;
         boolean stopsWithParent = false;
         final Map<String, String> overrides = new LinkedHashMap<>();
@@ -28,6 +31,7 @@ record NodeArguments(Path config, Map<String, String> overrides, boolean printsS
             switch (args[i])
             {
                 case "--config" -> config = Path.of(value(args, ++i));
+                case "--base-config" -> baseConfig = Path.of(value(args, ++i));
                 case "--set" -> put(overrides, value(args, ++i));
                 case "--print-settings" -> printsSettings = true;
                 case "--stop-with-parent", "--leashed" -> stopsWithParent = true;
@@ -35,7 +39,7 @@ record NodeArguments(Path config, Map<String, String> overrides, boolean printsS
                     "' is not --config FILE, --set name=value, --print-settings or --stop-with-parent");
             }
         }
-        return new NodeArguments(config, overrides, printsSettings, stopsWithParent);
+        return new NodeArguments(config, baseConfig, overrides, printsSettings, stopsWithParent);
     }
 
     private static String value(final String[] args, final int i)

@@ -24,12 +24,14 @@ import java.util.function.Function;
  * <p>
  * Prints one line {@code ready <kind> <id> ...} on standard output when the node is up, or one line {@code muster:
  * M0110 ...} on standard error. The exit status is 0 after a signal, else {@link ErrorCode#exitStatus}. A node that
- * does not close within {@value #CLOSE_LIMIT_S} seconds is halted, and one that was suspended for too long is halted at
+ * does not close within {@link Node#closeLimitS} is halted, and one that was suspended for too long is halted at
  * once.
  */
 public final class NodeProcess
 {
-    private static final int CLOSE_LIMIT_S = 10;
+    static final int CLOSE_LIMIT_S = 10;
+
+    private static final long START_POLL_MS = 50;
     /** The JVM would keep an address for half a minute, and hide a change from the refresh of names. */
     private static final String ADDRESS_CACHE_S = "1";
 
@@ -107,7 +109,8 @@ public final class NodeProcess
     /** Reads the settings and starts the log. */
     private Settings startLog(final NodeArguments arguments, final List<String> warnings)
     {
-        final Settings settings = Settings.of(arguments.config(), arguments.overrides(), warnings::add);
+        final Settings settings = Settings.of(arguments.config(), arguments.overrides(), warnings::add)
+            .over(arguments.baseConfig());
         final LogFormat format = LogFormat.of(settings);
         log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
 
@@ -118,7 +121,11 @@ public final class NodeProcess
     {
         try
         {
-            System.out.println("ready " + node.start(this::onFailure));
+            final String description = node.start(this::onFailure);
+            if (awaitStarted(node))
+            {
+                System.out.println("ready " + description);
+            }
             stop.await();
         }
         catch (final OutOfMemoryError ex)
@@ -133,6 +140,19 @@ public final class NodeProcess
 
         startDaemon(this::haltIfNotClosed, "close-limit");
         node.close();
+    }
+
+    /** Returns false if the process has to stop before. */
+    private boolean awaitStarted(final Node node) throws InterruptedException
+    {
+        while (!node.hasStarted())
+        {
+            if (stop.await(START_POLL_MS, TimeUnit.MILLISECONDS))
+            {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static void startDaemon(final Runnable task, final String name)
@@ -223,9 +243,9 @@ public final class NodeProcess
     {
         try
         {
-            if (!closed.await(CLOSE_LIMIT_S, TimeUnit.SECONDS))
+            if (!closed.await(running.closeLimitS(), TimeUnit.SECONDS))
             {
-                System.err.println("muster: the node did not close within " + CLOSE_LIMIT_S + " s");
+                System.err.println("muster: the node did not close within " + running.closeLimitS() + " s");
             }
         }
         catch (final InterruptedException ignore)

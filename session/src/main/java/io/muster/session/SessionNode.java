@@ -28,6 +28,8 @@ import io.muster.node.thread.NodeThreads;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.backend.AeronBackend;
 import io.muster.session.gateway.Gateway;
+import io.muster.session.gateway.GatewaySettings;
+import io.muster.session.gateway.WebSite;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
 import io.netty.handler.ssl.SslContext;
@@ -42,12 +44,20 @@ public final class SessionNode implements Node
     private final LinkSettings link;
     private final CaptureSettings captured;
     private final SessionSettings session;
+    private final WebSite siteOrNull;
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private Capture capture;
 
     public SessionNode(final Settings settings)
     {
+        this(settings, null);
+    }
+
+    /** @param siteOrNull replies to the requests on the WebSocket port that do not ask for a WebSocket. */
+    public SessionNode(final Settings settings, final WebSite siteOrNull)
+    {
+        this.siteOrNull = siteOrNull;
         node = new NodeSettings(settings, "session");
         link = new LinkSettings(settings, node);
         captured = new CaptureSettings(settings);
@@ -112,7 +122,7 @@ public final class SessionNode implements Node
         final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, SystemNanoClock.INSTANCE,
             counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
         gateway.rings().inbound().onWritten(threads::wake);
-        gateway.start();
+        gateway.start(siteOrNull);
         return gateway;
     }
 
@@ -129,6 +139,12 @@ public final class SessionNode implements Node
     private static void warn(final String sentence)
     {
         System.err.println("muster: " + sentence);
+    }
+
+    /** Returns the settings of the ports for players. */
+    public GatewaySettings gatewaySettings()
+    {
+        return session.gateway;
     }
 
     /** Returns the capture of this node, for a process that embeds it; null before the start. */

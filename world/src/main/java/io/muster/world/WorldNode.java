@@ -62,6 +62,8 @@ public final class WorldNode implements Node
     private final ReadApiSettings readApi;
     private final StreamSettings streamSettings;
 
+    private volatile ReadApiServer readApiServer;
+
     public WorldNode(final Settings settings)
     {
         node = new NodeSettings(settings, "world");
@@ -112,7 +114,7 @@ public final class WorldNode implements Node
         resources.add(threads.run(agent));
         if (readApi.isOn())
         {
-            resources.add(new ReadApiServer(readApi,
+            readApiServer = resources.add(new ReadApiServer(readApi,
                 new ReadSources(accounts.messages().profiles(), store, features.collections(), outbox.queries()),
                 agent::wasAccepted, counters, SystemNanoClock.INSTANCE));
         }
@@ -141,6 +143,12 @@ public final class WorldNode implements Node
                 () -> problemOf(store, agent)))
             .start();
         return "world " + node.nodeId + " play=" + playEndpoint;
+    }
+
+    /** Returns the read API, for a process that embeds this node; null before the start, and if it is off. */
+    public ReadApiServer readApi()
+    {
+        return readApiServer;
     }
 
     /** A later outage leaves the node ready, because neither a restart nor another node would help. */

@@ -7,6 +7,7 @@ import io.muster.console.command.WaitNotice;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ServerPlan;
 import io.muster.console.master.MasterPages;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
@@ -157,7 +158,7 @@ public final class ClusterOption
         {
             throw unfit("the settings file of a process of the cluster; use --config, without --server");
         }
-        final Path file = config == null ? dataOption.data.resolve("conf").resolve("master-0.conf") : config;
+        final Path file = config == null ? ServerPlan.masterFile(dataOption.data) : config;
         if (config == null && !Files.exists(file))
         {
             throw ErrorCode.NOT_UP.exception("no cluster was started in " + dataOption.data +

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ServerPlan;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SpellingSuggestion;
 
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,8 +129,9 @@ public final class KnownSettings
 
     private static CodedException ofProcesses(final String name, final List<KnownSetting> settings)
     {
-        final String files = settings.stream().map((setting) -> setting.node().spec().config())
-            .map((file) -> file == null ? "its settings file" : file.toString()).distinct()
+        final String files = settings.stream().map((setting) -> setting.node().spec())
+            .map((node) -> node.config() == null || Files.exists(ServerPlan.lockFile(node.log().getParent())) ?
+            "its settings file" : node.config().toString()).distinct()
             .collect(Collectors.joining(", "));
         return new CodedException(ErrorCode.SETTING_OF_PROCESS, name + " is a setting of each process. Change it in " +
             files + ", then restart " +

@@ -1,5 +1,6 @@
 package io.muster.console.host;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import io.muster.node.disk.DurableFiles;
@@ -27,8 +28,14 @@ import java.util.stream.Stream;
  * @param logs       directory of the logs.
  * @param firstPort  of the cluster that {@code up} started, otherwise 0.
  * @param supervisor the host agent; null if the cluster was started without one.
+ * @param server     null unless {@code serve} or {@code dev} runs all nodes in one process.
  */
-public record ClusterFile(String logs, int firstPort, ProcessEntry supervisor, List<ProcessEntry> nodes)
+public record ClusterFile(
+    String logs,
+    int firstPort,
+    ProcessEntry supervisor,
+    List<ProcessEntry> nodes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) ServerEntry server)
 {
     private static final String NAME = "cluster.json";
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -104,6 +111,23 @@ public record ClusterFile(String logs, int firstPort, ProcessEntry supervisor, L
         {
             return process.info().startInstant().orElse(Instant.EPOCH);
         }
+    }
+
+    /**
+     * The place of a server in its cluster.
+     *
+     * @param members in the format of {@code master.members}.
+     * @param url     at which players connect.
+     */
+    public record ServerEntry(String members, int memberId, String url)
+    {
+    }
+
+    /** Creates the file of separate processes. */
+    public ClusterFile(
+        final String logs, final int firstPort, final ProcessEntry supervisor, final List<ProcessEntry> nodes)
+    {
+        this(logs, firstPort, supervisor, nodes, null);
     }
 
     public static boolean exists(final Path data)

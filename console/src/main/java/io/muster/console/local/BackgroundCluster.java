@@ -29,6 +29,7 @@ public final class BackgroundCluster
 {
     private static final long NODE_OFF_HEAP_BYTES = 160L << 20;
     private static final long SUPERVISOR_STOP_MS = 5_000;
+    private static final long SERVER_STOP_MS = (ServerPlan.STOP_S + 5) * 1_000L;
     private static final List<String> HOST_JVM_FLAGS = JvmCommandLine.quickStart("-Xms8m", "-Xmx48m");
 
     private BackgroundCluster()
@@ -47,6 +48,10 @@ public final class BackgroundCluster
         final Path data, final Path logs, final int firstPort, final String games, final Map<String, String> settings)
     {
         refuseSecond(data);
+        if (Files.exists(ServerPlan.lockFile(data)))
+        {
+            throw ErrorCode.SERVER_DATA_FOREIGN.exception(data + " has the data of ./muster serve or ./muster dev");
+        }
         final ClusterPlan plan =
             new ClusterPlan(data, logs, PortBlock.at(firstPort)).withAllKinds().capturing().games(games);
         IntStream.concat(plan.nodes().stream().flatMapToInt(NodeSpec::ports), IntStream.of(plan.hostPort()))
@@ -121,14 +126,15 @@ public final class BackgroundCluster
             .sum());
     }
 
-    private static void refuseSecond(final Path data)
+    /** @throws CodedException ALREADY_UP if a cluster runs in the directory. */
+    public static void refuseSecond(final Path data)
     {
         ClusterFile.read(data).flatMap(BackgroundCluster::supervisor).ifPresent((process) ->
         {
             throw new CodedException(ErrorCode.ALREADY_UP, "a cluster is up in " + data +
                 " already (its supervisor is process " + process.pid() + ")");
         });
-        read(data).stream().flatMap((cluster) -> cluster.nodes().stream()).filter(LocalNode::isAlive).findFirst()
+        read(data).stream().flatMap((cluster) -> cluster.nodes().stream()).filter(LocalNode::isRunningHere).findFirst()
             .ifPresent((node) ->
             {
                 throw new CodedException(ErrorCode.ALREADY_UP, "a cluster is up in " + data + " already (" + node +
@@ -146,7 +152,7 @@ public final class BackgroundCluster
     {
         final boolean isSupervised = ClusterFile.read(data).flatMap(BackgroundCluster::supervisor).isPresent();
         return read(data)
-            .filter((cluster) -> isSupervised || cluster.nodes().stream().anyMatch(LocalNode::isAlive))
+            .filter((cluster) -> isSupervised || cluster.nodes().stream().anyMatch(LocalNode::isRunningHere))
             .orElseThrow(() -> notUp(data));
     }
 
@@ -176,7 +182,14 @@ public final class BackgroundCluster
     public static long stop(final Path data)
     {
         find(data);
-        ClusterFile.read(data).flatMap(BackgroundCluster::supervisor).ifPresent(BackgroundCluster::stop);
+        final ClusterFile running = file(data);
+        if (running.server() != null)
+        {
+            running.nodes().get(0).process().ifPresent((server) -> stop(server, SERVER_STOP_MS));
+            return running.nodes().size();
+        }
+        ClusterFile.read(data).flatMap(BackgroundCluster::supervisor)
+            .ifPresent((supervisor) -> stop(supervisor, SUPERVISOR_STOP_MS));
         // The supervisor may have restarted nodes until now, so the file is read after its end.
         final LocalCluster cluster = read(data).orElseThrow(() -> notUp(data));
         final long alive = cluster.nodes().stream().filter(LocalNode::isAlive).count();
@@ -185,12 +198,12 @@ public final class BackgroundCluster
         return alive;
     }
 
-    private static void stop(final ProcessHandle supervisor)
+    private static void stop(final ProcessHandle process, final long timeoutMs)
     {
-        supervisor.destroy();
-        if (!Await.within(SUPERVISOR_STOP_MS, () -> !ProcessFiles.isRunning(supervisor)))
+        process.destroy();
+        if (!Await.within(timeoutMs, () -> !ProcessFiles.isRunning(process)))
         {
-            supervisor.destroyForcibly();
+            process.destroyForcibly();
         }
     }
 
@@ -209,6 +222,11 @@ public final class BackgroundCluster
     {
         return ClusterFile.read(data).map((file) ->
         {
+            if (file.server() != null)
+            {
+                return new ServerPlan(data, file.server().members(), file.server().memberId())
+                    .cluster((name) -> process(data, name));
+            }
             final ClusterPlan plan = planOf(data, file);
             return new LocalCluster(plan, false, plan.nodes().stream()
                 .map((spec) -> new LocalNode(spec, () -> process(data, spec.name())))

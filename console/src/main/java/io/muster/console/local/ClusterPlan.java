@@ -1,5 +1,6 @@
 package io.muster.console.local;
 
+import io.muster.node.MasterMembers.Member;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -61,7 +62,6 @@ public final class ClusterPlan
     private final List<NodeSpec> nodes = new ArrayList<>();
     private final Map<ProcessKind, Map<String, String>> settings = new EnumMap<>(ProcessKind.class);
     private boolean isCapturing;
-    private boolean hasLargeLimits = true;
 
     /**
      * Plans the nodes of the kinds that are {@link ProcessKind#isRequired required} for play.
@@ -117,6 +117,22 @@ public final class ClusterPlan
         }
     }
 
+    /**
+     * Plans the nodes of one server: one of each kind, at the ports of the first ones of {@code up}. The server's
+     * member id gives them their numbers, so that the nodes of several servers differ.
+     */
+    static ClusterPlan ofServer(final Path data, final Member member)
+    {
+        final ClusterPlan plan = new ClusterPlan(data, data, PortBlock.at(member.basePort()));
+        plan.nodes.clear();
+        for (final ProcessKind kind : ProcessKind.values())
+        {
+            final int first = kind.numbers().findFirst().orElseThrow();
+            plan.nodes.add(plan.spec(kind, first + member.memberId(), member.host(), kind.portSlotOf(first)));
+        }
+        return plan;
+    }
+
     /** Returns a text such as {@code 3 masters, 2 session nodes} about a plan {@link #withAllKinds}. */
     public static String describeAllKinds()
     {
@@ -128,19 +144,20 @@ public final class ClusterPlan
     {
         if (nodes(kind).isEmpty())
         {
-            kind.numbers().forEach((number) -> nodes.add(spec(kind, number)));
+            kind.numbers().forEach((number) ->
+                nodes.add(spec(kind, number, placement.host(kind, number), kind.portSlotOf(number))));
         }
     }
 
-    private NodeSpec spec(final ProcessKind kind, final int number)
+    private NodeSpec spec(final ProcessKind kind, final int number, final String host, final int portSlot)
     {
-        final int firstPort = ports.firstPortOf(kind.portSlotOf(number));
+        final int firstPort = ports.firstPortOf(portSlot);
         final String name = kind.word() + "-" + number;
         return new NodeSpec(
             kind,
             number,
             kind.idOf(number),
-            placement.host(kind, number),
+            host,
             firstPort,
             data.resolve("conf").resolve(name + ".conf"),
             logs.resolve(name + ".log"),
@@ -313,17 +330,5 @@ public final class ClusterPlan
     Map<String, String> settings(final ProcessKind kind)
     {
         return settings.get(kind);
-    }
-
-    /** Leaves the limits of a new cluster at the defaults of their settings, for masters without JVM flags. */
-    ClusterPlan withSmallLimits()
-    {
-        hasLargeLimits = false;
-        return this;
-    }
-
-    boolean hasLargeLimits()
-    {
-        return hasLargeLimits;
     }
 }

@@ -83,10 +83,18 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
 
     static void write(final ClusterPlan plan) throws IOException
     {
-        final List<ListedNode> nodes = plan.nodes().stream().map((spec) ->
-            new ListedNode(spec.name(), spec.nodeId(), spec.host(), spec.statusPort(), plan.hostPort())).toList();
+        write(plan, plan.nodes(), plan.hostTokenFile().toString(), plan.hostPort());
+    }
+
+    /** @param hostTokenFile empty if there are no host agents. */
+    static void write(
+        final ClusterPlan plan, final List<NodeSpec> specs, final String hostTokenFile, final int agentPort)
+        throws IOException
+    {
+        final List<ListedNode> nodes = specs.stream().map((spec) ->
+            new ListedNode(spec.name(), spec.nodeId(), spec.host(), spec.statusPort(), agentPort)).toList();
         DurableFiles.write(in(plan.data()), MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(
-            new HostsFile(plan.statusTokenFile().toString(), plan.hostTokenFile().toString(), nodes)));
+            new HostsFile(plan.statusTokenFile().toString(), hostTokenFile, nodes)));
     }
 
     /** Reads a file. @throws io.muster.node.error.CodedException CONFIG_MISSING or CONFIG_MALFORMED. */

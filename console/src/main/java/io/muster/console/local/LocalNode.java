@@ -85,6 +85,12 @@ public final class LocalNode
         return isElsewhere || isRunning();
     }
 
+    /** True if the process runs on this machine. */
+    boolean isRunningHere()
+    {
+        return !isElsewhere && isAlive();
+    }
+
     private boolean isRunning()
     {
         return process != null && ProcessFiles.isRunning(process);

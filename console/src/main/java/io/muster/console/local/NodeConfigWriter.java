@@ -36,7 +36,7 @@ final class NodeConfigWriter
         String.valueOf(Math.max(10_000, Math.min(50_000, OpenFileLimit.ofThisProcess().connectionsMax())));
 
     /** The settings that are written here and may be changed. */
-    private static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
+    static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
         "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir",
         "events.file.dir", "store.url", "accounts.url");
 
@@ -59,12 +59,8 @@ final class NodeConfigWriter
         try
         {
             Files.createDirectories(plan.logs());
-            DurableFiles.createDirectories(plan.keyFile().getParent());
-            writeSecret(plan.keyFile());
-            writeSecret(plan.clusterKeyFile());
-            writeSecret(plan.statusTokenFile());
+            writeShared();
             writeSecret(plan.hostTokenFile());
-            writeSampleQueues();
             for (final NodeSpec spec : plan.nodes())
             {
                 DurableFiles.write(spec.config(), text(spec));
@@ -76,7 +72,17 @@ final class NodeConfigWriter
         }
     }
 
-    private static void writeSecret(final Path file) throws IOException
+    /** Writes the files that the nodes share, unless they exist. */
+    void writeShared() throws IOException
+    {
+        DurableFiles.createDirectories(plan.keyFile().getParent());
+        writeSecret(plan.keyFile());
+        writeSecret(plan.clusterKeyFile());
+        writeSecret(plan.statusTokenFile());
+        writeSampleQueues();
+    }
+
+    static void writeSecret(final Path file) throws IOException
     {
         if (!Files.exists(file))
         {
@@ -112,7 +118,7 @@ final class NodeConfigWriter
     private String text(final NodeSpec spec)
     {
         final Map<String, String> lines = lines(spec);
-        if (spec.kind() == ProcessKind.MASTER && plan.hasLargeLimits() && !hasLog())
+        if (spec.kind() == ProcessKind.MASTER && !hasLog())
         {
             lines.putAll(NewClusterLimits.VALUES);
         }
@@ -131,7 +137,8 @@ final class NodeConfigWriter
             (master) -> plan.data().resolve(master.name()).resolve("cluster/recording.log").toFile().length() > 0);
     }
 
-    private Map<String, String> lines(final NodeSpec spec)
+    /** Returns the settings that follow from the plan, with their values in HOCON. */
+    Map<String, String> lines(final NodeSpec spec)
     {
         final Map<String, String> lines = new LinkedHashMap<>();
         lines.put("node.host", quoted(spec.host()));

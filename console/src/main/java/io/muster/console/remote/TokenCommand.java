@@ -10,6 +10,7 @@ import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.find.TextTable;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,7 +87,8 @@ public final class TokenCommand implements MusterCommand
         {
             ArgumentChecks.warnOfIgnored(spec.commandLine(), "beside " + action, "--role", "--days");
         }
-        final AdminClient client = options.data().map(LocalAdminApi::client).orElseGet(options::api);
+        final AdminClient client = options.data().filter((data) -> BackgroundCluster.file(data).server() == null)
+            .map(LocalAdminApi::client).orElseGet(options::api);
         final JsonNode reply = switch (action)
         {
             case list -> client.get("/v1/tokens");

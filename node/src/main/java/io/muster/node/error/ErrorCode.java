@@ -394,6 +394,16 @@ public enum ErrorCode
     VALUE_IGNORED(1180, ErrorCode.REQUEST,
         "an option, a setting or a part of a secret file has no effect; the command or the process continues",
         "remove the part, or add what the message names"),
+    SERVER_DATA_NEWER(1200, ErrorCode.SYSTEM, "a newer release has raised the feature level of the server's data",
+        "start that release, or restore a backup from before the upgrade"),
+    SERVER_DATA_FOREIGN(1201, ErrorCode.SYSTEM, "the directory has the data of another form of cluster",
+        "make a backup, and restore it for the new members"),
+    SERVER_SECRETS_MISSING(1202, ErrorCode.SYSTEM, "a further server lacks the secrets of its cluster",
+        "copy cluster.key, session.key and status.token from the directory conf of the first server"),
+    SERVER_IS_ONE_PROCESS(1203, ErrorCode.REFUSED, "the nodes of a server start and stop together",
+        "./muster down stops the server, and ./muster serve starts it"),
+    SERVER_BACKUP_FAILED(1204, ErrorCode.SYSTEM, "a scheduled backup has failed; the server continues and retries",
+        "the lines before it in the log name the reason"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

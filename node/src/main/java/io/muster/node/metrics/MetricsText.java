@@ -2,6 +2,7 @@ package io.muster.node.metrics;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The reply to one scrape. It groups the samples by metric, in whichever order they are added. */
 public final class MetricsText
@@ -21,6 +22,50 @@ public final class MetricsText
     Metric metric(final String name, final String type, final String help)
     {
         return metrics.computeIfAbsent(name, (ignored) -> new Metric(name, type, help));
+    }
+
+    /**
+     * Adds the samples of another reply, each with further labels.
+     *
+     * @param isWanted selects metrics by their names.
+     * @param labels   names and values in turn, without characters to escape. A sample keeps a label that it has.
+     */
+    public void include(final String reply, final Predicate<String> isWanted, final String... labels)
+    {
+        String help = "";
+        Metric metric = null;
+        for (final String line : reply.lines().toList())
+        {
+            final String[] words = line.split(" ", 4);
+            if (line.startsWith("# HELP "))
+            {
+                help = words[3];
+            }
+            else if (line.startsWith("# TYPE "))
+            {
+                metric = isWanted.test(words[2]) ? metric(words[2], words[3], help) : null;
+            }
+            else if (metric != null)
+            {
+                metric.lines.append(labelled(line, labels)).append('\n');
+            }
+        }
+    }
+
+    private static String labelled(final String sample, final String... labels)
+    {
+        String line = sample;
+        for (int i = labels.length - 2; i >= 0; i -= 2)
+        {
+            final String name = labels[i] + "=\"";
+            final String label = "{" + name + labels[i + 1] + '"';
+            if (!line.contains("{" + name) && !line.contains("," + name))
+            {
+                line = line.contains("{") ? line.replaceFirst("\\{", label + ",") :
+                    line.replaceFirst(" ", label + "} ");
+            }
+        }
+        return line;
     }
 
     boolean has(final String name)

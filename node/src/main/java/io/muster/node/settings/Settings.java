@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +51,9 @@ public final class Settings
     private final Config config;
     private final SettingsFile source;
     private final Map<String, Setting> declared = new TreeMap<>();
-    private final List<String> missing = new ArrayList<>();
+
+    private List<String> missing = new ArrayList<>();
+    private BiConsumer<String, Setting> onDeclared = (name, setting) -> {};
 
     private Settings(final Config config, final SettingsFile source)
     {
@@ -86,6 +89,50 @@ public final class Settings
         catch (final ConfigException ex)
         {
             throw new CodedException(CONFIG_MALFORMED, HoconErrors.sentenceOf(ex), ex);
+        }
+    }
+
+    /** Returns these settings with a further file, whose values count where these have none. */
+    public Settings over(final Path fileOrNull)
+    {
+        try
+        {
+            return fileOrNull == null ? this : new Settings(config.withFallback(source.read(fileOrNull)), source);
+        }
+        catch (final ConfigException ex)
+        {
+            throw new CodedException(CONFIG_MALFORMED, HoconErrors.sentenceOf(ex), ex);
+        }
+    }
+
+    /**
+     * Returns the settings of one of several nodes in this process. Each setting that the node reads counts as declared
+     * here too, unless it is fixed.
+     *
+     * @param fixed    values that take precedence over the given ones.
+     * @param defaults values that replace the node's defaults.
+     */
+    public Settings part(final Map<String, String> fixed, final Map<String, String> defaults)
+    {
+        final Settings part = new Settings(ConfigFactory.parseMap(fixed, "the server").withFallback(config)
+            .withFallback(ConfigFactory.parseMap(defaults, "the server's default")), source);
+        part.missing = missing;
+        part.onDeclared = (name, setting) ->
+        {
+            if (!fixed.containsKey(name))
+            {
+                declared.putIfAbsent(name, setting);
+            }
+        };
+        return part;
+    }
+
+    /** Rejects a setting if it is given. @param sentence names the reason. */
+    public void rejectGiven(final String name, final String sentence)
+    {
+        if (config.hasPath(name))
+        {
+            throw error(SETTINGS_CONTRADICT, name, sentence);
         }
     }
 
@@ -326,6 +373,7 @@ public final class Settings
     private void declare(final String name, final String value, final String range, final String sentence)
     {
         declared.put(name, new Setting(value, range, sentence));
+        onDeclared.accept(name, declared.get(name));
     }
 
     private long parsed(final String name, final String text, final NumberParser parser)

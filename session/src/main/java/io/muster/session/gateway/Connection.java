@@ -43,6 +43,10 @@ final class Connection
     long pingedNs;
     long deadlineNs;
     long heartbeatNs;
+    /** The bytes that were received before the end of the handshakes, since the last request to the site. */
+    int handshakeBytes;
+    /** The connection has carried a request to the {@link WebSite}. */
+    boolean isOfSite;
     boolean isHeartbeatPending;
     boolean isCounted;
     boolean isOpen;

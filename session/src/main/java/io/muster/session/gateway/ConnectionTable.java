@@ -185,7 +185,7 @@ final class ConnectionTable
         {
             turnedAway--;
         }
-        if (!connection.isOpen)
+        if (!connection.isOpen && !connection.isOfSite)
         {
             counters.handshakesFailed.increment();
         }

@@ -116,12 +116,18 @@ public final class Gateway implements AutoCloseable
     /** Binds both ports, and accepts connections from then on. */
     public void start()
     {
+        start(null);
+    }
+
+    /** @param siteOrNull replies to the requests on the WebSocket port that do not ask for a WebSocket. */
+    public void start(final WebSite siteOrNull)
+    {
         for (final GatewayEventLoop loop : loops)
         {
             loop.start(SWEEP_MS, settings.sweepSteps(SWEEP_MS));
         }
-        tcp = bind(Framing.TCP, settings.tcpPort);
-        webSocket = bind(Framing.WEB_SOCKET, settings.webSocketPort);
+        tcp = bind(Framing.TCP, settings.tcpHost, settings.tcpPort, null);
+        webSocket = bind(Framing.WEB_SOCKET, settings.host, settings.webSocketPort, siteOrNull);
     }
 
     public int tcpPort()
@@ -173,9 +179,9 @@ public final class Gateway implements AutoCloseable
         }
     }
 
-    private Channel bind(final Framing framing, final int port)
+    private Channel bind(final Framing framing, final String host, final int port, final WebSite siteOrNull)
     {
-        Preflight.checkTcpPort(settings.host, port);
+        Preflight.checkTcpPort(host, port);
         final ChannelFuture bound = new ServerBootstrap()
             .group(eventLoops)
             .channel(NioServerSocketChannel.class)
@@ -186,13 +192,13 @@ public final class Gateway implements AutoCloseable
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
                 new WriteBufferWaterMark(1, 1)) // The pipeline is notified when the socket has accepted all data.
-            .childHandler(new GatewayChannelInitializer(loops, settings, framing, certificate))
-            .bind(settings.host, port)
+            .childHandler(new GatewayChannelInitializer(loops, settings, framing, certificate, siteOrNull))
+            .bind(host, port)
             .awaitUninterruptibly();
         if (!bound.isSuccess())
         {
             throw new CodedException(ErrorCode.PORT_IN_USE,
-                "cannot bind " + settings.host + ":" + port + " for players: " + bound.cause().getMessage(),
+                "cannot bind " + host + ":" + port + " for players: " + bound.cause().getMessage(),
                 bound.cause());
         }
         return bound.channel();

@@ -34,13 +34,16 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
     private final Framing framing;
     private final CertificateWatcher<SslContext> certificate;
     private final ForwardedHeader forwardedHeader;
+    private final WebSite siteOrNull;
 
     GatewayChannelInitializer(
         final List<GatewayEventLoop> loops,
         final GatewaySettings settings,
         final Framing framing,
-        final CertificateWatcher<SslContext> certificate)
+        final CertificateWatcher<SslContext> certificate,
+        final WebSite siteOrNull)
     {
+        this.siteOrNull = siteOrNull;
         this.loops = loops;
         this.settings = settings;
         this.framing = framing;
@@ -76,12 +79,21 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
         switch (framing)
         {
             case TCP -> pipeline.addLast(new TcpMessageHandler(loop, connection, settings.frameBytesMax));
-            case WEB_SOCKET -> pipeline.addLast(
-                new HttpServerCodec(HTTP_LINE_BYTES_MAX, HTTP_HEADER_BYTES_MAX, HTTP_BODY_BYTES_MAX),
-                new HttpObjectAggregator(HTTP_BODY_BYTES_MAX),
-                new WebSocketMessageHandler(loop, connection, settings.frameBytesMax, forwardedHeader));
+            case WEB_SOCKET -> addWebSocket(pipeline, loop, connection);
             default -> throw new IllegalStateException("no such framing: " + framing);
         }
+    }
+
+    private void addWebSocket(final ChannelPipeline pipeline, final GatewayEventLoop loop, final Connection connection)
+    {
+        pipeline.addLast(
+            new HttpServerCodec(HTTP_LINE_BYTES_MAX, HTTP_HEADER_BYTES_MAX, HTTP_BODY_BYTES_MAX),
+            new HttpObjectAggregator(HTTP_BODY_BYTES_MAX));
+        if (siteOrNull != null)
+        {
+            pipeline.addLast(new WebRequestHandler(loop, connection, siteOrNull, forwardedHeader));
+        }
+        pipeline.addLast(new WebSocketMessageHandler(loop, connection, settings.frameBytesMax, forwardedHeader));
     }
 
     private boolean hasProxyHeader()
@@ -109,7 +121,6 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
     {
         private final GatewayEventLoop loop;
         private final Connection connection;
-        private int handshakeBytes;
 
         ReadMeter(final GatewayEventLoop loop, final Connection connection)
         {
@@ -124,8 +135,8 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
             loop.onRead(connection, bytes);
             if (!connection.isOpen)
             {
-                handshakeBytes += bytes;
-                connection.storeIncomplete(handshakeBytes);
+                connection.handshakeBytes += bytes;
+                connection.storeIncomplete(connection.handshakeBytes);
             }
             context.fireChannelRead(message);
         }

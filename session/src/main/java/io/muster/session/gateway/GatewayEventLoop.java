@@ -91,6 +91,13 @@ final class GatewayEventLoop implements OutboundListener
         connections.identify(connection, address);
     }
 
+    /** Postpones the deadline of a connection whose handshakes are not complete. */
+    void allow(final Connection connection, final long durationNs)
+    {
+        clock.update();
+        connection.deadlineNs = clock.nanoTime() + durationNs;
+    }
+
     /** Completes the handshakes; messages may be sent in both directions. */
     void opened(final Connection connection)
     {

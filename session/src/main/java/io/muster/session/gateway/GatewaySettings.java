@@ -27,6 +27,7 @@ public final class GatewaySettings
     private static final int SWEEP_MS_MAX = 200;
 
     public final String host;
+    public final String tcpHost;
     public final AdvertisedAddress advertised;
     final TrustedProxies proxies;
     public final int tcpPort;
@@ -50,6 +51,9 @@ public final class GatewaySettings
     {
         host = Endpoint.withoutBrackets(
             settings.text("session.host", "127.0.0.1", "address of this machine to which players connect"));
+        final String givenTcpHost = Endpoint.withoutBrackets(
+            settings.text("session.tcpHost", "", "address of the TCP port; empty: session.host"));
+        tcpHost = givenTcpHost.isEmpty() ? host : givenTcpHost;
         advertised = new AdvertisedAddress(settings, host);
         proxies = new TrustedProxies(settings);
         tcpPort = settings.count("session.tcpPort", 0, 0, 65_535, "TCP port for players; 0: any free one");
@@ -124,5 +128,7 @@ public final class GatewaySettings
             tlsCertFile == null == (tlsKeyFile == null), "session.tlsCertFile and session.tlsKeyFile need each other");
         settings.require(tlsCertFile != null || plainAllowed || Preflight.isLoopback(host),
             "without TLS, session.host must be a loopback address, or session.plainAllowed must be true");
+        settings.require(tlsCertFile != null || plainAllowed || Preflight.isLoopback(tcpHost),
+            "without TLS, session.tcpHost must be a loopback address, or session.plainAllowed must be true");
     }
 }

@@ -12,12 +12,16 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.concurrent.NanoClock;
 
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -63,6 +67,14 @@ public final class ReadApiServer implements AutoCloseable
             close();
             throw CodedException.of(bound.cause());
         }
+    }
+
+    /** Returns the reply to a request that has arrived at another port of this process. Any thread may call this. */
+    public CompletableFuture<FullHttpResponse> replyTo(final HttpRequest request, final InetAddress caller)
+    {
+        return CompletableFuture.completedFuture(ReadConnection.requestOf(request, AddressRates.networkOf(caller)))
+            .thenComposeAsync((read) -> api.replyTo(read, clock.nanoTime()), loop)
+            .thenApply((reply) -> ReadConnection.responseOf(reply, true));
     }
 
     @Override

@@ -13,8 +13,8 @@ public final class ReadApiSettings
 {
     private static final Pattern ORIGIN = Pattern.compile("\\*|[a-z][a-z0-9+.-]*://[a-z0-9.:\\[\\]_-]+");
 
-    final String host;
-    final int port;
+    public final String host;
+    public final int port;
     final List<String> origins;
     final int proxies;
     final int addressRate;

@@ -75,17 +75,21 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         else if (message instanceof HttpRequest head)
         {
-            final boolean isValid = head.decoderResult().isSuccess();
-            // Netty reads the target as Latin-1, but curl sends the UTF-8 of a name as it is.
-            final String target = new String(head.uri().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-            final ReadRequest request = new ReadRequest(head.method().name(), isValid ? target : null,
-                head.headers().get("Origin", ""), head.headers().get("If-None-Match", ""), networkOf(context, head));
-            waiting.add(new WaitingRequest(request, isValid && HttpUtil.isKeepAlive(head)));
+            waiting.add(new WaitingRequest(requestOf(head, networkOf(context, head)),
+                head.decoderResult().isSuccess() && HttpUtil.isKeepAlive(head)));
             if (waiting.size() == 1)
             {
                 serveNext(context);
             }
         }
+    }
+
+    static ReadRequest requestOf(final HttpRequest head, final long network)
+    {
+        // Netty reads the target as Latin-1, but curl sends the UTF-8 of a name as it is.
+        final String target = new String(head.uri().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return new ReadRequest(head.method().name(), head.decoderResult().isSuccess() ? target : null,
+            head.headers().get("Origin", ""), head.headers().get("If-None-Match", ""), network);
     }
 
     /** Each proxy appends the address of its peer. The addresses before those may be invented by the caller. */
@@ -106,7 +110,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
             .addListener((written) -> onWritten(context, written.isSuccess() && next.isKeptAlive)), context.executor());
     }
 
-    private static FullHttpResponse responseOf(final ReadReply reply, final boolean isKeptAlive)
+    static FullHttpResponse responseOf(final ReadReply reply, final boolean isKeptAlive)
     {
         final FullHttpResponse response = new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), Unpooled.wrappedBuffer(reply.body()));

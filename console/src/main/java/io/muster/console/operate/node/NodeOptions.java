@@ -6,6 +6,7 @@ import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.ProgressLine;
+import io.muster.console.host.ClusterFile;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
@@ -112,6 +113,10 @@ public final class NodeOptions
     /** @throws io.muster.node.error.CodedException NOT_UP, HOST_REFUSED, or an error in the hosts file. */
     HostedNodes control()
     {
+        if (cluster.data().map(BackgroundCluster::file).map(ClusterFile::server).isPresent())
+        {
+            throw ErrorCode.SERVER_IS_ONE_PROCESS.exception("all nodes of a server run in one process");
+        }
         if (cluster.data().filter((data) -> BackgroundCluster.supervisor(BackgroundCluster.file(data)).isEmpty())
             .isPresent())
         {

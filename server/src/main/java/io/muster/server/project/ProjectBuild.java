@@ -1,4 +1,4 @@
-package io.muster.console.dev;
+package io.muster.server.project;
 
 import io.muster.console.local.FileTrees;
 import io.muster.node.NodeProgram;
@@ -31,7 +31,7 @@ import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 
 /** Builds the jar of a project of {@code muster new}. Maven takes seconds to start, so only libraries require it. */
-final class ProjectBuild
+public final class ProjectBuild
 {
     private static final String PROCESSOR = "io.muster.game.typed.processor.RulesCompiler";
     private static final String HAS_LIBRARIES =
@@ -44,7 +44,7 @@ final class ProjectBuild
         .select(System.getProperty("java.class.path"));
 
     /** @param work a directory for the classes and the jar. */
-    ProjectBuild(final Path root, final Path work)
+    public ProjectBuild(final Path root, final Path work)
     {
         this.root = root;
         this.work = work;
@@ -55,13 +55,13 @@ final class ProjectBuild
         }
     }
 
-    Path jar()
+    public Path jar()
     {
         return work.resolve("game.jar");
     }
 
     /** Returns a text that changes when a source is saved, added or removed. */
-    String fingerprint()
+    public String fingerprint()
     {
         try
         {
@@ -79,7 +79,7 @@ final class ProjectBuild
      *
      * @throws CodedException BUILD_FAILED, after the compiler has printed its errors. The jar is then unchanged.
      */
-    void run(final String fingerprint)
+    public void run(final String fingerprint)
     {
         try
         {
@@ -111,7 +111,7 @@ final class ProjectBuild
         }
     }
 
-    private static String describe(final Stream<Path> files)
+    static String describe(final Stream<Path> files)
     {
         return files.map((file) -> file + " " + file.toFile().lastModified() + " " + file.toFile().length() + "\n")
             .collect(Collectors.joining());
@@ -139,7 +139,8 @@ final class ProjectBuild
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null)
         {
-            throw ErrorCode.JAVA_UNUSABLE.exception("this Java has no compiler");
+            throw ErrorCode.JAVA_UNUSABLE.exception(
+                "this Java has no compiler; use a JDK, or serve a directory with the built jar");
         }
         final Path classes = work.resolve("classes");
         final Path resources = root.resolve("src/main/resources");
@@ -181,7 +182,7 @@ final class ProjectBuild
     }
 
     /** Editors keep their locks and unsaved changes in files whose names begin with a dot. */
-    private static List<Path> files(final Path folder) throws IOException
+    static List<Path> files(final Path folder) throws IOException
     {
         try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty())
         {

@@ -1,50 +1,47 @@
-package io.muster.console.dev;
+package io.muster.server.project;
 
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the script {@code dev} of a project's page, which bundles and serves the page. */
-final class PageServer implements AutoCloseable
+/** Runs the scripts of a project's page: {@code build} bundles it, and {@code dev} also serves it. */
+public final class PageTools implements AutoCloseable
 {
     private static final long READY_MS = 60_000;
     private static final String HOST = "127.0.0.1";
 
     private final Path folder;
-    private final int port;
+    private int port;
     private volatile Process process;
 
-    PageServer(final Path folder, final int port)
+    public PageTools(final Path folder)
     {
         this.folder = folder;
-        this.port = port;
     }
 
     /** A project may have its client elsewhere. */
-    boolean exists()
+    public boolean exists()
     {
         return Files.exists(folder.resolve("package.json"));
     }
 
-    Path typesFolder()
+    public Path typesFolder()
     {
         return folder.resolve("src/generated");
     }
 
     /** Installs the tools of the page, unless they are there. */
-    void install(final PrintWriter out)
+    public void install()
     {
         if (!Files.exists(folder.resolve("node_modules/.package-lock.json")))
         {
-            out.println("Installing the tools of the page, once ...");
-            out.flush();
+            System.out.println("Installing the tools of the page, once ...");
             if (start(npm("install", "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"))
                 .onExit().join().exitValue() != 0)
             {
@@ -53,9 +50,21 @@ final class PageServer implements AutoCloseable
         }
     }
 
-    /** The input of the script is a pipe from this process, so esbuild ends with it. */
-    void start(final String sessionUrl)
+    /** Checks the types of the page, and bundles it into its folder {@code public}. */
+    void build(final String sessionUrl)
     {
+        final ProcessBuilder command = npm("run", "--silent", "build");
+        command.environment().put("MUSTER_URL", sessionUrl);
+        if (start(command).onExit().join().exitValue() != 0)
+        {
+            throw ErrorCode.BUILD_FAILED.exception("`npm run build` has failed in " + folder);
+        }
+    }
+
+    /** The input of the script is a pipe from this process, so esbuild ends with it. */
+    public void start(final int onPort, final String sessionUrl)
+    {
+        port = onPort;
         if (isListening())
         {
             throw ErrorCode.PORTS_TAKEN.exception("port " + port + " is in use; choose another --first-port");
@@ -67,7 +76,7 @@ final class PageServer implements AutoCloseable
     }
 
     /** Returns the address of the page as soon as it is served. */
-    String awaitUrl()
+    public String awaitUrl()
     {
         if (!Await.within(READY_MS, () -> !process.isAlive() || isListening()) || !process.isAlive())
         {

@@ -1,0 +1,67 @@
+package io.muster.admin;
+
+import io.muster.node.Node;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.Settings;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.SystemNanoClock;
+
+import java.io.PrintStream;
+
+/** The admin API and the web console as one of several nodes of a process. */
+public final class AdminNode implements Node
+{
+    private final AdminSettings settings;
+    private final PrintStream auditOut;
+
+    private AdminServer server;
+
+    /** @param auditOut receives the lines of the audit. */
+    public AdminNode(final Settings settings, final PrintStream auditOut)
+    {
+        this.settings = AdminSettings.of(settings);
+        this.auditOut = auditOut;
+    }
+
+    public String host()
+    {
+        return settings.host();
+    }
+
+    public int port()
+    {
+        return settings.port();
+    }
+
+    /** Returns the address of the API and the web console. */
+    public String url()
+    {
+        return (settings.isEncrypted() ? "https://" : "http://") + Endpoint.of(host(), port());
+    }
+
+    /** Returns the directory of the backups. */
+    public String backupDir()
+    {
+        return settings.backupDir();
+    }
+
+    @Override
+    public String start(final ErrorHandler onFailure)
+    {
+        server = AdminServer.start(settings, auditOut, SystemNanoClock.INSTANCE);
+        return "admin " + url();
+    }
+
+    /** Returns the page {@code /metrics}. Call it after the start. */
+    public String metrics()
+    {
+        return server.metrics();
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.close(server);
+    }
+}

@@ -1,0 +1,70 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.muster</groupId>
+        <artifactId>muster</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+    <artifactId>muster-server</artifactId>
+    <name>Muster server</name>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-codecs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-node</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-master</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-session</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-game</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-match</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-world</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-console</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-admin</artifactId>
+        </dependency>
+        <!-- Annotations of Vert.x, without which the compiler warns. -->
+        <dependency>
+            <groupId>io.vertx</groupId>
+            <artifactId>vertx-codegen-api</artifactId>
+            <scope>provided</scope>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <!-- In a directory that ./muster adds to its class path. Other modules have all its libraries. -->
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+</project>

@@ -1,0 +1,280 @@
+package io.muster.server;
+
+import io.muster.admin.AdminNode;
+import io.muster.console.host.ClusterFile;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.local.ServerPlan;
+import io.muster.game.host.GameNode;
+import io.muster.master.MasterNode;
+import io.muster.match.MatchNode;
+import io.muster.node.Node;
+import io.muster.node.NodeResources;
+import io.muster.node.Preflight;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.link.NodeRegistration;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.OpenFileLimit;
+import io.muster.node.metrics.MetricsText;
+import io.muster.node.settings.Settings;
+import io.muster.node.status.Counters;
+import io.muster.node.status.StatusPage;
+import io.muster.server.page.PublicSite;
+import io.muster.server.project.Project;
+import io.muster.session.SessionNode;
+import io.muster.session.gateway.GatewaySettings;
+import io.muster.world.WorldNode;
+import io.muster.world.web.ReadApiSettings;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A whole server in one process: a node of each kind, the admin API, the page, the probes and the backups. */
+public final class Server implements Node
+{
+    /** A higher feature level is rare, and the master refuses an older build until the stamp has it too. */
+    private static final long STAMP_INTERVAL_MS = 60_000;
+
+    private final NodeResources resources = new NodeResources();
+    private final List<StartingNode> nodes = new ArrayList<>();
+    private final Project project;
+    private final ServerSettings settings;
+    private final ServerPlan plan;
+    private final Settings masterSettings;
+    private final Settings adminSettings;
+    private final MasterNode master;
+    private final WorldNode world;
+    private final MatchNode match;
+    private final SessionNode session;
+    private final AdminNode admin;
+    private final PublicSite site;
+    private final BackupSchedule backups;
+    private final ServerDirectory directory;
+
+    private ErrorHandler onFailure;
+    private LocalCluster cluster;
+    private volatile StartingNode game;
+    private volatile boolean hasStarted;
+    private boolean isClosed;
+
+    /** Reads the settings of all nodes, and changes nothing. */
+    public Server(final Settings given, final ServerOptions options)
+    {
+        // By default Netty records a stack trace for every 128th buffer.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+        project = options.project();
+        settings = new ServerSettings(given, options);
+        plan = settings.plan;
+        masterSettings = settings.of(ProcessKind.MASTER);
+        adminSettings = settings.ofAdmin();
+        master = new MasterNode(masterSettings);
+        world = new WorldNode(settings.of(ProcessKind.WORLD));
+        match = new MatchNode(settings.of(ProcessKind.MATCH));
+        site = new PublicSite(settings.ofServer(), project.page(), world::readApi);
+        session = new SessionNode(settings.of(ProcessKind.SESSION), site);
+        new GameNode(settings.ofGameWithoutJars()).close();
+        admin = new AdminNode(adminSettings, options.auditOut());
+        backups = new BackupSchedule(settings.ofServer(), plan.data(), Path.of(admin.backupDir()));
+        directory = new ServerDirectory(plan);
+        given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
+            "commands must find a server, so session.webSocketPort and admin.port cannot be 0");
+    }
+
+    @Override
+    public OpenFileLimit.SocketDemand socketDemand()
+    {
+        return session.socketDemand();
+    }
+
+    @Override
+    public String start(final ErrorHandler onAnyFailure)
+    {
+        open(onAnyFailure);
+        project.build(url());
+        startNodes();
+        startGameNode();
+        return description();
+    }
+
+    /** Checks the directory and the ports before it changes anything, and then locks the directory. */
+    public void open(final ErrorHandler onAnyFailure)
+    {
+        onFailure = onAnyFailure;
+        try
+        {
+            resources.add(directory).check();
+            checkPorts();
+            directory.open();
+            plan.write(masterSettings, adminSettings, url());
+            resources.add(() -> ClusterFile.delete(plan.data()));
+        }
+        catch (final IOException ex)
+        {
+            throw (CodedException.isDiskFull(ex) ? ErrorCode.DISK_FULL : ErrorCode.DIRECTORY_UNWRITABLE)
+                .exception("cannot use " + plan.data() + ": " + ex, ex);
+        }
+        cluster = plan.cluster();
+    }
+
+    private void checkPorts()
+    {
+        final GatewaySettings gateway = session.gatewaySettings();
+        Preflight.checkTcpPort(gateway.host, gateway.webSocketPort);
+        Preflight.checkTcpPort(gateway.tcpHost, gateway.tcpPort);
+        Preflight.checkTcpPort(admin.host(), admin.port());
+        Preflight.checkTcpPort(settings.status.host(), settings.status.port());
+        final ReadApiSettings readApi = new ReadApiSettings(settings.of(ProcessKind.WORLD));
+        Preflight.checkTcpPort(readApi.host, readApi.port);
+        for (final ProcessKind kind : ProcessKind.values())
+        {
+            final NodeSpec node = plan.node(kind);
+            IntStream.range(node.firstPort(), node.statusPort())
+                .forEach((port) -> Preflight.checkUdpPort(node.host(), port));
+            Preflight.checkTcpPort(node.host(), node.statusPort());
+        }
+    }
+
+    /** Begins the start of all nodes but the game node. They close in the reverse order. */
+    public void startNodes()
+    {
+        final ServerStatus status = new ServerStatus(plan, () -> hasStarted);
+        resources.add(new StatusPage(settings.status, new Counters(), () -> status.readinessProblem() == null))
+            .probes(status).metrics(status::writeTo).metrics(this::writeAdminMetrics).start();
+        startMaster();
+        resources.add(this::stamp);
+        resources.add(site);
+        Stream.of(world, match, session, admin)
+            .forEach((node) -> nodes.add(resources.add(new StartingNode(node, null, onFailure))));
+    }
+
+    /** An exception that ends a thread of the master ends the process. One of a game or a library must not. */
+    private void startMaster()
+    {
+        final Thread.UncaughtExceptionHandler ofMaster = master.takeThreadFailureHandler(onFailure);
+        nodes.add(resources.add(new StartingNode(master, new ThreadGroup("master")
+        {
+            @Override
+            public void uncaughtException(final Thread thread, final Throwable thrown)
+            {
+                ofMaster.uncaughtException(thread, thrown);
+            }
+        }, onFailure)));
+    }
+
+    /** Stops the game node if it runs, and begins the start of one with the present jars. Any thread may call this. */
+    public synchronized void startGameNode()
+    {
+        if (!isClosed)
+        {
+            CloseHelper.close(game);
+            game = null;
+            game = new StartingNode(new GameNode(settings.of(ProcessKind.GAME)), null, onFailure);
+        }
+    }
+
+    @Override
+    public boolean hasStarted()
+    {
+        if (!hasStarted && isReady())
+        {
+            stamp();
+            final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+            timer.scheduleWithFixedDelay(this::stamp, STAMP_INTERVAL_MS, STAMP_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            resources.add(timer::shutdown);
+            resources.add(backups).start();
+            hasStarted = true;
+        }
+        return hasStarted;
+    }
+
+    /** True if each node is ready for work, or waits for {@code upgrade finalize}. */
+    public boolean isReady()
+    {
+        final StartingNode gameNode = game;
+        return gameNode != null && gameNode.hasStarted() && nodes.stream().allMatch(StartingNode::hasStarted) &&
+            Stream.of(ProcessKind.values()).map(this::node)
+            .allMatch((node) -> cluster.probe(node, "/readyz") || cluster.waitsForUpgrade(node));
+    }
+
+    /** Returns the nodes of all servers, once the directory is open. */
+    public LocalCluster cluster()
+    {
+        return cluster;
+    }
+
+    /** Returns this server's node of a kind. */
+    public LocalNode node(final ProcessKind kind)
+    {
+        return cluster.node(kind, plan.node(kind).number());
+    }
+
+    private void stamp()
+    {
+        cluster.status(node(ProcessKind.MASTER))
+            .ifPresent((status) -> directory.stamp((int)status.number(NodeStatus.FEATURE_LEVEL)));
+    }
+
+    private void writeAdminMetrics(final MetricsText text)
+    {
+        if (hasStarted)
+        {
+            ServerStatus.include(text, admin.metrics(), "admin", "admin");
+        }
+    }
+
+    /** Returns the address at which players connect. The page and the read API have the same host and port. */
+    public String url()
+    {
+        final GatewaySettings gateway = session.gatewaySettings();
+        final NodeRegistration.SessionPart address = gateway.address(gateway.tcpPort, gateway.webSocketPort);
+        return !address.webSocketUrl().isEmpty() ? address.webSocketUrl() :
+            "ws://" + Endpoint.of(address.playerHost(), address.webSocketPort()) + "/";
+    }
+
+    /** Returns the address of the web console and the admin API. */
+    public String consoleUrl()
+    {
+        return admin.url();
+    }
+
+    /** Returns the text of the ready line. */
+    public String description()
+    {
+        return "server " + plan.node(ProcessKind.MASTER).number() + " url=" + url().replaceFirst("ws", "http") +
+            " console=" + admin.url() + " status=" + Endpoint.of(settings.status.host(), settings.status.port());
+    }
+
+    @Override
+    public Throwable explain(final Thread thread, final Throwable failure)
+    {
+        final StartingNode gameNode = game;
+        return gameNode == null ? failure : gameNode.node().explain(thread, failure);
+    }
+
+    @Override
+    public int closeLimitS()
+    {
+        return ServerPlan.STOP_S;
+    }
+
+    /** The game node stops first, since its games save through the other nodes. The master stops last. */
+    @Override
+    public synchronized void close()
+    {
+        isClosed = true;
+        CloseHelper.closeAll(game, resources);
+    }
+}

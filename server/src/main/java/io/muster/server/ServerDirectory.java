@@ -1,0 +1,135 @@
+package io.muster.server;
+
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.local.ServerPlan;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.node.BuildVersion;
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import org.agrona.CloseHelper;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The data directory of a server: its lock, and the checks that this server may use the data.
+ * <p>
+ * Each node refuses data that it cannot read, but the other nodes would have changed theirs by then. So the server
+ * keeps a stamp, and checks it before any node starts. The stamp lies in the directory of the master, which a restore
+ * replaces.
+ */
+final class ServerDirectory implements AutoCloseable
+{
+    private final ServerPlan plan;
+    private final Path masterDir;
+    private final Path stampFile;
+
+    private FileChannel lock;
+    private int featureLevel;
+
+    ServerDirectory(final ServerPlan plan)
+    {
+        this.plan = plan;
+        masterDir = plan.data().resolve(plan.node(ProcessKind.MASTER).name());
+        stampFile = masterDir.resolve("server.conf");
+    }
+
+    /**
+     * Checks the directory, and changes nothing.
+     *
+     * @throws CodedException DIRECTORY_IN_USE, ALREADY_UP, SERVER_DATA_NEWER, SERVER_DATA_FOREIGN or
+     *                        SERVER_SECRETS_MISSING.
+     */
+    void check() throws IOException
+    {
+        if (Files.exists(ServerPlan.lockFile(plan.data())))
+        {
+            lock();
+        }
+        BackgroundCluster.refuseSecond(plan.data());
+        final Settings stamp = Settings.of(Files.exists(stampFile) ? stampFile : null, Map.of());
+        featureLevel = stamp.count("featureLevel", 0, 0, Integer.MAX_VALUE, "");
+        if (featureLevel > FeatureLevel.NEWEST)
+        {
+            throw ErrorCode.SERVER_DATA_NEWER.exception(plan.data() + " has the feature level " + featureLevel +
+                " of Muster " + stamp.text("build", "", "") + ", and this release knows " + FeatureLevel.NEWEST);
+        }
+        final int servers = stamp.count("servers", plan.serverCount(), 1, Integer.MAX_VALUE, "");
+        if (servers != plan.serverCount())
+        {
+            throw ErrorCode.SERVER_DATA_FOREIGN.exception("the log in " + masterDir + " is that of " + servers +
+                " server(s), but master.members has " + plan.serverCount());
+        }
+        // Started alone, one master of several would continue their log without the others.
+        for (final File other : Objects.requireNonNullElse(plan.data().toFile().listFiles(), new File[0]))
+        {
+            if (other.getName().matches("master-\\d+") && !other.toPath().equals(masterDir))
+            {
+                throw ErrorCode.SERVER_DATA_FOREIGN.exception(other + " belongs to another master than " +
+                    masterDir.getFileName() + "; the directory of a server has only its own");
+            }
+        }
+        plan.requireSecrets();
+    }
+
+    /** Creates the directory, which only its owner may read, and locks it. */
+    void open() throws IOException
+    {
+        if (!Files.exists(plan.data()))
+        {
+            DurableFiles.createDirectories(plan.data().getParent());
+            DurableFiles.createDirectories(
+                plan.data(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        if (lock == null)
+        {
+            lock();
+        }
+    }
+
+    private void lock() throws IOException
+    {
+        final FileChannel channel =
+            FileChannel.open(ServerPlan.lockFile(plan.data()), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (channel.tryLock() == null)
+        {
+            channel.close();
+            throw ErrorCode.DIRECTORY_IN_USE.exception(plan.data() + " is in use by another running server");
+        }
+        lock = channel;
+    }
+
+    /** Records the feature level that the master has reported, if it is higher than the recorded one. */
+    synchronized void stamp(final int level)
+    {
+        if (level <= featureLevel)
+        {
+            return;
+        }
+        try
+        {
+            DurableFiles.write(stampFile, "featureLevel = " + level + "\nbuild = \"" + BuildVersion.NAME +
+                "\"\nservers = " + plan.serverCount() + "\n");
+            featureLevel = level;
+        }
+        catch (final IOException ex)
+        {
+            System.err.println(ErrorCode.FILE_UNWRITABLE.exception("cannot write " + stampFile + ": " + ex).report());
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.close(lock);
+    }
+}

@@ -1,0 +1,35 @@
+package io.muster.server;
+
+import io.muster.server.project.Project;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The choices of the command that starts a server.
+ *
+ * @param firstPort of the server's ports, unless {@code master.members} names it.
+ * @param defaults  settings that replace the defaults of a server.
+ * @param auditOut  receives the audit of the admin API, which the log might drop.
+ */
+public record ServerOptions(
+    Path data, int firstPort, Project project, Map<String, String> defaults, PrintStream auditOut)
+{
+    /**
+     * Returns the arguments of {@link io.muster.node.NodeProcess}.
+     *
+     * @param config the settings file, or null. The file of the project has the settings that it lacks.
+     */
+    public List<String> arguments(final Path config, final Map<String, String> overrides)
+    {
+        final List<String> arguments = new ArrayList<>();
+        Optional.ofNullable(config).ifPresent((file) -> arguments.addAll(List.of("--config", file.toString())));
+        project.settingsFile().ifPresent((file) -> arguments.addAll(List.of("--base-config", file.toString())));
+        overrides.forEach((name, value) -> arguments.addAll(List.of("--set", name + "=" + value)));
+        return arguments;
+    }
+}

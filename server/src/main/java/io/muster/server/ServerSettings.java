@@ -1,0 +1,143 @@
+package io.muster.server;
+
+import io.muster.console.local.HostsFile;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.local.ServerPlan;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.Settings;
+import io.muster.node.status.StatusSettings;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The settings of each node of a server, from the one settings file. A given value counts for all nodes that have the
+ * setting. The plan fixes the ids, the files and the ports between the nodes.
+ */
+final class ServerSettings
+{
+    /** Limits for a game of some thousand players at a time, and buffers to match. Tables grow with their contents. */
+    private static final Map<String, String> DEFAULTS = Map.ofEntries(
+        Map.entry("master.strict", "true"),
+        Map.entry("master.usersMax", "50000"),
+        Map.entry("master.instancesMax", "20000"),
+        Map.entry("master.standbysMax", "20000"),
+        Map.entry("master.nodesMax", "64"),
+        Map.entry("master.partiesMax", "20000"),
+        Map.entry("master.guildsMax", "10000"),
+        Map.entry("master.guildMembersMax", "200000"),
+        Map.entry("master.scoresMax", "500000"),
+        Map.entry("master.blocksMax", "200000"),
+        Map.entry("master.mutesMax", "10000"),
+        Map.entry("master.feedMax", "65536"),
+        Map.entry("master.logTerm", "1m"),
+        Map.entry("session.connectionsMax", "10000"),
+        Map.entry("session.addressConnectionsMax", "1000"),
+        Map.entry("game.packetRing", "1m"),
+        Map.entry("game.eventRing", "1m"),
+        Map.entry("match.ticketsMax", "20000"),
+        Map.entry("capture.ring", "2m"),
+        Map.entry("capture.max", "512m"),
+        Map.entry("node.threads", "compact"),
+        Map.entry("readApi.host", "127.0.0.1"));
+    /** The server itself reads these. Its nodes get the values of the plan. */
+    private static final Set<String> OF_SERVER =
+        Set.of("master.members", "master.memberId", "node.statusHost", "node.statusPort");
+    private static final String MTU = "node.mtu";
+    private static final String JARS = "game.jars";
+
+    final ServerPlan plan;
+    final StatusSettings status;
+
+    private final Settings given;
+    private final Map<String, String> defaults = new HashMap<>(DEFAULTS);
+    private final boolean isCapturing;
+    private final String jars;
+
+    ServerSettings(final Settings given, final ServerOptions options)
+    {
+        this.given = given;
+        final int memberId = given.count("master.memberId", 0, 0, 9_999, "id of this server in master.members");
+        plan = new ServerPlan(options.data(), given.commaSeparated("master.members",
+            memberId + "=127.0.0.1:" + options.firstPort(), "id=host:firstPort of each server"), memberId);
+        status = new StatusSettings(
+            Endpoint.withoutBrackets(given.text("node.statusHost", "127.0.0.1", "address of the server's probes")),
+            given.count("node.statusPort", plan.statusPort(), 1, 65_535, "HTTP port of the probes and of /metrics"),
+            plan.statusTokenFile().toString());
+        isCapturing = given.flag("server.capture", true, "record the messages of players and the calls of games");
+        jars = Stream.concat(options.project().jars().stream().map(Path::toString),
+            Stream.of(given.commaSeparated(JARS, "", "jars with games, beside those of the project")))
+            .filter((jar) -> !jar.isEmpty()).collect(Collectors.joining(","));
+
+        // The log keeps the packet size of its first start, which differs in the data of an earlier `dev`.
+        final Path earlier = plan.node(ProcessKind.MASTER).config();
+        defaults.put(MTU, Settings.of(Files.exists(earlier) ? earlier : null, Map.of()).text(MTU, "1408", ""));
+        defaults.put("master.witness", String.valueOf(plan.serverCount() > 1));
+        defaults.put("session.tcpHost", plan.node(ProcessKind.SESSION).host());
+        defaults.put("admin.port", String.valueOf(plan.ports().adminPort()));
+        defaults.put("admin.backupDir", plan.data().resolve("backups").toString());
+        options.project().queues().ifPresent((queues) -> defaults.put("match.queueDir", queues));
+        defaults.putAll(options.defaults());
+    }
+
+    /** Returns the settings of a node. */
+    Settings of(final ProcessKind kind)
+    {
+        return of(kind, Map.of(JARS, jars));
+    }
+
+    /** Returns the settings of a game node that loads no jar, since that of a project may not be built yet. */
+    Settings ofGameWithoutJars()
+    {
+        given.commaSeparated("game.types", "", "game types that the server runs; empty: all");
+        return of(ProcessKind.GAME, Map.of(JARS, "", "game.types", ""));
+    }
+
+    private Settings of(final ProcessKind kind, final Map<String, String> further)
+    {
+        final Map<String, String> fixed = plan.settings(kind);
+        final Map<String, String> ofKind = new HashMap<>(defaults);
+        fixed.remove("session.playerHost");
+        List.copyOf(fixed.keySet()).stream().filter(ServerPlan::isChangeable)
+            .forEach((name) -> ofKind.putIfAbsent(name, fixed.remove(name)));
+        fixed.computeIfPresent("capture.dir", (name, dir) -> isCapturing ? dir : "");
+        rejectGiven(fixed);
+        fixed.putAll(further);
+        return given.part(fixed, ofKind);
+    }
+
+    /** Returns the settings of the admin API. */
+    Settings ofAdmin()
+    {
+        final Map<String, String> fixed = new HashMap<>(Map.of(
+            "admin.tokenFile", plan.adminTokenFile().toString(),
+            "admin.tokensFile", plan.adminTokenFile().resolveSibling("admin.tokens").toString(),
+            "admin.dataDir", plan.data().toString(),
+            "admin.timelineFile", plan.data().resolve("timeline.json").toString(),
+            "admin.gameJars", jars,
+            "master.members", plan.settings(ProcessKind.MASTER).get("master.members"),
+            "node.statusTokenFile", plan.statusTokenFile().toString()));
+        rejectGiven(fixed);
+        final Map<String, String> ofAdmin = new HashMap<>(defaults);
+        ofAdmin.put("admin.hostsFile", HostsFile.in(plan.data()).toString());
+        return given.part(fixed, ofAdmin);
+    }
+
+    /** Returns the settings of the server's own tasks. */
+    Settings ofServer()
+    {
+        return given.part(Map.of(), defaults);
+    }
+
+    private void rejectGiven(final Map<String, String> fixed)
+    {
+        fixed.keySet().stream().filter((name) -> !OF_SERVER.contains(name)).forEach((name) -> given.rejectGiven(name,
+            "a server chooses the ids, the files and the inner ports of its nodes; see --data and --first-port"));
+    }
+}

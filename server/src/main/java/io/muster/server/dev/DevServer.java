@@ -1,0 +1,214 @@
+package io.muster.server.dev;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.console.command.JarGameNames;
+import io.muster.console.create.ClientLanguage;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.Await;
+import io.muster.node.Node;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.link.ClusterRules;
+import io.muster.node.settings.Settings;
+import io.muster.server.Server;
+import io.muster.server.ServerOptions;
+import io.muster.server.project.PageTools;
+import io.muster.server.project.ProjectBuild;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** A server with a thread that builds the project after each change, and restarts the game node with the new jar. */
+final class DevServer implements Node
+{
+    private static final long LOOK_MS = 200;
+    private static final long READY_MS = 120_000;
+
+    private final Server server;
+    private final ProjectBuild build;
+    private final Clients clients;
+    private final PageTools page;
+    private final boolean isStrict;
+
+    private String builtSources;
+    private volatile boolean isReady;
+
+    /**
+     * The clients of the project.
+     *
+     * @param pagePort     0 if the page is not served.
+     * @param cSharpFolder receives the classes for C#; may be null.
+     */
+    record Clients(Path pageFolder, int pagePort, Path cSharpFolder)
+    {
+    }
+
+    DevServer(final Settings settings, final ServerOptions options, final ProjectBuild build, final Clients clients)
+    {
+        server = new Server(settings, options);
+        this.build = build;
+        this.clients = clients;
+        page = new PageTools(clients.pageFolder);
+        isStrict = settings.flag("master.strict", false, "the safe rules for accounts, assets and sample games");
+    }
+
+    @Override
+    public String start(final ErrorHandler onFailure)
+    {
+        server.open(onFailure);
+        System.out.println("Building the project and starting its server ...");
+        server.startNodes();
+        final Thread watcher = new Thread(this::watch, "watcher");
+        watcher.setUncaughtExceptionHandler((thread, thrown) -> onFailure.onError(thrown));
+        watcher.start();
+        return server.description();
+    }
+
+    private void watch()
+    {
+        begin();
+        while (true)
+        {
+            awaitChange();
+            final long beginMs = uptimeMs();
+            if (rebuild())
+            {
+                awaitServer();
+                System.out.println("Rebuilt after " + seconds(uptimeMs() - beginMs) + ".");
+            }
+        }
+    }
+
+    private void begin()
+    {
+        final boolean servesPage = page.exists() && clients.pagePort != 0;
+        if (servesPage)
+        {
+            page.install();
+        }
+        while (!rebuild())
+        {
+            awaitChange();
+        }
+        if (servesPage)
+        {
+            page.start(clients.pagePort, server.url());
+        }
+        awaitServer();
+        applyStrict();
+        final String open = servesPage ? "Open " + page.awaitUrl() + " in two tabs. " : "";
+        isReady = true;
+        final NodeSpec session = server.node(ProcessKind.SESSION).spec();
+        System.out.println("Ready after " + seconds(uptimeMs()) + " with " +
+            String.join(", ", JarGameNames.of(build.jar())) + ". Clients connect to " + server.url() + " or tcp://" +
+            session.host() + ":" + session.tcpPort() + ".");
+        System.out.println("Web console: " + server.consoleUrl() + ", with the token in .muster/conf/admin.token.");
+        System.out.println(open + "A saved file is built at once. Ctrl-C stops.");
+    }
+
+    /** Returns false if the sources have a mistake. The game node then keeps the last version. */
+    private boolean rebuild()
+    {
+        builtSources = build.fingerprint();
+        try
+        {
+            build.run(builtSources);
+            JarGameNames.of(build.jar());
+        }
+        catch (final CodedException ex)
+        {
+            System.out.println(ex.getMessage() + ". Correct it and save.");
+            return false;
+        }
+        // A running game node would keep its instances on the old code, and refuse a changed declaration.
+        server.startGameNode();
+        if (page.exists())
+        {
+            ClientLanguage.TYPESCRIPT.write(build.jar(), page.typesFolder());
+        }
+        if (clients.cSharpFolder != null)
+        {
+            ClientLanguage.CSHARP.write(build.jar(), clients.cSharpFolder);
+        }
+        return true;
+    }
+
+    private void awaitServer()
+    {
+        if (!Await.within(READY_MS, server::isReady))
+        {
+            throw ErrorCode.NODE_START_TIMEOUT.exception("the nodes have not become ready");
+        }
+    }
+
+    /**
+     * Puts the given value of {@code master.strict} into the log, which may have another value from an earlier run.
+     * The log of an earlier release is first raised to the level that has the setting.
+     */
+    private void applyStrict()
+    {
+        if (isStrict && server.cluster().status(server.node(ProcessKind.MASTER))
+            .filter((master) -> master.number(NodeStatus.FEATURE_LEVEL) < ClusterRules.FAIR_PLAY).isPresent())
+        {
+            change("/settings/feature-level?level=" + ClusterRules.FAIR_PLAY);
+        }
+        change("/settings/change?master.strict=" + isStrict);
+    }
+
+    private void change(final String path)
+    {
+        final String reply = server.cluster().command(server.node(ProcessKind.MASTER), path).orElse("no reply");
+        if (!reply.equals(RefusalCode.NONE.name()))
+        {
+            throw ErrorCode.CHANGE_REFUSED.exception("the master has not applied " + path + ": " + reply);
+        }
+    }
+
+    private void awaitChange()
+    {
+        do
+        {
+            Await.delay(LOOK_MS);
+        }
+        while (build.fingerprint().equals(builtSources));
+    }
+
+    private static long uptimeMs()
+    {
+        return ManagementFactory.getRuntimeMXBean().getUptime();
+    }
+
+    private static String seconds(final long ms)
+    {
+        return String.format(Locale.ROOT, "%.1f s", ms / 1e3);
+    }
+
+    @Override
+    public boolean hasStarted()
+    {
+        return isReady && server.hasStarted();
+    }
+
+    @Override
+    public Throwable explain(final Thread thread, final Throwable failure)
+    {
+        return server.explain(thread, failure);
+    }
+
+    @Override
+    public int closeLimitS()
+    {
+        return server.closeLimitS();
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(page, server);
+    }
+}

@@ -1,0 +1,147 @@
+package io.muster.server.page;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.vertx.core.http.MimeMapping;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The reply with one file, or with a range of it. The next part is read when the socket has accepted the previous one,
+ * so a slow browser occupies one part of memory. Owned by the thread that reads the files.
+ */
+final class FileReply
+{
+    private static final int PART_BYTES = 32 << 10;
+    private static final Pattern RANGE = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
+
+    private final Function<HttpObject, ChannelFuture> out;
+    private final Executor reader;
+
+    private FileChannel file;
+    private long position;
+    private long end;
+
+    FileReply(final Function<HttpObject, ChannelFuture> out, final Executor reader)
+    {
+        this.out = out;
+        this.reader = reader;
+    }
+
+    /** @throws IOException if the file cannot be opened. Then nothing was sent. */
+    void send(final HttpRequest request, final Path path) throws IOException
+    {
+        final BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+        final String tag = "\"" + attributes.lastModifiedTime().toMillis() + "-" + attributes.size() + "\"";
+        final HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        // The browser asks each time, so that it never runs an old page against a new game.
+        head.headers().set(HttpHeaderNames.ETAG, tag).set(HttpHeaderNames.CACHE_CONTROL, "no-cache")
+            .set(HttpHeaderNames.CONTENT_TYPE, typeOf(path)).set(HttpHeaderNames.ACCEPT_RANGES, "bytes")
+            .set("X-Content-Type-Options", "nosniff");
+        if (request.headers().get(HttpHeaderNames.IF_NONE_MATCH, "").contains(tag))
+        {
+            head.setStatus(HttpResponseStatus.NOT_MODIFIED);
+        }
+        else
+        {
+            end = attributes.size();
+            if (request.headers().get(HttpHeaderNames.IF_RANGE, tag).equals(tag))
+            {
+                selectRange(request.headers().get(HttpHeaderNames.RANGE, ""), head);
+            }
+            HttpUtil.setContentLength(head, end - position);
+        }
+        position = request.method().equals(HttpMethod.HEAD) ? end : position;
+        file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+        sendAndContinue(head);
+    }
+
+    private static String typeOf(final Path path)
+    {
+        final String name = path.getFileName().toString().toLowerCase(Locale.ROOT);
+        final String type = Objects.requireNonNullElse(
+            MimeMapping.mimeTypeForFilename(name), "application/octet-stream");
+        return type.startsWith("text/") ? type + "; charset=utf-8" : type;
+    }
+
+    /** Safari plays sound and video only from ranges. Any other form than one valid range gets the whole file. */
+    private void selectRange(final String header, final HttpResponse head)
+    {
+        final Matcher range = RANGE.matcher(header);
+        if (!range.matches() || range.group(1).isEmpty() && range.group(2).isEmpty())
+        {
+            return;
+        }
+        final long size = end;
+        final long last = range.group(2).isEmpty() ? size : Long.parseLong(range.group(2));
+        final long from = range.group(1).isEmpty() ? Math.max(0, size - last) : Long.parseLong(range.group(1));
+        final long to = range.group(1).isEmpty() ? size : Math.min(size, last + 1);
+        if (from < to)
+        {
+            position = from;
+            end = to;
+            head.setStatus(HttpResponseStatus.PARTIAL_CONTENT).headers()
+                .set(HttpHeaderNames.CONTENT_RANGE, "bytes " + from + "-" + (to - 1) + "/" + size);
+        }
+    }
+
+    private void sendAndContinue(final HttpObject part)
+    {
+        out.apply(part).addListener((sent) -> reader.execute(sent.isSuccess() ? this::sendNext : this::close));
+    }
+
+    private void sendNext()
+    {
+        if (position == end)
+        {
+            close();
+            out.apply(LastHttpContent.EMPTY_LAST_CONTENT);
+            return;
+        }
+        try
+        {
+            final ByteBuffer part = ByteBuffer.allocate((int)Math.min(PART_BYTES, end - position));
+            if (file.read(part, position) > 0)
+            {
+                position += part.position();
+                sendAndContinue(new DefaultHttpContent(Unpooled.wrappedBuffer(part.flip())));
+                return;
+            }
+        }
+        catch (final IOException ignore)
+        {
+            // As for a file that has become shorter: the reply stays incomplete, and its connection times out.
+        }
+        close();
+    }
+
+    private void close()
+    {
+        CloseHelper.quietClose(file);
+    }
+}

@@ -1,0 +1,42 @@
+package io.muster.server.page;
+
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The files that browsers may read: those below one folder, without hidden ones. It blocks on the disk. */
+record PageFolder(Path root)
+{
+    /** The one hidden directory that is served. Certificate authorities and app stores look for their files in it. */
+    private static final String WELL_KNOWN = ".well-known";
+
+    /**
+     * Returns the real path of the file or directory that a request names. The result is empty if there is none, if it
+     * is hidden, or if a link leads out of the folder.
+     *
+     * @param path of the request, decoded.
+     */
+    Optional<Path> find(final String path)
+    {
+        try
+        {
+            // The folder itself may be a link, which a deployment switches.
+            final Path folder = root.toRealPath();
+            final Path named = folder.getFileSystem().getPath(path.replaceFirst("^/+", ""));
+            return isHidden(named) ? Optional.empty() : Optional.of(folder.resolve(named).toRealPath())
+                .filter((real) -> real.startsWith(folder) && !isHidden(folder.relativize(real)));
+        }
+        catch (final IOException | InvalidPathException none)
+        {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isHidden(final Path path)
+    {
+        return IntStream.range(0, path.getNameCount()).mapToObj((i) -> path.getName(i).toString())
+            .anyMatch((name) -> name.startsWith(".") && !name.equals(WELL_KNOWN));
+    }
+}
