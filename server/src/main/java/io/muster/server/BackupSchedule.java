@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ final class BackupSchedule implements AutoCloseable
     private final int keep;
     private final Path data;
     private final Path dir;
+    private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "backups");
 
     BackupSchedule(final Settings settings, final Path data, final Path dir)
@@ -53,9 +55,8 @@ final class BackupSchedule implements AutoCloseable
     {
         try
         {
-            while (true)
+            while (!stop.await(Math.min(intervalMs, PAUSE_MS), TimeUnit.MILLISECONDS))
             {
-                Thread.sleep(Math.min(intervalMs, PAUSE_MS));
                 // A time in the future means that the clock was set back.
                 if (Math.abs(System.currentTimeMillis() - lastMs()) >= intervalMs &&
                     succeeds("run", "--data", data.toString()))
@@ -118,6 +119,7 @@ final class BackupSchedule implements AutoCloseable
     @Override
     public void close()
     {
+        stop.countDown();
         thread.interrupt();
     }
 }
