@@ -583,7 +583,7 @@
                 <plugin>
                     <!--
                         Fails if a program that was compiled against a release would not link. A module that names this
-                        plugin has the jar of each release in its directory releases: see docs/operating/upgrade.md.
+                        plugin has the jar of each release in its directory releases: see docs/internals/testing.md.
                     -->
                     <groupId>com.github.siom79.japicmp</groupId>
                     <artifactId>japicmp-maven-plugin</artifactId>

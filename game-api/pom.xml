@@ -79,7 +79,7 @@
                 <artifactId>japicmp-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- Java cannot declare these beside those of 85d26fa: see docs/operating/upgrade.md. -->
+                        <!-- Java cannot declare these beside those of 0.2: docs/reference/upgrade-notes.md. -->
                         <id>release-022749e</id>
                         <configuration>
                             <parameter>

@@ -20,6 +20,6 @@ dotnet build "$out-sdk/Tests~" --disable-build-servers --output "$out"
 dotnet "$out/Muster.Driver.dll" --api > "$out/api.txt"
 if grep -vxFf "$out/api.txt" "$source"/../releases/*/csharp.txt
 then
-    echo "a release has promised the lines above: see docs/operating/upgrade.md"
+    echo "a release has promised the lines above: see docs/reference/compatibility.md"
     exit 1
 fi

@@ -64,7 +64,7 @@ export async function listDocuments(readPage: (afterName?: string) => Promise<Me
 }
 
 /**
- * The documents and balances of the account. docs/reference/store.md says which collections a player may read and
+ * The documents and balances of the account. docs/games/saving.md says which collections a player may read and
  * write.
  */
 export class Store {

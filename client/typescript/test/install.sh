@@ -17,7 +17,7 @@ eslint src test
 node test/api.mjs > api.txt
 if grep -vxFf api.txt "$source"/../releases/*/typescript.txt
 then
-    echo "a release has promised the lines above: see docs/operating/upgrade.md"
+    echo "a release has promised the lines above: see docs/reference/compatibility.md"
     exit 1
 fi
 

@@ -41,7 +41,7 @@ namespace Muster
     }
 
     /// <summary>
-    /// The documents and balances of the account. docs/reference/store.md says what a player may read and write.
+    /// The documents and balances of the account. docs/games/saving.md says what a player may read and write.
     /// </summary>
     public sealed class Store
     {

@@ -58,7 +58,7 @@ class ReleasedSourcesTest
             }
         }
 
-        assertEquals("", String.join("\n", breaks), "docs/operating/upgrade.md promises these types");
+        assertEquals("", String.join("\n", breaks), "docs/reference/compatibility.md promises these types");
     }
 
     @Test

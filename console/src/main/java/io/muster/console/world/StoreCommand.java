@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     header = "Watch the store, release parked owners, add shards, and copy to PostgreSQL.",
     description = {
         "The store keeps the documents and balances of accounts. A write waits in the spool of its game node until" +
-            " the store has it. See docs/operating/players.md."
+            " the store has it. See docs/operating/databases.md."
     },
     subcommands = {
         StoreStatusCommand.class, ParkedCommand.class, RetryCommand.class, SkipCommand.class, AddShardCommand.class,

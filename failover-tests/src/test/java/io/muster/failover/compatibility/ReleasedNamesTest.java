@@ -75,7 +75,7 @@ class ReleasedNamesTest
     @Test
     void shouldDocumentThePresentNameOfEveryMetricOf022749e() throws IOException
     {
-        final List<String> page = Files.readAllLines(ROOT.resolve("docs/operating/upgrade.md"));
+        final List<String> page = Files.readAllLines(ROOT.resolve("docs/reference/upgrade-notes.md"));
 
         assertEquals(List.of(), NameList.parse(Files.readString(RELEASES.resolve("022749e.txt"))).stream()
             .filter((name) -> name.kind().equals(PresentNames.FORMER_METRIC))

@@ -1,7 +1,7 @@
 /**
  * Runs an instance on two nodes. The primary streams its steps to the standby, which repeats them and sends nothing.
  * What a step emits leaves the primary only after the standby has applied that step. See "Standbys" in
- * docs/games/failures.md.
+ * docs/internals/standbys.md.
  * <p>
  * A worker's thread owns all objects here. They receive the master's events about pairs, StandbySteps and StandbyAck,
  * and never decide a takeover: only the master does.

@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Plays a game at each limit of docs/games/typed-games.md, and compiles one beyond it. */
+/** Plays a game at each limit of docs/reference/typed-state.md, and compiles one beyond it. */
 class GameLimitsTest
 {
     private static final int SNAPSHOT_BYTES_MAX = 4 << 20;
