@@ -15,26 +15,30 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DocTest
 {
     private static final Path PRELUDE = Path.of("src/test/resources/protocol-prelude.md");
-    private static final Path PAGE = SchemaFile.ROOT.resolve("docs/reference/protocol.md");
     private static final String REWRITE = "./mvnw -q -pl codecs test -Dtest=DocTest -Dprotocol.rewrite=true";
 
     @Test
     void shouldMatchTheProtocolPageWithTheSchemas() throws IOException
     {
-        final String expected = ProtocolPage.of(Files.readString(PRELUDE));
+        expectPage("docs/reference/protocol.md", ProtocolPage.of(Files.readString(PRELUDE)));
+        expectPage("docs/internals/node-protocol.md", ProtocolPage.ofNodes());
+    }
+
+    private static void expectPage(final String name, final String expected) throws IOException
+    {
+        final Path page = SchemaFile.ROOT.resolve(name);
         if (Boolean.getBoolean("protocol.rewrite"))
         {
-            Files.writeString(PAGE, expected);
+            Files.writeString(page, expected);
         }
-        assertTrue(Files.exists(PAGE) && Files.readString(PAGE).equals(expected),
-            "docs/reference/protocol.md differs from the schemas and its prelude; this command rewrites it: " +
-            REWRITE);
+        assertTrue(Files.exists(page) && Files.readString(page).equals(expected),
+            name + " differs from the schemas and its prelude; this command rewrites it: " + REWRITE);
     }
 
     @Test
     void shouldPrintNoMissingValueAsNull() throws IOException
     {
-        final String page = ProtocolPage.of(Files.readString(PRELUDE));
+        final String page = ProtocolPage.of(Files.readString(PRELUDE)) + ProtocolPage.ofNodes();
 
         assertEquals(List.of(), page.lines().filter((line) -> line.matches(".*\\bnull\\b.*")).toList());
     }

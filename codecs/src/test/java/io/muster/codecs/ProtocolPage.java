@@ -10,16 +10,20 @@ import uk.co.real_logic.sbe.xml.Message;
 import uk.co.real_logic.sbe.xml.Type;
 
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Writes {@code docs/reference/protocol.md}: the prelude, then tables of all messages and types of the schemas. Offsets
- * and lengths are those that SBE's parser computes.
+ * Writes the tables of all messages and types of the schemas: {@code docs/reference/protocol.md} for players, behind
+ * its prelude, and {@code docs/internals/node-protocol.md} for nodes. SBE's parser computes the offsets and lengths.
  */
 final class ProtocolPage
 {
@@ -42,37 +46,87 @@ final class ProtocolPage
         Map.entry("replica", "the master's replicas"),
         Map.entry("capture", "capture files"));
 
-    private final StringBuilder page = new StringBuilder();
+    private static final String NODES_PRELUDE = """
+        <!-- Generated from the schema by DocTest. -->
 
-    /** Returns the whole page. */
+        # The protocol between nodes
+
+        The messages that players never see: those between nodes, and those in the log, in snapshots and in captures.
+        The [protocol of players](../reference/protocol.md) has the encoding and the common types.
+        """;
+
+    private final StringBuilder page = new StringBuilder();
+    private final SchemaFile muster = SchemaFile.of("muster");
+    private final boolean isForPlayers;
+    /** The types that only nodes use. */
+    private final Set<String> nodeTypes = typesOf(false);
+
+    private ProtocolPage(final boolean isForPlayers)
+    {
+        this.isForPlayers = isForPlayers;
+        nodeTypes.removeAll(typesOf(true));
+    }
+
+    /** Returns the page of players. */
     static String of(final String prelude)
     {
-        final ProtocolPage page = new ProtocolPage();
+        final ProtocolPage page = new ProtocolPage(true);
+        final SchemaFile samples = SchemaFile.of("samples");
         page.add(prelude.replace("{login-frame}", exampleFrame()).strip()).add("");
-        page.contract(SchemaFile.of("muster"), "The messages");
-        page.contract(SchemaFile.of("samples"), "The payloads of the sample games");
+        page.contract(page.muster, page.messagesOf(true), "The messages");
+        page.contract(samples, samples.messages(), "The payloads of the sample games");
         return page.page.toString().strip() + '\n';
     }
 
-    private void contract(final SchemaFile schemaFile, final String title)
+    static String ofNodes()
+    {
+        final ProtocolPage page = new ProtocolPage(false);
+        page.add(NODES_PRELUDE).contract(page.muster, page.messagesOf(false), "The messages");
+        return page.page.toString().strip() + '\n';
+    }
+
+    private List<Message> messagesOf(final boolean ofPlayers)
+    {
+        return muster.messages().stream().filter((it) -> it.semanticType().contains("player") == ofPlayers).toList();
+    }
+
+    private Set<String> typesOf(final boolean ofPlayers)
+    {
+        return messagesOf(ofPlayers).stream().flatMap((message) -> typesOf(message.fields()))
+            .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Stream<String> typesOf(final List<Field> fields)
+    {
+        return fields.stream().flatMap((field) -> field.groupFields() == null ? Stream.of(field.type().name()) :
+            Stream.concat(Stream.of(field.dimensionType().name()), typesOf(field.groupFields())));
+    }
+
+    private boolean isOnThisPage(final Type type)
+    {
+        return nodeTypes.contains(type.name()) != isForPlayers;
+    }
+
+    private void contract(final SchemaFile schemaFile, final List<Message> listed, final String title)
     {
         add("## " + title).add("");
         add("Schema id " + schemaFile.schema().id() + ", version " + schemaFile.schema().version() +
             ", " + schemaFile.schema().byteOrder().toString().toLowerCase(Locale.ROOT).replace('_', ' ') +
             ", `codecs/src/main/sbe/" + schemaFile.name() + ".xml`.").add("");
-        overview(schemaFile.messages());
-        bySection(schemaFile.messages()).forEach((section, messages) ->
+        overview(listed);
+        bySection(listed).forEach((section, messages) ->
         {
             add("### " + section).add("");
             messages.forEach(this::message);
         });
         add("### Types of " + schemaFile.name() + ".xml").add("");
+        final Predicate<Type> isListed = (type) -> schemaFile != muster || isOnThisPage(type);
         schemaFile.schema().types().stream()
-            .filter((type) -> !(type instanceof EnumType))
+            .filter((type) -> !(type instanceof EnumType)).filter(isListed)
             .sorted((a, b) -> a.name().compareTo(b.name()))
             .forEach(this::type);
         add("");
-        schemaFile.enums().forEach(this::enumeration);
+        schemaFile.enums().stream().filter(isListed).forEach(this::enumeration);
     }
 
     private void overview(final List<Message> messages)
@@ -177,15 +231,16 @@ final class ProtocolPage
         add("");
     }
 
-    private static String typeName(final Type type)
+    private String typeName(final Type type)
     {
         final boolean isOurs = Character.isUpperCase(type.name().charAt(0));
         if (!isOurs && type instanceof EncodedDataType encoded && encoded.length() == 1)
         {
             return encodedName(encoded);
         }
+        final String file = isForPlayers || isOnThisPage(type) ? "" : "../reference/protocol.md";
         return type instanceof EnumType ?
-            "[" + type.name() + "](#" + type.name().toLowerCase(Locale.ROOT) + ")" : type.name();
+            "[" + type.name() + "](" + file + "#" + type.name().toLowerCase(Locale.ROOT) + ")" : type.name();
     }
 
     private static String encodedName(final EncodedDataType type)

@@ -15,6 +15,7 @@ public final class MonitoringFiles
     static final Path ROOT = Path.of(System.getProperty("muster.root", "..")).toAbsolutePath();
     static final Path DIR = ROOT.resolve("deploy/monitoring");
     static final Path PAGE = ROOT.resolve("docs/operating/monitoring.md");
+    private static final Path METRICS = ROOT.resolve("docs/reference/metrics.md");
 
     private static final Pattern SELECTOR =
         Pattern.compile("\\b(?:muster|aeron|jvm|process)_[a-z0-9_]*[a-z]\\b(\\{[^}]*=[^}]*})?");
@@ -39,7 +40,8 @@ public final class MonitoringFiles
     /** Returns the metrics in all files, with their conditions on labels: those of backups, or those of nodes. */
     public static List<String> selectors(final boolean ofBackups) throws IOException
     {
-        return SELECTOR.matcher(boardQueries() + rules() + Files.readString(PAGE)).results().map(MatchResult::group)
+        final String pages = Files.readString(PAGE) + Files.readString(METRICS);
+        return SELECTOR.matcher(boardQueries() + rules() + pages).results().map(MatchResult::group)
             .filter((selector) -> selector.startsWith("muster_backup_") == ofBackups).distinct().toList();
     }
 }
