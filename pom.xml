@@ -134,7 +134,7 @@
             Flags of `muster serve`. The heap starts small. The direct memory is a limit for the master's tables and
             the players' buffers. No ExitOnOutOfMemoryError: the game node names the instance, and then stops the server.
         -->
-        <jvm.options.server>-Xms32m -Xmx1g -XX:MaxDirectMemorySize=1g -XX:+UseG1GC -XX:-UsePerfData</jvm.options.server>
+        <jvm.options.server>-Xms32m -Xmx1g -XX:MaxDirectMemorySize=1g -XX:+UseG1GC -XX:MaxHeapFreeRatio=50 -XX:-UsePerfData</jvm.options.server>
 
         <!--
             Every test has a deadline, in a thread of its own, so that a hang fails one test and not the build. The

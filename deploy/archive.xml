@@ -83,6 +83,16 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/systemd/10-shared.conf</source>
+            <outputDirectory>systemd/muster-server.service.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/systemd/20-server.conf</source>
+            <outputDirectory>systemd/muster-server.service.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/systemd/20-oneshot.conf</source>
             <outputDirectory>systemd/muster-backup.service.d</outputDirectory>
             <fileMode>0644</fileMode>

@@ -1,4 +1,5 @@
 # One image for all kinds of processes. Build it in the unpacked archive: docker build -t muster:local .
+# Its command is a kind of process, or `serve` for a whole server.
 FROM debian:12-slim
 
 LABEL org.opencontainers.image.title="Muster" org.opencontainers.image.licenses="Apache-2.0"

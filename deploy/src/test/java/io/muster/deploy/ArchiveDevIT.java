@@ -1,5 +1,6 @@
 package io.muster.deploy;
 
+import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.PortBlock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,11 +11,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The archive has all that a new game and its page need. */
@@ -49,6 +52,37 @@ class ArchiveDevIT
             {
                 dev.destroy();
                 dev.onExit().join();
+            }
+        }
+    }
+
+    /** The image has the entry {@code muster-service}. */
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldRunAServerAsOneProcessWithTheFlagsOfAServer() throws IOException
+    {
+        final Path project = folder.resolve("my-game");
+        final String data = folder.resolve("data").toString();
+        Execution.of(Archive.path("muster"), "new", project.toString(), "--bytes").requireSuccess();
+        Files.writeString(Files.createDirectories(project.resolve("web/public")).resolve("index.html"), "the page");
+        try (PortBlock ports = PortBlock.claim())
+        {
+            final Process server = new ProcessBuilder(Archive.path("muster-service"), "serve", "--data", data,
+                "--first-port", "" + ports.port(0), project.toString()).redirectErrorStream(true).start();
+            try
+            {
+                final List<String> lines = new ArrayList<>();
+                assertTrue(server.inputReader().lines().peek(lines::add).anyMatch((line) -> line.startsWith("ready ")),
+                    lines::toString);
+                assertEquals("the page", read("http://127.0.0.1:" + ports.port(34) + "/"));
+                assertTrue(List.of(server.info().arguments().orElseThrow()).containsAll(JvmCommandLine.SERVER));
+                Execution.of(Archive.path("muster"), "down", "--data", data).requireSuccess();
+                assertEquals(0, server.onExit().join().exitValue());
+            }
+            finally
+            {
+                server.destroy();
+                server.onExit().join();
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.muster.deploy;
 
 import io.muster.console.local.ProcessKind;
+import io.muster.console.local.ServerPlan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ class SystemdIT
 
     @ParameterizedTest
     @MethodSource("units")
-    @ValueSource(strings = "backup")
+    @ValueSource(strings = { "backup", "server" })
     void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
     {
         Execution.assumeInstalled("systemd-analyze");
@@ -87,6 +88,21 @@ class SystemdIT
         final Path state = Path.of("/var/lib", words(unit, "StateDirectory").get(0));
         process.mountedPaths().stream().filter((path) -> !path.startsWith(state))
             .forEach((path) -> assertTrue(Files.exists(folder.resolve(path.getFileName())), "no secret " + path));
+    }
+
+    @Test
+    void shouldHaveAServerCommandAndSettingsThatTheProgramAccepts() throws IOException
+    {
+        final String unit = Archive.text("systemd/muster-server.service");
+        Files.createFile(folder.resolve("game.jar"));
+
+        final String printed = Execution.of(Stream.concat(words(unit, "ExecStart").stream(),
+            Stream.of("--print-settings")).map((word) -> word.replace(INSTALLED, Archive.ROOT + "/")
+            .replace("/etc/muster", Archive.path("conf")).replace("/srv/muster", folder.toString()))
+            .toArray(String[]::new)).requireSuccess();
+
+        assertTrue(printed.contains("session.webSocketPort = 443 "), printed);
+        assertTrue(Long.parseLong(words(unit, "TimeoutStopSec").get(0)) > ServerPlan.STOP_S);
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.muster.match.queue.QueueRegistry;
 import io.muster.match.rating.RatingBook;
 import io.muster.match.rating.RatingFile;
 import io.muster.match.rating.RatingStore;
-import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -26,7 +25,6 @@ import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.NodeMetrics;
-import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -34,6 +32,7 @@ import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
+import io.muster.node.thread.ThreadSource;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -49,6 +48,7 @@ public final class MatchNode implements Node
 {
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
+    private final ThreadSource threadSource;
     private final NodeSettings node;
     private final LinkSettings link;
     private final CaptureSettings captureSettings;
@@ -56,6 +56,12 @@ public final class MatchNode implements Node
 
     public MatchNode(final Settings settings)
     {
+        this(settings, ThreadSource.OWN);
+    }
+
+    public MatchNode(final Settings settings, final ThreadSource threadSource)
+    {
+        this.threadSource = threadSource;
         node = new NodeSettings(settings, "match");
         link = new LinkSettings(settings, node);
         captureSettings = new CaptureSettings(settings);
@@ -79,9 +85,7 @@ public final class MatchNode implements Node
             resources.add(new RatingFile(Path.of(match.ratingFile), MatchNode::warn, onFailure)), match.teamRating);
         final CaptureRing capture = resources.add(new CaptureThread(captureSettings, NodeKind.MATCH, node.nodeId,
             counters, onFailure)).capture().createRing();
-        final NodeThreads threads = resources.add(NodeThreads.launch(node,
-            resources.add(new PeerAuthentication(node, counters, MatchNode::warn)), onFailure));
-        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
+        final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final MatchAgent agent = new MatchAgent(SystemNanoClock.INSTANCE,

@@ -6,11 +6,13 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeSpec;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.local.ServerPlan;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
+import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.NodeResources;
 import io.muster.node.Preflight;
@@ -21,7 +23,6 @@ import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.settings.Settings;
-import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
 import io.muster.server.page.PublicSite;
 import io.muster.server.project.Project;
@@ -47,8 +48,10 @@ public final class Server implements Node
 {
     /** A higher feature level is rare, and the master refuses an older build until the stamp has it too. */
     private static final long STAMP_INTERVAL_MS = 60_000;
+    private static final long PORT_RELEASE_MS = 15_000;
 
     private final NodeResources resources = new NodeResources();
+    private final SharedThreads threads = new SharedThreads();
     private final List<StartingNode> nodes = new ArrayList<>();
     private final Project project;
     private final ServerSettings settings;
@@ -81,10 +84,10 @@ public final class Server implements Node
         masterSettings = settings.of(ProcessKind.MASTER);
         adminSettings = settings.ofAdmin();
         master = new MasterNode(masterSettings);
-        world = new WorldNode(settings.of(ProcessKind.WORLD));
-        match = new MatchNode(settings.of(ProcessKind.MATCH));
+        world = new WorldNode(settings.of(ProcessKind.WORLD), threads);
+        match = new MatchNode(settings.of(ProcessKind.MATCH), threads);
         site = new PublicSite(settings.ofServer(), project.page(), world::readApi);
-        session = new SessionNode(settings.of(ProcessKind.SESSION), site);
+        session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut());
         backups = new BackupSchedule(settings.ofServer(), plan.data(), Path.of(admin.backupDir()));
@@ -151,10 +154,11 @@ public final class Server implements Node
     public void startNodes()
     {
         final ServerStatus status = new ServerStatus(plan, () -> hasStarted);
-        resources.add(new StatusPage(settings.status, new Counters(), () -> status.readinessProblem() == null))
+        resources.add(new StatusPage(settings.status, threads.counters, () -> status.readinessProblem() == null))
             .probes(status).metrics(status::writeTo).metrics(this::writeAdminMetrics).start();
         startMaster();
         resources.add(this::stamp);
+        resources.add(threads);
         resources.add(site);
         Stream.of(world, match, session, admin)
             .forEach((node) -> nodes.add(resources.add(new StartingNode(node, null, onFailure))));
@@ -179,10 +183,22 @@ public final class Server implements Node
     {
         if (!isClosed)
         {
-            CloseHelper.close(game);
-            game = null;
-            game = new StartingNode(new GameNode(settings.of(ProcessKind.GAME)), null, onFailure);
+            if (game != null)
+            {
+                stopGameNode();
+            }
+            game = new StartingNode(new GameNode(settings.of(ProcessKind.GAME), threads), null, onFailure);
         }
+    }
+
+    private void stopGameNode()
+    {
+        game.close();
+        game = null;
+        // The shared driver frees the ports of the previous game node a moment after that has closed.
+        final NodeSpec spec = plan.node(ProcessKind.GAME);
+        Await.within(PORT_RELEASE_MS,
+            () -> Stream.of(spec.eventPort(), spec.playPort()).allMatch(PortBlock::isFree));
     }
 
     @Override
@@ -190,6 +206,8 @@ public final class Server implements Node
     {
         if (!hasStarted && isReady())
         {
+            // The start leaves more garbage than hours of play, and the heap would keep that size.
+            System.gc();
             stamp();
             final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
             timer.scheduleWithFixedDelay(this::stamp, STAMP_INTERVAL_MS, STAMP_INTERVAL_MS, TimeUnit.MILLISECONDS);

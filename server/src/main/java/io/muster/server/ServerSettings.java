@@ -104,6 +104,15 @@ final class ServerSettings
         final Map<String, String> fixed = plan.settings(kind);
         final Map<String, String> ofKind = new HashMap<>(defaults);
         fixed.remove("session.playerHost");
+        if (kind != ProcessKind.MASTER)
+        {
+            fixed.put("node.aeronDir", plan.node(ProcessKind.SESSION).aeron().toString());
+        }
+        if (plan.serverCount() > 1)
+        {
+            // Each server would have a store of its own, so these have no default.
+            fixed.keySet().removeAll(List.of("store.url", "accounts.url"));
+        }
         List.copyOf(fixed.keySet()).stream().filter(ServerPlan::isChangeable)
             .forEach((name) -> ofKind.putIfAbsent(name, fixed.remove(name)));
         fixed.computeIfPresent("capture.dir", (name, dir) -> isCapturing ? dir : "");

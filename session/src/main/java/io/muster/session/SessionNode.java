@@ -2,7 +2,6 @@ package io.muster.session;
 
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
-import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -18,13 +17,13 @@ import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.NodeMetrics;
-import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
+import io.muster.node.thread.ThreadSource;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.backend.AeronBackend;
 import io.muster.session.gateway.Gateway;
@@ -40,6 +39,7 @@ import org.agrona.concurrent.SystemNanoClock;
 /** A session node: connects players to the master and to their games. */
 public final class SessionNode implements Node
 {
+    private final ThreadSource threadSource;
     private final NodeSettings node;
     private final LinkSettings link;
     private final CaptureSettings captured;
@@ -51,12 +51,13 @@ public final class SessionNode implements Node
 
     public SessionNode(final Settings settings)
     {
-        this(settings, null);
+        this(settings, ThreadSource.OWN, null);
     }
 
     /** @param siteOrNull replies to the requests on the WebSocket port that do not ask for a WebSocket. */
-    public SessionNode(final Settings settings, final WebSite siteOrNull)
+    public SessionNode(final Settings settings, final ThreadSource threadSource, final WebSite siteOrNull)
     {
+        this.threadSource = threadSource;
         this.siteOrNull = siteOrNull;
         node = new NodeSettings(settings, "session");
         link = new LinkSettings(settings, node);
@@ -87,10 +88,7 @@ public final class SessionNode implements Node
         final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
         capture = resources.add(
             new CaptureThread(captured, NodeKind.SESSION, node.nodeId, counters, onFailure)).capture();
-        final PeerAuthentication authentication =
-            resources.add(new PeerAuthentication(node, counters, SessionNode::warn));
-        final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
-        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
+        final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final CertificateWatcher<SslContext> certificate = session.gateway.certificate(SessionNode::warn);

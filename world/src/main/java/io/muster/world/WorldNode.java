@@ -2,7 +2,6 @@ package io.muster.world;
 
 import io.aeron.Aeron;
 import io.muster.codecs.world.SlotTable;
-import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -15,7 +14,6 @@ import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.QueryClient;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.NodeMetrics;
-import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -23,6 +21,7 @@ import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
+import io.muster.node.thread.ThreadSource;
 import io.muster.world.account.AccountSettings;
 import io.muster.world.account.Accounts;
 import io.muster.world.asset.ReportingStore;
@@ -55,6 +54,7 @@ public final class WorldNode implements Node
 {
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
+    private final ThreadSource threadSource;
     private final NodeSettings node;
     private final LinkSettings link;
     private final WorldSettings world;
@@ -66,6 +66,12 @@ public final class WorldNode implements Node
 
     public WorldNode(final Settings settings)
     {
+        this(settings, ThreadSource.OWN);
+    }
+
+    public WorldNode(final Settings settings, final ThreadSource threadSource)
+    {
+        this.threadSource = threadSource;
         node = new NodeSettings(settings, "world");
         link = new LinkSettings(settings, node);
         world = new WorldSettings(settings);
@@ -89,9 +95,7 @@ public final class WorldNode implements Node
         final SinkThreads stream = new SinkThreads(streamSettings, node.nodeId, System::currentTimeMillis);
         final DatabaseStore store = resources.add(new DatabaseStore(
             world.store(), stream.outlets(), System::currentTimeMillis, counters, WorldNode::warn, onFailure));
-        final NodeThreads threads = resources.add(NodeThreads.launch(node,
-            resources.add(new PeerAuthentication(node, counters, WorldNode::warn)), onFailure));
-        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
+        final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         store.awaitFirstAttempt();

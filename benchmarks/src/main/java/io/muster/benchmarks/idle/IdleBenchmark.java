@@ -3,9 +3,9 @@ package io.muster.benchmarks.idle;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
+import io.muster.node.metrics.ProcessMetrics;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,27 +32,58 @@ final class IdleBenchmark
     IdleReport run()
     {
         progress.begin("starting the nodes of `muster up` ...");
+        final long beginNs = System.nanoTime();
         try (LocalCluster cluster = new LocalCluster(plan(), true))
         {
             cluster.start();
-            await(SETTLE_S, "waiting until the start has ended");
-
-            final Map<LocalNode, ProcessorTime> before = times(cluster);
-            final long startNs = System.nanoTime();
-            await(seconds, "measuring");
-            final double measuredSeconds = (System.nanoTime() - startNs) / (double)TimeUnit.SECONDS.toNanos(1);
-            final Map<String, ProcessorTime> used = new LinkedHashMap<>();
-            times(cluster).forEach((node, now) -> used.put(node.name(), now.since(before.get(node))));
-
-            progress.begin("measuring replies");
-            final double p50Us = QueryLatency.measureP50Us(cluster.playerEndpoints());
-            progress.begin("stopping");
-            return new IdleReport(measuredSeconds, used, p50Us);
+            final Map<String, Long> processes = new LinkedHashMap<>();
+            cluster.nodes().forEach((node) -> processes.put(node.name(), node.process().orElseThrow().pid()));
+            return measure(secondsSince(beginNs), processes, cluster.playerEndpoints());
         }
         finally
         {
             progress.clear();
         }
+    }
+
+    IdleReport runServer()
+    {
+        progress.begin("starting `muster serve` ...");
+        final long beginNs = System.nanoTime();
+        try (TemporaryServer server = new TemporaryServer())
+        {
+            final long pid = server.start(settings);
+            return measure(secondsSince(beginNs), Map.of("server", pid), server.playerEndpoints());
+        }
+        finally
+        {
+            progress.clear();
+        }
+    }
+
+    /** @param processes their ids by their names. */
+    private IdleReport measure(
+        final double readySeconds, final Map<String, Long> processes, final List<String> playerEndpoints)
+    {
+        await(SETTLE_S, "waiting until the start has ended");
+
+        final Map<String, ProcessorTime> before = times(processes);
+        final long startNs = System.nanoTime();
+        await(seconds, "measuring");
+        final double measuredSeconds = secondsSince(startNs);
+        final Map<String, ProcessorTime> used = times(processes);
+        used.replaceAll((name, now) -> now.since(before.get(name)));
+        final long residentBytes = processes.values().stream().mapToLong(ProcessMetrics::residentBytesOf).sum();
+
+        progress.begin("measuring replies");
+        final double p50Us = QueryLatency.measureP50Us(playerEndpoints);
+        progress.begin("stopping");
+        return new IdleReport(measuredSeconds, used, p50Us, readySeconds, residentBytes >> 20);
+    }
+
+    private static double secondsSince(final long beginNs)
+    {
+        return (System.nanoTime() - beginNs) / (double)TimeUnit.SECONDS.toNanos(1);
     }
 
     private ClusterPlan plan()
@@ -78,10 +109,10 @@ final class IdleBenchmark
         }
     }
 
-    private static Map<LocalNode, ProcessorTime> times(final LocalCluster cluster)
+    private static Map<String, ProcessorTime> times(final Map<String, Long> processes)
     {
-        final Map<LocalNode, ProcessorTime> times = new LinkedHashMap<>();
-        cluster.nodes().forEach((node) -> times.put(node, ProcessorTime.of(node.process().orElseThrow().pid())));
+        final Map<String, ProcessorTime> times = new LinkedHashMap<>();
+        processes.forEach((name, pid) -> times.put(name, ProcessorTime.of(pid)));
         return times;
     }
 }

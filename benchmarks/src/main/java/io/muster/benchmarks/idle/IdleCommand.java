@@ -21,6 +21,7 @@ import java.util.List;
     },
     footer = {
         "  ./muster bench idle --seconds 60 --json idle.json",
+        "  ./muster bench idle --serve           also shows the time of the start, and the memory",
         "  ./muster bench idle --set node.threads=spread"
     })
 public final class IdleCommand implements MusterCommand
@@ -35,6 +36,9 @@ public final class IdleCommand implements MusterCommand
         description = "a setting for all nodes, such as node.threads=spread; may be repeated")
     private List<String> settings = new ArrayList<>();
 
+    @Option(names = "--serve", description = "measure one process of `muster serve` instead")
+    private boolean isServer;
+
     @Mixin
     private JsonFileOption json;
 
@@ -47,7 +51,8 @@ public final class IdleCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final IdleReport report = new IdleBenchmark(seconds, settings).run();
+        final IdleBenchmark benchmark = new IdleBenchmark(seconds, settings);
+        final IdleReport report = isServer ? benchmark.runServer() : benchmark.run();
         report.print(System.out);
         json.write(report.json());
         return 0;

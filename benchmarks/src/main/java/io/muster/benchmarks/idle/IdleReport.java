@@ -13,8 +13,10 @@ import java.util.Map;
  * @param seconds duration of the measurement.
  * @param used    processor time by the name of the node.
  * @param p50Us   median round trip of a query.
+ * @param readySeconds from the launch until all nodes were ready.
+ * @param residentMiB  of all processes, at the end of the measurement.
  */
-record IdleReport(double seconds, Map<String, ProcessorTime> used, double p50Us)
+record IdleReport(double seconds, Map<String, ProcessorTime> used, double p50Us, double readySeconds, long residentMiB)
 {
     private static final double CORES_MAX = 0.15;
     private static final int THREADS_SHOWN = 5;
@@ -41,6 +43,7 @@ record IdleReport(double seconds, Map<String, ProcessorTime> used, double p50Us)
         });
         out.printf(Locale.ROOT, "%-12s %8.1f   (target: at most %.0f)%n", "all", 100 * idleCores(), 100 * CORES_MAX);
         out.printf(Locale.ROOT, "%nMedian round trip of a player's query: %,.0f us%n", p50Us);
+        out.printf(Locale.ROOT, "Ready after %.1f s. Resident memory: %,d MiB%n", readySeconds, residentMiB);
     }
 
     ObjectNode json()
@@ -58,6 +61,9 @@ record IdleReport(double seconds, Map<String, ProcessorTime> used, double p50Us)
                 .filter((thread) -> thread.getValue() > 0)
                 .forEach((thread) -> ofNode.put(thread.getKey(), rounded(cores(thread.getValue()))));
         });
+        json.put("cores", rounded(idleCores()));
+        json.put("readySeconds", rounded(readySeconds));
+        json.put("residentMiB", residentMiB);
         json.put("p50Us", Math.round(p50Us));
         json.put("seconds", rounded(seconds));
         json.put("processors", Runtime.getRuntime().availableProcessors());

@@ -19,6 +19,8 @@ public final class JvmCommandLine
 {
     /** Flags for a JVM whose start matters more than its peak speed, as defined in the root pom. */
     public static final List<String> QUICK_START = flags("jvm.options.quick");
+    /** The flags that the launch script gives to {@code muster serve}. */
+    public static final List<String> SERVER = flags("jvm.options.server");
 
     private static final int WARNINGS_FROM_VERSION = 24;
     /** The name of the whole class path in the {@link ClassCache}. The launch script uses it too. */

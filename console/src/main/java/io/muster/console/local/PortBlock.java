@@ -124,7 +124,7 @@ public final class PortBlock implements AutoCloseable
     }
 
     /** True if a port is free on both TCP and UDP. */
-    static boolean isFree(final int port)
+    public static boolean isFree(final int port)
     {
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         try (ServerSocket tcp = new ServerSocket(); DatagramSocket udp = new DatagramSocket(null))

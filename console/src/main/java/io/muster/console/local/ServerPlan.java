@@ -64,12 +64,13 @@ public final class ServerPlan
         return data.resolve("server.lock");
     }
 
-    /** Returns the settings file of the first master in a data directory, for commands. It may be missing. */
+    /** Returns the settings file of the master of a server, or of the first master of {@code up}. */
     public static Path masterFile(final Path data)
     {
-        final Function<Integer, Path> fileOf = (id) -> data.resolve("conf").resolve("master-" + id + ".conf");
-        return IntStream.rangeClosed(0, MEMBER_ID_MAX).boxed().map(fileOf).filter(Files::exists).findFirst()
-            .orElse(fileOf.apply(0));
+        final int first = IntStream.rangeClosed(0, MEMBER_ID_MAX)
+            .filter((id) -> Files.exists(lockFile(data)) && Files.exists(data.resolve("master-" + id)))
+            .findFirst().orElse(0);
+        return data.resolve("conf").resolve("master-" + first + ".conf");
     }
 
     public Path data()

@@ -7,6 +7,9 @@ import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
 import io.muster.node.log.LogFormat;
 import io.muster.node.settings.Settings;
+import io.muster.server.Server;
+import io.muster.server.ServerOptions;
+import io.muster.server.project.Project;
 import io.muster.session.SessionNode;
 import io.muster.world.WorldNode;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,7 @@ class SettingsPageTest
             addRows(readers, kind.word(), settingsOf(kind));
         }
         addRows(readers, "admin", settingsOfAdmin());
+        addRows(readers, "serve, dev", settingsOfServer());
 
         final StringBuilder page = new StringBuilder(INTRODUCTION);
         String group = "";
@@ -122,6 +126,14 @@ class SettingsPageTest
         final PrintWriter out = new PrintWriter(text, true);
         assertEquals(0, Muster.run(out, out, "admin", "--print-settings"), text::toString);
         return text.toString();
+    }
+
+    /** A server also reads the settings of all nodes. */
+    private static String settingsOfServer()
+    {
+        final Settings settings = Settings.of(null, SMALL_LIMITS);
+        new Server(settings, new ServerOptions(Path.of("data"), 20_000, Project.SAMPLES, Map.of(), System.out)).close();
+        return settings.toText().replaceAll("(?m)^(?!server\\.).*\\n", "");
     }
 
     private static void addRows(final Map<Row, List<String>> readers, final String process, final String printed)

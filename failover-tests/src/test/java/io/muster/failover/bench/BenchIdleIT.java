@@ -47,4 +47,19 @@ class BenchIdleIT
         }
         assertEquals(json.path("idleCores").asDouble(), cores, 0.001, json::toPrettyString);
     }
+
+    @Test
+    void shouldReportTheStartTheMemoryAndTheCoresOfAServer() throws IOException
+    {
+        final MusterProcess bench =
+            MusterProcess.run(folder, ENDS_S, "bench", "idle", "--serve", "--seconds", "2", "--json", "idle.json");
+
+        assertEquals(0, bench.exitStatus(), bench::text);
+        final JsonNode json = new ObjectMapper().readTree(folder.resolve("idle.json").toFile());
+        for (final String key : List.of("readySeconds", "residentMiB", "cores", "p50Us"))
+        {
+            assertTrue(json.path(key).asDouble() > 0, key + json.toPrettyString());
+        }
+        assertEquals(json.path("cores"), json.at("/coresOfProcess/server"));
+    }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The first steps of a new user: {@code muster new}, {@code muster dev}, two tabs, and changes of the game. */
@@ -61,6 +62,7 @@ class DevIT
             bob.page.locator("#leave").waitFor();
             bob.check("game").click("#leave").expect("#rooms", "1 of 8 players");
 
+            assertTrue(new Operator(folder).run("account find Ann --data my-game/.muster").contains("Ann"));
             shouldOutlastAMistake(ann);
             final String coins = earnCoins(ann);
             stopDev();
@@ -69,6 +71,28 @@ class DevIT
             assertEquals(coins, ann.click("#create").expect("#coins", coins).page.textContent("#coins"));
         }
         shouldPassTheChecksOfTheProject();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void shouldPlayTheNewGameOnAServer() throws IOException
+    {
+        MusterProcess.assumeInstalled("npm");
+        succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
+        final String url = "http://127.0.0.1:" + ports.port(34) + "/";
+        try (ServerProcess server = new ServerProcess(folder); Chromium browser = new Chromium())
+        {
+            server.start("--first-port " + ports.port(0) + " my-game").awaitReady();
+            try (ConsoleTab ann = browser.open(url); ConsoleTab bob = browser.open(url))
+            {
+                ann.enter("name", "Ann").click("#create").expect("#notice", "Ann has arrived");
+                bob.enter("name", "Bob").expect("#rooms", "1 of 8 players").click("#rooms button");
+                ann.expect("#notice", "Bob has arrived");
+            }
+            server.down();
+            assertFalse(server.start("--first-port " + ports.port(0) + " my-game").awaitReady().log()
+                .contains("Building"));
+        }
     }
 
     private void shouldOutlastAMistake(final ConsoleTab tab) throws IOException

@@ -16,7 +16,6 @@ import io.muster.game.store.StoreEnvironment;
 import io.muster.game.store.StorePages;
 import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerAgent;
-import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -32,7 +31,6 @@ import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GamePart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.NodeMetrics;
-import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -40,6 +38,7 @@ import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
+import io.muster.node.thread.ThreadSource;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -50,6 +49,7 @@ import java.util.List;
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
 {
+    private final ThreadSource threadSource;
     private final NodeSettings node;
     private final LinkSettings link;
     private final CaptureSettings captureSettings;
@@ -62,6 +62,12 @@ public final class GameNode implements Node
 
     public GameNode(final Settings settings)
     {
+        this(settings, ThreadSource.OWN);
+    }
+
+    public GameNode(final Settings settings, final ThreadSource threadSource)
+    {
+        this.threadSource = threadSource;
         node = new NodeSettings(settings, "game");
         link = new LinkSettings(settings, node);
         captureSettings = new CaptureSettings(settings);
@@ -85,10 +91,7 @@ public final class GameNode implements Node
         resources.add(gameTypes.watch(GameNode::warn));
         capture = resources.add(
             new CaptureThread(captureSettings, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
-        final PeerAuthentication authentication =
-            resources.add(new PeerAuthentication(node, counters, GameNode::warn));
-        final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
-        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
+        final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final SpoolThread spool = startSpool(threads, onFailure);
@@ -115,7 +118,11 @@ public final class GameNode implements Node
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
-        threads.deferReceiving(StreamIds.PLAY, host.agent()::deferNs);
+        if (threadSource == ThreadSource.OWN)
+        {
+            // A shared driver receives the outputs of games on this stream too, and these must not wait.
+            threads.deferReceiving(StreamIds.PLAY, host.agent()::deferNs);
+        }
         resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
         host.workers().forEach((worker) ->

@@ -85,9 +85,20 @@ public final class ProcessMetrics
     /** Returns 0 on systems other than Linux. */
     private static long residentBytes()
     {
+        return residentBytesIn("/proc/self/status");
+    }
+
+    /** Returns the resident memory of a process, with its mapped files; 0 if it is not known. */
+    public static long residentBytesOf(final long pid)
+    {
+        return residentBytesIn("/proc/" + pid + "/status");
+    }
+
+    private static long residentBytesIn(final String statusFile)
+    {
         try
         {
-            final Matcher line = RESIDENT.matcher(Files.readString(Path.of("/proc/self/status")));
+            final Matcher line = RESIDENT.matcher(Files.readString(Path.of(statusFile)));
             return line.find() ? Long.parseLong(line.group(1)) << 10 : 0;
         }
         catch (final IOException ex)

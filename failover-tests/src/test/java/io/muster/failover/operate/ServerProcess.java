@@ -1,0 +1,71 @@
+package io.muster.failover.operate;
+
+import io.muster.failover.MusterProcess;
+import io.muster.node.Await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A process of {@code muster serve} in the folder of an operator, with its data in {@code data}. */
+final class ServerProcess implements AutoCloseable
+{
+    final Operator operator;
+
+    private MusterProcess process;
+
+    ServerProcess(final Path folder) throws IOException
+    {
+        operator = new Operator(Files.createDirectories(folder));
+    }
+
+    /** Starts the server with patient timeouts, and does not wait for it. */
+    ServerProcess start(final String options)
+    {
+        process = operator.start("serve --set " + String.join(" --set ", Operator.PATIENT) + " " + options);
+        return this;
+    }
+
+    ServerProcess awaitReady()
+    {
+        Await.until(Operator.COMMAND_S, this::log,
+            () -> log().contains("ready server ") || !process.process().isAlive());
+        assertTrue(process.process().isAlive(), this::log);
+        return this;
+    }
+
+    String log()
+    {
+        return process.text();
+    }
+
+    /** Waits for the end of the process, and returns its exit status. */
+    int awaitEnd()
+    {
+        return process.awaitEnd(Operator.COMMAND_S).exitStatus();
+    }
+
+    void down()
+    {
+        operator.run("down");
+        assertEquals(0, awaitEnd(), this::log);
+    }
+
+    void kill()
+    {
+        process.process().destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close()
+    {
+        if (process != null)
+        {
+            process.process().destroy();
+            awaitEnd();
+        }
+    }
+}
