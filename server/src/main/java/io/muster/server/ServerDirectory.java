@@ -55,7 +55,10 @@ final class ServerDirectory implements AutoCloseable
         {
             lock();
         }
-        BackgroundCluster.refuseSecond(plan.data());
+        else
+        {
+            BackgroundCluster.refuseSecond(plan.data());
+        }
         final Settings stamp = Settings.of(Files.exists(stampFile) ? stampFile : null, Map.of());
         featureLevel = stamp.count("featureLevel", 0, 0, Integer.MAX_VALUE, "");
         if (featureLevel > FeatureLevel.NEWEST)

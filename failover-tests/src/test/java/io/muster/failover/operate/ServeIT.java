@@ -88,10 +88,10 @@ class ServeIT
         assertTrue(operator.run("status").contains("this server at ws://127.0.0.1:" + ports.port(PUBLIC)));
         Stream.of("status --json", "top --once", "nodes", "users", "instances", "find instances", "crashes", "events",
             "operations", "audit", "snapshot", "upgrade status", "token list", "store status", "queue list",
-            "match status", "area list", "leaderboard list", "asset list", "reports", "backup run --to backups",
+            "match status", "area", "leaderboard list", "asset list", "reports", "backup run --to backups",
             "settings set master.grace 18s --yes").forEach(operator::run);
         assertTrue(operator.runRemote("nodes").contains("world"));
-        Stream.of("restart game-1 --yes", "stop game-1 --yes", "start game-1", "roll --yes")
+        Stream.of("restart game-1 --yes", "stop game-1 --yes", "start game-1", "roll --all --yes")
             .forEach((command) -> operator.expectError(4, "M1203", command));
     }
 

@@ -78,7 +78,7 @@ class ServerGrowthIT
         final Operator survivor = three.get((leader + 1) % 3).operator;
         survivor.cluster().awaitLeader();
         Await.until(Operator.COMMAND_S, () -> "a grant", () ->
-            survivor.execute("account grant " + annId + " coins=7 --key later --reason test").exitStatus() == 0);
+            survivor.execute("account grant " + annId + " coins=7 --key order-4711 --reason test").exitStatus() == 0);
         three.get(leader).start("--config muster.conf").awaitReady();
         expectAllData(three.get(leader).operator, 507);
     }
@@ -93,7 +93,7 @@ class ServerGrowthIT
             players.await(guild::isDone);
             guildId = guild.join();
         }
-        operator.run("account grant " + annId + " coins=500 --key first --reason test");
+        operator.run("account grant " + annId + " coins=500 --reason test");
         operator.run("leaderboard put wins --operator sum");
         operator.run("leaderboard score wins " + annId + " 1234");
     }
@@ -132,8 +132,10 @@ class ServerGrowthIT
             players.await(balances::isDone);
             assertEquals(coins, balances.join().get("coins"));
         }
-        assertTrue(operator.run("guild show " + guildId).matches("(?s).*Night Watch.*Ann.*"));
-        assertTrue(operator.run("leaderboard top wins").matches("(?s).*Ann +1,?234.*"));
+        final String guild = operator.run("guild show " + guildId);
+        assertTrue(guild.contains("Night Watch") && guild.contains(String.valueOf(annId)), guild);
+        final String board = operator.run("leaderboard top wins");
+        assertTrue(board.matches("(?s).*\\b1,?234\\b.*") && board.contains(String.valueOf(annId)), board);
         assertTrue(operator.run("status --json").contains("world-3"));
     }
 

@@ -1,9 +1,13 @@
 package io.muster.server.page;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -12,7 +16,6 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
 import io.vertx.core.http.MimeMapping;
 import org.agrona.CloseHelper;
 
@@ -76,7 +79,12 @@ final class FileReply
             }
             HttpUtil.setContentLength(head, end - position);
         }
-        position = request.method().equals(HttpMethod.HEAD) ? end : position;
+        if (position == end || request.method().equals(HttpMethod.HEAD))
+        {
+            out.apply(new DefaultFullHttpResponse(head.protocolVersion(), head.status(),
+                Unpooled.EMPTY_BUFFER, head.headers(), EmptyHttpHeaders.INSTANCE));
+            return;
+        }
         file = FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
         sendAndContinue(head);
     }
@@ -112,24 +120,22 @@ final class FileReply
 
     private void sendAndContinue(final HttpObject part)
     {
-        out.apply(part).addListener((sent) -> reader.execute(sent.isSuccess() ? this::sendNext : this::close));
+        final boolean isLast = position == end;
+        out.apply(part)
+            .addListener((sent) -> reader.execute(sent.isSuccess() && !isLast ? this::sendNext : this::close));
     }
 
+    /** The last bytes also end the reply, since the browser may send its next request as soon as it has them. */
     private void sendNext()
     {
-        if (position == end)
-        {
-            close();
-            out.apply(LastHttpContent.EMPTY_LAST_CONTENT);
-            return;
-        }
         try
         {
             final ByteBuffer part = ByteBuffer.allocate((int)Math.min(PART_BYTES, end - position));
             if (file.read(part, position) > 0)
             {
                 position += part.position();
-                sendAndContinue(new DefaultHttpContent(Unpooled.wrappedBuffer(part.flip())));
+                final ByteBuf bytes = Unpooled.wrappedBuffer(part.flip());
+                sendAndContinue(position == end ? new DefaultLastHttpContent(bytes) : new DefaultHttpContent(bytes));
                 return;
             }
         }
