@@ -11,6 +11,7 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ConsensusModuleVersion;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
@@ -303,7 +304,10 @@ public final class Replica implements AutoCloseable
     /** The service or the module that waits for the other one throws this exception when the other is closed. */
     private void onClusterError(final Throwable thrown)
     {
-        if (!(isClosing && thrown instanceof ClusterTerminationException))
+        // Aeron warns at each restart of a single master, which has not counted its own position yet.
+        final boolean isOwnQuorum = settings.peerIds().length == 0 && thrown instanceof ClusterEvent &&
+            thrown.getMessage().matches(".*quorum position went backwards.* quorumPosition=0");
+        if (!isOwnQuorum && !(isClosing && thrown instanceof ClusterTerminationException))
         {
             repeatedErrors.before(onError).onError(thrown);
         }
