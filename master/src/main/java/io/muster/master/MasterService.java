@@ -32,6 +32,7 @@ import io.muster.master.snapshot.SnapshotScheduler;
 import io.muster.master.witness.DivergenceException;
 import io.muster.master.witness.Witness;
 import io.muster.master.witness.WitnessChannel;
+import io.muster.node.NodeSettings;
 import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -52,11 +53,15 @@ import java.util.function.Consumer;
  */
 final class MasterService implements ClusteredService
 {
+    /** A thread that expects a tick sleeps this much longer than the interval. */
+    private static final long TICK_LATE_MS = 50;
+
     private final MasterSettings settings;
     private final MasterCounters counters;
     private final OperatorQueries operatorQueries;
     private final ErrorHandler onFailure;
     private final Engine engine;
+    private final TickPace pace;
     private final long restoredPosition;
     private final Witness witness;
     private final LinkRefusalSender refusals;
@@ -82,6 +87,8 @@ final class MasterService implements ClusteredService
     private long appliedPosition;
     private long appliedDigest;
     private boolean isIdling;
+    private long tickLateNs;
+    private volatile long nextTickMs;
 
     /**
      * @param restored        the restored engine and the log position at which replay begins.
@@ -104,6 +111,7 @@ final class MasterService implements ClusteredService
         this.operatorQueries = operatorQueries;
         this.onFailure = onFailure;
         engine = restored.engine();
+        pace = new TickPace(engine);
         restoredPosition = restored.position();
         appliedDigest = engine.digest();
         refusals = new LinkRefusalSender(engine.nodes());
@@ -174,7 +182,8 @@ final class MasterService implements ClusteredService
         {
             applied();
         }
-        scheduleTick(timestamp);
+        pace.onActivity();
+        scheduleTick(timestamp, LogClock.TICK_MS);
     }
 
     @Override
@@ -193,6 +202,7 @@ final class MasterService implements ClusteredService
             memoryWatch.onApplied(engine.settings());
             if (operatorReplies.reply(session, outcome, buffer, offset, length))
             {
+                pace.onActivity();
                 return;
             }
             switch (outcome)
@@ -218,7 +228,7 @@ final class MasterService implements ClusteredService
         }
         try
         {
-            engine.tick(timestamp, cluster.logPosition());
+            final long intervalMs = pace.tick(timestamp, cluster.logPosition());
             applied();
             status.onTick(timestamp, appliedPosition);
             clockWatch.onTick(timestamp);
@@ -227,7 +237,7 @@ final class MasterService implements ClusteredService
             memoryWatch.onTick(ageMs, engine.settings());
             // Published at every tick, besides once a cycle, so that replicas are compared at equal positions.
             witnessChannel.publish(appliedPosition, appliedDigest);
-            scheduleTick(timestamp);
+            scheduleTick(timestamp, intervalMs);
         }
         catch (final Throwable bug)
         {
@@ -252,8 +262,23 @@ final class MasterService implements ClusteredService
     /** Returns how long the service's thread may sleep without a message. */
     long timerNs()
     {
-        return sender == null ? Long.MAX_VALUE :
-            Math.min(sender.timerNs(), witnessChannel.timerNs(appliedPosition, System.nanoTime()));
+        final long nowNs = System.nanoTime();
+        final long idleNs = Math.max(settings.node.idleMaxNs, waitsOnlyForTick() ? tickLateNs - nowNs : 0);
+        return sender == null ? idleNs :
+            Math.min(idleNs, Math.min(sender.timerNs(), witnessChannel.timerNs(appliedPosition, nowNs)));
+    }
+
+    /** Without commands, the ticks wake the thread often enough for its other timers. */
+    private boolean waitsOnlyForTick()
+    {
+        return pace.isQuiet() && settings.node.idleMaxNs == NodeSettings.IDLE_NS_MAX &&
+            !snapshot.isActive() && !handover.isActive();
+    }
+
+    /** Returns the time of the next tick in the log's clock. Any thread may call this. */
+    long nextTickMs()
+    {
+        return nextTickMs;
     }
 
     /** Polls the witness channel first: its messages determine how many events may be sent in the same cycle. */
@@ -272,7 +297,7 @@ final class MasterService implements ClusteredService
             }
             final boolean isLeader = cluster.role() == Cluster.Role.LEADER;
             channels.poll(nowNs);
-            return witnessChannel.publish(appliedPosition, appliedDigest, nowNs) +
+            final int work = witnessChannel.publish(appliedPosition, appliedDigest, nowNs) +
                 witnessChannel.poll(nowNs) +
                 pollDisk(isLeader, nowNs) +
                 leaderTermPublisher.publish(isLeader) +
@@ -281,8 +306,9 @@ final class MasterService implements ClusteredService
                 (snapshot.isActive() ? snapshot.poll() : pollSchedule(isLeader, nowNs)) +
                 handover.poll(isLeader, !snapshot.isActive(), engine.leaderChange(), nowNs) +
                 settingsPublisher.poll(isLeader && mayPublish(), engine.settings(), nowNs) +
-                clockWatch.poll(isLeader, nowNs) +
-                status.poll(appliedPosition, nowNs);
+                clockWatch.poll(isLeader, nowNs);
+            status.poll(appliedPosition, nowNs);
+            return work;
         }
         catch (final Throwable bug)
         {
@@ -364,9 +390,11 @@ final class MasterService implements ClusteredService
         }
     }
 
-    private void scheduleTick(final long timestamp)
+    private void scheduleTick(final long timestamp, final long intervalMs)
     {
-        while (!cluster.scheduleTimer(Engine.TICK_TIMER_ID, timestamp + LogClock.TICK_MS))
+        nextTickMs = timestamp + intervalMs;
+        tickLateNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(intervalMs + TICK_LATE_MS);
+        while (!cluster.scheduleTimer(Engine.TICK_TIMER_ID, nextTickMs))
         {
             idle();
         }

@@ -40,6 +40,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -127,7 +128,7 @@ public final class Replica implements AutoCloseable
     public Replica launch(final ClusteredService service)
     {
         launchArchive();
-        join(service, NodeThreads.NO_TIMER, () -> false);
+        join(service, () -> settings.node.idleMaxNs, () -> 0, () -> false);
         return this;
     }
 
@@ -185,22 +186,26 @@ public final class Replica implements AutoCloseable
      * Launches the consensus module and the service. From here on this replica is a member of the cluster.
      *
      * @param timerNs  the longest sleep that the service's timers permit.
+     * @param tickMs   the time of the service's next timer in the log, or 0 if it is not known.
      * @param hasQuery true if another thread has a query for the service. That thread calls {@link #wake}.
      */
-    void join(final ClusteredService service, final LongSupplier timerNs, final BooleanSupplier hasQuery)
+    void join(
+        final ClusteredService service,
+        final LongSupplier timerNs,
+        final LongSupplier tickMs,
+        final BooleanSupplier hasQuery)
     {
         // Aeron asks for two idle strategies, and a second strategy would take the wake-ups of the first.
-        final IdleStrategy idleStrategy = threads.watch().watch(threads.idleStrategy(
-            () -> Math.min(settings.node.idleMaxNs, timerNs.getAsLong()),
-            () -> wakeUps.takeServiceWork() || hasQuery.getAsBoolean()));
+        final IdleStrategy idleStrategy = threads.watch().watch(
+            threads.idleStrategy(timerNs, () -> wakeUps.takeServiceWork() || hasQuery.getAsBoolean()));
         // The consensus module waits for the service when it starts.
         container =
             ClusteredServiceContainer.launch(containerContext(service).idleStrategySupplier(() -> idleStrategy));
         isLaunching = true;
-        threads.execute(this::launchConsensusModule);
+        threads.execute(() -> launchConsensusModule(tickMs));
     }
 
-    private void launchConsensusModule()
+    private void launchConsensusModule(final LongSupplier tickMs)
     {
         try
         {
@@ -208,9 +213,8 @@ public final class Replica implements AutoCloseable
             consensusModule =
                 ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
             final AutoCloseable module = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
-            // A single master sends its log to nobody, so no datagram shows that its archive has work.
-            final AutoCloseable watch = threads.driverInvoker() == null || settings.peerIds().length == 0 ? null :
-                wakeUps.watch(threads, context, archive.context());
+            final AutoCloseable watch = threads.driverInvoker() == null ? null :
+                wakeUps.watch(threads, context, archive.context(), settings.peerIds().length > 0, tickMs);
             runningConsensusModule = () -> CloseHelper.closeAll(watch, module);
         }
         finally
@@ -422,6 +426,15 @@ public final class Replica implements AutoCloseable
     {
         return new ClusteredServiceContainer.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
+            .aeron(Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(settings.aeronDir.toString())
+                .epochClock(MonotonicEpochClock.INSTANCE)
+                .errorHandler(this::onClusterError)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .idleStrategy(threads.clientIdleStrategy())
+                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
+                .clientName("clustered-service")))
+            .ownsAeronClient(true)
             .clusterDir(settings.clusterDir())
             .archiveContext(archiveClientContext())
             .clusteredService(service)

@@ -74,11 +74,11 @@ final class StatusReport
         }
     }
 
-    int poll(final long appliedPosition, final long nowNs)
+    void poll(final long appliedPosition, final long nowNs)
     {
         if (nowNs - reportedNs < INTERVAL_NS)
         {
-            return 0;
+            return;
         }
         reportedNs = nowNs;
 
@@ -102,7 +102,6 @@ final class StatusReport
         metrics.update();
         counters.serviceBytesAllocated.setRelease(threads.getCurrentThreadAllocatedBytes());
         counters.serviceProcessorNs.setRelease(threads.getCurrentThreadCpuTime());
-        return 1;
     }
 
     private void reportSettings(final ClusterSettings settings)

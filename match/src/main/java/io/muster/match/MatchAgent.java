@@ -183,7 +183,7 @@ public final class MatchAgent implements Agent, LinkListener
             reportedLeft = left;
             host.commands.reportDrain(left);
         }
-        return 1;
+        return host.commands.flush();
     }
 
     private int runTask()

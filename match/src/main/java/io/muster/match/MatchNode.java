@@ -94,6 +94,7 @@ public final class MatchNode implements Node
             new QueueHost(node.nodeId, match, backend, ratings, capture, counters), counters, MatchNode::warn);
         initialQueues.forEach(agent::addInitialQueue);
         resources.add(threads.run(agent));
+        resources.add(threads.restWhile(() -> counters.value("tickets") == 0));
         new MatchPages(agent, threads::wake)
             .addTo(resources.add(new StatusPage(node.status, counters, agent::isRegistered)))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))

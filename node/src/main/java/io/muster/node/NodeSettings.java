@@ -15,6 +15,8 @@ public final class NodeSettings
 {
     /** The name of the setting for {@link #clusterKeyFile}. */
     public static final String CLUSTER_KEY_FILE = "node.clusterKeyFile";
+    /** The highest value of {@link #idleMaxNs}. */
+    public static final long IDLE_NS_MAX = 50_000_000;
 
     /** All settings of the process. */
     public final Settings all;
@@ -63,7 +65,7 @@ public final class NodeSettings
         threads = settings.choice("node.threads", ThreadMode.forProcessors(Runtime.getRuntime().availableProcessors()),
             "compact: few threads, which sleep without work; spread: one for each agent, which polls");
         idleMaxNs = settings.durationNs("node.idleMax", threads == ThreadMode.COMPACT ? "50ms" : "500us",
-            "1us", "50ms", "longest sleep of an idle thread");
+            "1us", "50ms", "longest sleep of an idle thread; at 50ms, one without a timer may sleep for longer");
         driverTimerNs = settings.durationNs("node.driverTimer", "20ms", "1ms", "1s", "media driver's timer interval");
         diskBytesMin = settings.bytes("node.diskMin", "256m", "0", "1024g", "free disk space required to start");
         driverMemoryBytesMin = settings.bytes(

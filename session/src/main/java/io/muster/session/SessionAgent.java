@@ -88,6 +88,12 @@ public final class SessionAgent implements Agent
         return "session";
     }
 
+    /** True if this node has no connections. Called by the agent's thread. */
+    boolean isVacant()
+    {
+        return features.players.connections() == 0 && features.players.usersAndLogins() == 0;
+    }
+
     /** True if this node is registered. Called by the status page's threads. */
     public boolean isHealthy()
     {

@@ -109,6 +109,7 @@ public final class SessionNode implements Node
             new SessionCounters(counters, gateway.refusals()));
         resources.add(statusPage(agent, threads)).metrics(certificate::writeTo).start();
         resources.add(threads.run(agent));
+        resources.add(threads.restWhile(agent::isVacant));
         // Closed first, so that no player connects while the agent notifies the connected ones that the node stops.
         resources.add(gateway::closePorts);
         return "session " + node.nodeId + " tcpPort=" + tcpPort + " webSocketPort=" + webSocketPort;

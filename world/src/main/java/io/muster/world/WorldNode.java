@@ -116,6 +116,7 @@ public final class WorldNode implements Node
         store.followLevel(agent::databaseLevel);
         accounts.followLevel(agent::databaseLevel);
         resources.add(threads.run(agent));
+        resources.add(threads.restWhile(() -> true));
         if (readApi.isOn())
         {
             readApiServer = resources.add(new ReadApiServer(readApi,

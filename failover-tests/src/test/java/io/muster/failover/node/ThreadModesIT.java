@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,6 +44,9 @@ class ThreadModesIT
     private static final long PLAY_NS = TimeUnit.SECONDS.toNanos(2);
     /** A process that does not close within ten seconds is halted. */
     private static final long CLOSE_MAX_S = 9;
+    private static final int REST_MAX_S = 60;
+    /** Of the three media drivers together. The two nodes alone wake this often if they poll every 50 ms. */
+    private static final int WAKE_UPS_PER_S_MAX = 40;
     private static final Pattern TCP_PORT = Pattern.compile("tcpPort=(\\d+)");
 
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -78,6 +83,10 @@ class ThreadModesIT
                     "node.id", "1", "session.keyFile", keys.toString(), "session.tcpPort", "0",
                     "session.webSocketPort", "0")));
                 assertTrue(tcpPort.find());
+                if (mode == ThreadMode.COMPACT)
+                {
+                    Await.until(REST_MAX_S, () -> "the nodes rest", ThreadModesIT::areResting);
+                }
                 result = play("127.0.0.1:" + tcpPort.group(1));
             }
             finally
@@ -87,6 +96,34 @@ class ThreadModesIT
             assertTrue(result.passed(), result::toString);
             assertEquals(List.of(), failures);
         }
+    }
+
+    /** Unlike the processor time, the number of wake-ups does not rise with the load of the machine. */
+    private static boolean areResting()
+    {
+        final long before = wakeUps();
+        Await.delay(TimeUnit.SECONDS.toMillis(2));
+        final long count = wakeUps() - before;
+        return count > 0 && count < 2 * WAKE_UPS_PER_S_MAX;
+    }
+
+    private static long wakeUps()
+    {
+        long count = 0;
+        for (final File thread : new File("/proc/self/task").listFiles())
+        {
+            try
+            {
+                final String status = Files.readString(thread.toPath().resolve("status"));
+                count += !status.startsWith("Name:\tduty-cycle") ? 0 :
+                    Long.parseLong(status.replaceFirst("(?s).*\nvoluntary_ctxt_switches:\\s*(\\d+).*", "$1"));
+            }
+            catch (final IOException ignored)
+            {
+                // Another thread has ended meanwhile.
+            }
+        }
+        return count;
     }
 
     private static Map<String, String> with(final Map<String, String> common, final String... namesAndValues)

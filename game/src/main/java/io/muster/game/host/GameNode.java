@@ -118,6 +118,7 @@ public final class GameNode implements Node
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
+        resources.add(threads.restWhile(() -> counters.value("instances") == 0));
         if (threadSource == ThreadSource.OWN)
         {
             // A shared driver receives the outputs of games on this stream too, and these must not wait.

@@ -510,6 +510,12 @@ public final class Engine
         return schema1.isActive() ? schema1.digest() : stateDigest();
     }
 
+    /** Returns a digest without the clock, which an entry that has no effect leaves as it is. */
+    public long tablesDigest()
+    {
+        return directories.digest();
+    }
+
     private long stateDigest()
     {
         return Hash64.of(Hash64.of(clock.timestampMs(), clock.nowMs()), directories.digest());

@@ -27,6 +27,7 @@ final class NodeChannel implements AutoCloseable
     private final AsyncPublication events = new AsyncPublication(StreamIds.EVENTS);
     private final AsyncPublication results = new AsyncPublication(StreamIds.QUERY_RESULTS);
     private String endpoint;
+    private boolean isQuerying;
 
     NodeChannel(final Aeron aeron, final AtomicCounter endpointsRefused)
     {
@@ -34,21 +35,30 @@ final class NodeChannel implements AutoCloseable
         this.endpointsRefused = endpointsRefused;
     }
 
-    /** Sends to this endpoint from here on. */
-    void connectTo(final String nextEndpoint)
+    /**
+     * Sends to this endpoint from here on.
+     *
+     * @param mayQuery false if the publication for results can wait for a query. Without a subscriber, it would send
+     *                 ten SETUP frames a second for ever.
+     */
+    void connectTo(final String nextEndpoint, final boolean mayQuery)
     {
         if (!nextEndpoint.equals(endpoint))
         {
             close();
             endpoint = nextEndpoint;
         }
+        isQuerying |= mayQuery;
     }
 
     /** Opens the publications. A failed attempt, for example to a host without an address, is retried each second. */
     void poll(final long nowNs)
     {
         events.poll(nowNs);
-        results.poll(nowNs);
+        if (isQuerying)
+        {
+            results.poll(nowNs);
+        }
     }
 
     /** Returns the publication for events, or null while it is not open. */
@@ -60,6 +70,7 @@ final class NodeChannel implements AutoCloseable
     /** Returns the publication for query results, or null while it is not open. */
     ExclusivePublication results()
     {
+        isQuerying = true;
         return results.publication;
     }
 
@@ -69,6 +80,7 @@ final class NodeChannel implements AutoCloseable
         events.close();
         results.close();
         endpoint = null;
+        isQuerying = false;
     }
 
     /** A publication that is opened asynchronously. */

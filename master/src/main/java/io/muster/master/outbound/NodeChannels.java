@@ -2,6 +2,7 @@ package io.muster.master.outbound;
 
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
+import io.muster.codecs.NodeKind;
 import io.muster.master.engine.NodeView;
 import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.collections.Int2IntHashMap;
@@ -63,7 +64,8 @@ public final class NodeChannels implements EventPublications, AutoCloseable
             {
                 takenSlots[takenCount++] = slot;
                 slotByNodeId.put(nodes.nodeId(slot), slot);
-                channels[slot].connectTo(nodes.eventEndpoint(slot));
+                channels[slot].connectTo(nodes.eventEndpoint(slot),
+                    nodes.kind(slot) != NodeKind.GAME && nodes.kind(slot) != NodeKind.MATCH);
             }
             else
             {

@@ -26,12 +26,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
  * Stores the ratings of visitors in a text file: a line for each result, with a checksum. A thread appends and syncs
- * the new results ten times a second.
+ * the new results up to ten times a second.
  * <p>
  * The file is rewritten with one line for each visitor at each start, and whenever it has grown by a quarter, or by
  * {@link #GROWTH_BYTES_MIN} if that is more. So its size depends on the number of visitors, and not on their games.
@@ -48,12 +49,15 @@ public final class RatingFile implements RatingStore, AutoCloseable
     /** Results that share one sync. Further ones follow at once. */
     private static final int BATCH_MAX = 4_096;
     private static final int WRITE_INTERVAL_MS = 100;
+    /** Without results the file is only checked. */
+    private static final int CHECK_INTERVAL_MS = 1_000;
     private static final int FIELDS = 4;
     private static final int CLOSE_S = 5;
 
     private final ScheduledExecutorService writer =
         Executors.newSingleThreadScheduledExecutor((task) -> new Thread(task, "ratings"));
     private final BlockingQueue<SavedResult> pending = new LinkedBlockingQueue<>(PENDING_MAX);
+    private final AtomicBoolean isWriteDue = new AtomicBoolean();
     private final Path file;
     private final Consumer<String> warnings;
     private final ErrorHandler onFailure;
@@ -64,6 +68,7 @@ public final class RatingFile implements RatingStore, AutoCloseable
     private long writtenSeq;
     private long rewriteAtBytes;
     private boolean hasFailed;
+    private boolean isClosed;
 
     private record SavedResult(long resultSeq, Map<Long, Rating> changed)
     {
@@ -97,7 +102,7 @@ public final class RatingFile implements RatingStore, AutoCloseable
             final long resultSeq = Files.exists(file) ? read(file, ratings::put) : 0;
             writtenSeq = resultSeq;
             rewrite(ratings, (out) -> {});
-            writer.scheduleWithFixedDelay(this::writePending, 0, WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            writer.scheduleWithFixedDelay(this::writePending, 0, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
             return resultSeq;
         }
         catch (final IOException ex)
@@ -144,6 +149,10 @@ public final class RatingFile implements RatingStore, AutoCloseable
         {
             throw ErrorCode.RATINGS_UNUSABLE.exception(file + ": " + PENDING_MAX + " results wait for the disk");
         }
+        if (!writer.isShutdown() && isWriteDue.compareAndSet(false, true))
+        {
+            writer.schedule(this::writePending, WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Writes nothing after a failure, since a line behind a torn one would damage the file. */
@@ -151,7 +160,8 @@ public final class RatingFile implements RatingStore, AutoCloseable
     {
         try
         {
-            while (!hasFailed)
+            isWriteDue.set(false);
+            while (!hasFailed && !isClosed)
             {
                 restoreIfLost();
                 final List<SavedResult> batch = new ArrayList<>();
@@ -265,6 +275,7 @@ public final class RatingFile implements RatingStore, AutoCloseable
                 {
                     writePending();
                     CloseHelper.quietClose(content);
+                    isClosed = true;
                 }
             });
             writer.shutdown();

@@ -6,6 +6,8 @@ import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 
+import java.util.concurrent.locks.LockSupport;
+
 import static io.muster.node.error.ErrorCode.MEMORY_SHORT;
 
 /** The capture of a process. Each thread writes its messages into a {@link CaptureRing} of its own. */
@@ -23,6 +25,8 @@ public final class Capture
     private volatile CaptureRing[] rings = {};
     private volatile boolean isEnabled;
     private volatile long position;
+    /** The writer's thread while it waits for a message, or else null. */
+    private volatile Thread waitingWriter;
 
     Capture(final int ringBytes, final CaptureCounters counters, final EpochNanoClock clock)
     {
@@ -95,6 +99,35 @@ public final class Capture
     long position()
     {
         return position;
+    }
+
+    /**
+     * Lets the writer sleep while all rings are empty. The capturing threads have no fence between a message and
+     * {@link #wakeWriter}, so in a rare case the message waits for the next one, or for the end of the time.
+     */
+    void awaitMessage(final long maxNs)
+    {
+        waitingWriter = Thread.currentThread();
+        int bytes = 0;
+        for (final CaptureRing ring : rings)
+        {
+            bytes |= ring.scan();
+        }
+        if (bytes == 0)
+        {
+            LockSupport.parkNanos(maxNs);
+        }
+        waitingWriter = null;
+    }
+
+    void wakeWriter()
+    {
+        final Thread writer = waitingWriter;
+        if (writer != null)
+        {
+            waitingWriter = null;
+            LockSupport.unpark(writer);
+        }
     }
 
     /** Returns all present rings. */

@@ -194,6 +194,7 @@ public final class CaptureRing
         tail = claimedTail;
         messages++;
         publish();
+        capture.wakeWriter();
     }
 
     private void publish()

@@ -2,6 +2,8 @@ package io.muster.node.key;
 
 import io.muster.node.error.CodedException;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Reads the file with the secrets every second, on a thread of its own, so that a secret can be replaced without a
+ * Checks the file with the secrets every second, on a thread of its own, so that a secret can be replaced without a
  * restart. A file with an error changes nothing.
  */
 public final class KeyFileWatcher implements AutoCloseable
@@ -52,7 +54,7 @@ public final class KeyFileWatcher implements AutoCloseable
         return secrets;
     }
 
-    /** Reads the file once. The thread does the same every second. */
+    /** Reads the file once. The thread does the same after each change. */
     public void check()
     {
         try
@@ -78,14 +80,36 @@ public final class KeyFileWatcher implements AutoCloseable
     {
         try
         {
+            Object previous = null;
+            Object beforePrevious = null;
             while (!isClosed.await(INTERVAL_MS, TimeUnit.MILLISECONDS))
             {
-                check();
+                // Times of files are coarse, so a change is also read in the next second.
+                final Object version = version();
+                if (!version.equals(previous) || !version.equals(beforePrevious) || !lastWarning.isEmpty())
+                {
+                    check();
+                }
+                beforePrevious = previous;
+                previous = version;
             }
         }
         catch (final InterruptedException ignored)
         {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns a value that changes with the file, its contents and its mode, and always if those are not known. */
+    private Object version()
+    {
+        try
+        {
+            return Files.readAttributes(file, "unix:ino,ctime");
+        }
+        catch (final IOException | UnsupportedOperationException ex)
+        {
+            return new Object();
         }
     }
 

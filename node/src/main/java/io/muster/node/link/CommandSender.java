@@ -48,6 +48,7 @@ final class CommandSender
     private long progressNs;
     private int resends;
     private long heartbeatNs;
+    private boolean wasEmpty;
     /** True if the master has held the first command of the window back. */
     private boolean isHeld;
     private long retryNs;
@@ -195,6 +196,15 @@ final class CommandSender
         return 0;
     }
 
+    /** Sends the next heartbeat now if the last batch was empty too, and if it would be due within a time. */
+    void heartbeatEarly(final long nowNs, final Ingress ingress, final long takenSeq, final long withinNs)
+    {
+        if (wasEmpty && nowNs + withinNs - sentNs >= heartbeatNs && send(nowNs, ingress, takenSeq, 0))
+        {
+            counters.heartbeatsSent.incrementRelease();
+        }
+    }
+
     /**
      * An acknowledgement alone is an entry of the log, which three disks sync, so it waits for a command. Many events
      * are acknowledged sooner, since they fill the outbox.
@@ -239,6 +249,7 @@ final class CommandSender
             progressNs = nowNs;
         }
         sentNs = nowNs;
+        wasEmpty = count == 0;
         isAckRequested = false;
         counters.batchesSent.incrementRelease();
         onSent(count);

@@ -126,6 +126,15 @@ public final class LinkProtocol
         return isHeartbeatDue ? commands.heartbeat(nowNs, ingress, events.receivedSeq()) : batches;
     }
 
+    /** Sends the heartbeat of an idle node now, if it would be due within a time. */
+    void heartbeatEarly(final long nowNs, final Ingress ingress, final long withinNs)
+    {
+        if (isRegistered() && ingress.messageBytesMax() != 0)
+        {
+            commands.heartbeatEarly(nowNs, ingress, events.receivedSeq(), withinNs);
+        }
+    }
+
     /**
      * Appends a command, header first, to the window.
      *

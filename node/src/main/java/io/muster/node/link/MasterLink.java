@@ -9,6 +9,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StreamIds;
 import io.muster.node.capture.CaptureRing;
 import io.muster.node.status.Counters;
+import io.muster.node.thread.IdleSlots;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -37,6 +38,7 @@ public final class MasterLink implements AutoCloseable
     private final LinkProtocol link;
     private final IngressSession session;
     private final Subscription events;
+    private final IdleSlots slots = new IdleSlots(1);
     private final FragmentAssembler onEvents = new FragmentAssembler(this::onEventBatch);
     private long nowNs;
     private long waitNs;
@@ -82,7 +84,13 @@ public final class MasterLink implements AutoCloseable
             System.err.println("muster: the feature level of the cluster has no nodes of this kind yet; " +
                 "this node waits for `./muster upgrade finalize`, and registers after that");
         }
-        return session.poll(nowNs) + events.poll(onEvents, FRAGMENT_LIMIT) + link.poll(nowNs, session);
+        final int received = session.poll(nowNs) + events.poll(onEvents, FRAGMENT_LIMIT);
+        if (slots.hasBegun(nowNs))
+        {
+            // This is no work, so the node may rest. Heartbeats that are needed between two slots keep it awake.
+            link.heartbeatEarly(nowNs, session, IdleSlots.SLOT_NS);
+        }
+        return received + link.poll(nowNs, session);
     }
 
     /**

@@ -27,6 +27,8 @@ public final class DriverDirectory
     private static final long HEARTBEAT_MAX_MS = TimeUnit.SECONDS.toMillis(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int HEARTBEATS_MISSED = 5;
+    /** The driver of a node without players sleeps for this time. */
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Path directory;
     private final EpochClock clock;
@@ -80,7 +82,8 @@ public final class DriverDirectory
 
     private boolean advances(final ManyToOneRingBuffer toDriver, final long heartbeatMs)
     {
-        final long deadlineNs = System.nanoTime() + HEARTBEATS_MISSED * heartbeatNs;
+        final long ageNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, clock.time() - heartbeatMs));
+        final long deadlineNs = System.nanoTime() + HEARTBEATS_MISSED * heartbeatNs + Math.max(0, REST_NS - ageNs);
         while (System.nanoTime() - deadlineNs < 0)
         {
             if (toDriver.consumerHeartbeatTime() != heartbeatMs)

@@ -1,7 +1,6 @@
 package io.muster.node.thread;
 
 import io.aeron.Aeron;
-import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.muster.node.AeronLauncher;
@@ -17,8 +16,6 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
-import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.nio.TransportPoller;
 
 import java.nio.MappedByteBuffer;
@@ -30,8 +27,12 @@ import java.util.function.LongSupplier;
 /** One thread for the media driver, the clients' conductors and all agents that never block. */
 final class CompactThreads implements NodeThreads
 {
-    /** Other threads wake a sleeping one, so this only limits what a missed message would cost. */
-    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Other threads wake a sleeping one, so this only limits what a missed message would cost. It outlasts a tick. */
+    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(150);
+    /** The same while the node rests. It outlasts a slot. */
+    private static final long RESTING_SLEEP_MAX_NS = IdleSlots.SLOT_NS + SLEEP_MAX_NS;
+    /** The same for the threads of the driver's clients while the driver is settled. A client times out after 10 s. */
+    private static final long SETTLED_SLEEP_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final String ITERATED_SOCKETS_MAX = "64";
 
@@ -39,6 +40,8 @@ final class CompactThreads implements NodeThreads
     private final ErrorHandler onFailure;
     private final ThreadWatch watch = new ThreadWatch();
     private final WakeGroup threads = new WakeGroup();
+    private final WakeGroup driverOnly = new WakeGroup();
+    private final WakeGroup clientThreads = new WakeGroup();
     private final DriverSockets sockets;
     private final MediaDriver driver;
     private final MappedByteBuffer driverFile;
@@ -60,15 +63,12 @@ final class CompactThreads implements NodeThreads
         final WakeableIdleStrategy idleStrategy =
             new WakeableIdleStrategy(new WakeGroup(), sockets, sockets.sleepLimit, ANY_WORK);
         threads.add(idleStrategy);
-        final WakeGroup driverOnly = new WakeGroup();
         driverOnly.add(idleStrategy);
-        final WakeableIdleStrategy executorIdleStrategy =
-            new WakeableIdleStrategy(driverOnly, new ParkPause(), () -> SLEEP_MAX_NS, ANY_WORK);
         // With more than five sockets the driver would ask a selector of its own in each duty cycle.
         System.getProperties().putIfAbsent(TransportPoller.ITERATION_THRESHOLD_PROP_NAME, ITERATED_SOCKETS_MAX);
         driver = MediaDriver.launch(context
             .threadingMode(ThreadingMode.INVOKER)
-            .asyncExecutorIdleStrategy(executorIdleStrategy)
+            .asyncExecutorIdleStrategy(clientIdleStrategy())
             .senderPortManager(new PortReleaser(sockets, context.senderWildcardPortRange(), true))
             .receiverPortManager(new PortReleaser(sockets, context.receiverWildcardPortRange(), false))
             .sendChannelEndpointSupplier((channel, status, own) ->
@@ -77,7 +77,8 @@ final class CompactThreads implements NodeThreads
                 new ReceivingEndpoint(sockets, authentication, channel, dispatcher, status, own)));
         driverFile = IoUtil.mapExistingFile(driver.context().cncFile(), "driver");
         final WatchedThread watched = watch.watch(idleStrategy);
-        dutyCycle = new DutyCycle(driver.sharedAgentInvoker(), sockets, clientCommands(), executorIdleStrategy,
+        dutyCycle = new DutyCycle(driver.sharedAgentInvoker(), sockets,
+            new DriverClients(driverFile, sockets.sleepLimit, clientThreads), driver.context().cachedNanoClock(),
             threads, idleStrategy, watched);
         driverWait = new DriverWait(dutyCycle);
         driverInvoker = new AgentInvoker(onFailure, null, driverWait);
@@ -86,10 +87,13 @@ final class CompactThreads implements NodeThreads
         AgentRunner.startOnThread(thread);
     }
 
-    private RingBuffer clientCommands()
+    @Override
+    public IdleStrategy clientIdleStrategy()
     {
-        return new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(
-            driverFile, CncFileDescriptor.createMetaDataBuffer(driverFile)));
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(driverOnly, new ParkPause(),
+            () -> sockets.sleepLimit.isSettled() ? SETTLED_SLEEP_MAX_NS : SLEEP_MAX_NS, ANY_WORK);
+        clientThreads.add(idleStrategy);
+        return idleStrategy;
     }
 
     @Override
@@ -109,7 +113,12 @@ final class CompactThreads implements NodeThreads
     @Override
     public AutoCloseable run(final AgentInvoker invoker, final AutoCloseable component)
     {
-        dutyCycle.add(invoker);
+        dutyCycle.addComponent(invoker);
+        return closerOf(invoker, component);
+    }
+
+    private AutoCloseable closerOf(final AgentInvoker invoker, final AutoCloseable component)
+    {
         return () ->
         {
             dutyCycle.remove(invoker);
@@ -122,7 +131,8 @@ final class CompactThreads implements NodeThreads
     {
         final AgentInvoker invoker = new AgentInvoker(onFailure, null, agent);
         invoker.start();
-        return run(invoker, invoker);
+        dutyCycle.add(invoker);
+        return closerOf(invoker, invoker);
     }
 
     @Override
@@ -144,8 +154,9 @@ final class CompactThreads implements NodeThreads
     @Override
     public IdleStrategy idleStrategy(final LongSupplier timerNs, final BooleanSupplier hasWork)
     {
-        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(
-            threads, new ParkPause(), () -> Math.min(SLEEP_MAX_NS, timerNs.getAsLong()), hasWork);
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(threads, new ParkPause(),
+            () -> Math.min(sockets.sleepLimit.isResting() ? RESTING_SLEEP_MAX_NS : SLEEP_MAX_NS, timerNs.getAsLong()),
+            hasWork);
         threads.add(idleStrategy);
         return idleStrategy;
     }
@@ -166,6 +177,19 @@ final class CompactThreads implements NodeThreads
     public void deferReceiving(final int streamId, final LongSupplier deferNs)
     {
         execute(() -> sockets.deferReceiving(streamId, deferNs));
+    }
+
+    @Override
+    public void sleepUntil(final LongSupplier timerNs)
+    {
+        execute(() -> sockets.sleepLimit.sleepUntil(timerNs));
+    }
+
+    @Override
+    public AutoCloseable restWhile(final BooleanSupplier isVacant)
+    {
+        execute(() -> sockets.sleepLimit.restWhile(isVacant));
+        return () -> execute(() -> sockets.sleepLimit.remove(isVacant));
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -33,6 +35,8 @@ final class DriverSockets implements Pause, AutoCloseable
 
     private final Selector selector;
     private final Int2ObjectHashMap<AtomicBoolean> flagByStream = new Int2ObjectHashMap<>();
+    private final List<HoldingEndpoint> endpoints = new ArrayList<>();
+    private final IdleSlots seconds = new IdleSlots(2);
     private AtomicBoolean fannedOut = new AtomicBoolean();
     private int deferredStreamId;
     private LongSupplier deferNs = () -> 0;
@@ -78,6 +82,28 @@ final class DriverSockets implements Pause, AutoCloseable
         else
         {
             selectNow();
+        }
+    }
+
+    void addHolding(final HoldingEndpoint endpoint)
+    {
+        endpoints.add(endpoint);
+    }
+
+    void removeHolding(final HoldingEndpoint endpoint)
+    {
+        endpoints.remove(endpoint);
+    }
+
+    /** Sends the held frames of all endpoints if a second has begun. Called after each cycle of the driver. */
+    void sendHeld(final long nowNs)
+    {
+        if (seconds.hasBegun(nowNs))
+        {
+            for (int i = 0; i < endpoints.size(); i++)
+            {
+                endpoints.get(i).sendHeld();
+            }
         }
     }
 

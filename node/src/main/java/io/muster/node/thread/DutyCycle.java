@@ -5,9 +5,8 @@ import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
-import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.NanoClock;
 
-import java.lang.invoke.VarHandle;
 import java.util.Queue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -28,19 +27,18 @@ final class DutyCycle implements Agent
 
     private final AgentInvoker driver;
     private final DriverSockets sockets;
-    private final RingBuffer clientCommands;
-    private final WakeableIdleStrategy commandExecutor;
+    private final DriverClients clients;
+    private final NanoClock driverClock;
     private final WakeGroup threads;
     private final WakeableIdleStrategy ownIdleStrategy;
     private final WatchedThread watched;
     private final Queue<FutureTask<Void>> tasks = new ManyToOneConcurrentLinkedQueue<>();
+    private AgentInvoker[] components = NONE;
     private AgentInvoker[] agents = NONE;
-    private long clientCommandsPosition;
     private volatile Thread thread;
 
     /**
-     * @param clientCommands  of the driver's clients.
-     * @param commandExecutor belongs to the thread that resolves host names for them.
+     * @param driverClock     has the time of the driver's latest cycle.
      * @param threads         of the process.
      * @param ownIdleStrategy belongs to the thread of this duty cycle.
      * @param watched         the same thread. It makes progress while an agent waits for the driver.
@@ -48,16 +46,16 @@ final class DutyCycle implements Agent
     DutyCycle(
         final AgentInvoker driver,
         final DriverSockets sockets,
-        final RingBuffer clientCommands,
-        final WakeableIdleStrategy commandExecutor,
+        final DriverClients clients,
+        final NanoClock driverClock,
         final WakeGroup threads,
         final WakeableIdleStrategy ownIdleStrategy,
         final WatchedThread watched)
     {
         this.driver = driver;
         this.sockets = sockets;
-        this.clientCommands = clientCommands;
-        this.commandExecutor = commandExecutor;
+        this.clients = clients;
+        this.driverClock = driverClock;
         this.threads = threads;
         this.ownIdleStrategy = ownIdleStrategy;
         this.watched = watched;
@@ -73,11 +71,14 @@ final class DutyCycle implements Agent
     @Override
     public int doWork()
     {
-        int work = runTasks();
-        for (final AgentInvoker agent : agents)
+        // A client of Aeron reports each of its keep-alives as work, which must not keep a node from resting.
+        final int componentWork = runTasks() + invoke(components);
+        final int agentWork = invoke(agents);
+        if (agentWork > 0)
         {
-            work += agent.invoke();
+            sockets.sleepLimit.onWork();
         }
+        final int work = componentWork + agentWork;
         final int driverWork = invokeDriver();
         // Aeron's heartbeats concern no other thread.
         if (work > 0 | sockets.takeMessage())
@@ -87,16 +88,36 @@ final class DutyCycle implements Agent
         return work + driverWork;
     }
 
+    private static int invoke(final AgentInvoker[] invokers)
+    {
+        int work = 0;
+        for (final AgentInvoker invoker : invokers)
+        {
+            work += invoker.invoke();
+        }
+        return work;
+    }
+
+    /** Adds a started component of Aeron. It runs before the agents. */
+    void addComponent(final AgentInvoker component)
+    {
+        call(() -> components = ArrayUtil.add(components, component));
+    }
+
     /** Adds a started agent. */
     void add(final AgentInvoker agent)
     {
         call(() -> agents = ArrayUtil.add(agents, agent));
     }
 
-    /** Removes an agent, so that the calling thread can close it. */
+    /** Removes an agent or a component, so that the calling thread can close it. */
     void remove(final AgentInvoker agent)
     {
-        call(() -> agents = ArrayUtil.remove(agents, agent));
+        call(() ->
+        {
+            components = ArrayUtil.remove(components, agent);
+            agents = ArrayUtil.remove(agents, agent);
+        });
     }
 
     /** Runs the driver while an agent waits for it. Other threads wait a moment, since the driver runs anyway. */
@@ -174,14 +195,8 @@ final class DutyCycle implements Agent
         watched.cycled();
         sockets.poll();
         final int work = driver.invoke();
-        final long position = clientCommands.consumerPosition();
-        if (position != clientCommandsPosition)
-        {
-            clientCommandsPosition = position;
-            sockets.sleepLimit.onCommand();
-            VarHandle.fullFence();
-            commandExecutor.wake();
-        }
+        sockets.sendHeld(driverClock.nanoTime());
+        clients.poll();
         return work;
     }
 }

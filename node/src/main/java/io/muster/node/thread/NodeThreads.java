@@ -87,6 +87,25 @@ public interface NodeThreads extends AutoCloseable
      */
     void deferReceiving(int streamId, LongSupplier deferNs);
 
+    /**
+     * Lets the driver's thread sleep until the next timer of its agents, as long as the streams need no attention.
+     *
+     * @param timerNs the time until that timer, or 0 if it is not known; queried by that thread before each sleep.
+     */
+    void sleepUntil(LongSupplier timerNs);
+
+    /**
+     * Lets the driver's thread sleep until the next of the {@link IdleSlots}, once its agents have had no work for a
+     * second. Their timers are then late by up to a slot, and the other threads sleep for longer too.
+     *
+     * @param isVacant true if the node has nothing that needs exact timers; queried by that thread before each sleep.
+     * @return removes the condition. All conditions must hold, so each node that shares these threads gives one.
+     */
+    AutoCloseable restWhile(BooleanSupplier isVacant);
+
+    /** Returns an idle strategy for the conductor of a client that has a thread of its own. */
+    IdleStrategy clientIdleStrategy();
+
     /** Wakes sleeping threads. Called by threads without such an idle strategy, after they have written a message. */
     void wake();
 

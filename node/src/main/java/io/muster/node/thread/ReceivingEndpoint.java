@@ -6,6 +6,7 @@ import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.peer.VerifyingReceiveEndpoint;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,9 +16,11 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /** A socket of the media driver that receives messages, and ends the sleep of the driver's thread. */
-final class ReceivingEndpoint extends VerifyingReceiveEndpoint
+final class ReceivingEndpoint extends VerifyingReceiveEndpoint implements HoldingEndpoint
 {
-    private final StatusMessages statusMessages = new StatusMessages();
+    private final StatusMessages statusMessages = new StatusMessages(
+        (senders, sessionId, streamId, termId, termOffset, windowBytes) ->
+        super.sendStatusMessage(senders, sessionId, streamId, termId, termOffset, windowBytes, (short)0));
     private final DriverSockets sockets;
     private SocketReadiness readiness;
 
@@ -31,6 +34,7 @@ final class ReceivingEndpoint extends VerifyingReceiveEndpoint
     {
         super(authentication, channel, dispatcher, status, context);
         this.sockets = sockets;
+        sockets.addHolding(this);
     }
 
     @Override
@@ -66,6 +70,7 @@ final class ReceivingEndpoint extends VerifyingReceiveEndpoint
         final int transportIndex)
     {
         final int stored = super.onDataPacket(header, buffer, length, source, transportIndex);
+        statusMessages.onPacket(header.sessionId(), header.streamId());
         if (length > DataHeaderFlyweight.HEADER_LENGTH)
         {
             sockets.onMessage(header.streamId(), readiness);
@@ -84,9 +89,52 @@ final class ReceivingEndpoint extends VerifyingReceiveEndpoint
         final int windowBytes,
         final short flags)
     {
-        if (flags != 0 || statusMessages.isNeeded(sessionId, streamId, termId, termOffset, windowBytes))
+        if (flags == 0)
         {
+            statusMessages.offer(senders, sessionId, streamId, termId, termOffset, windowBytes);
+        }
+        else
+        {
+            statusMessages.forget(sessionId, streamId);
             super.sendStatusMessage(senders, sessionId, streamId, termId, termOffset, windowBytes, flags);
         }
+    }
+
+    @Override
+    public void onSetupMessage(
+        final SetupFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transportIndex)
+    {
+        statusMessages.forget(header.sessionId(), header.streamId());
+        super.onSetupMessage(header, buffer, length, source, transportIndex);
+    }
+
+    @Override
+    public void sendNakMessage(
+        final ImageConnection[] senders,
+        final int sessionId,
+        final int streamId,
+        final int termId,
+        final int termOffset,
+        final int length)
+    {
+        sockets.sleepLimit.onChange();
+        super.sendNakMessage(senders, sessionId, streamId, termId, termOffset, length);
+    }
+
+    @Override
+    public void close()
+    {
+        sockets.removeHolding(this);
+        super.close();
+    }
+
+    @Override
+    public void sendHeld()
+    {
+        statusMessages.sendHeld();
     }
 }

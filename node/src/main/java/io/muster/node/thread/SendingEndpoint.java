@@ -5,28 +5,31 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.peer.SigningSendEndpoint;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
-import static io.aeron.protocol.DataHeaderFlyweight.BEGIN_AND_END_FLAGS;
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
  * A socket of the media driver that sends messages. The receivers' status messages, which permit more, end the sleep of
  * the driver's thread.
  */
-final class SendingEndpoint extends SigningSendEndpoint
+final class SendingEndpoint extends SigningSendEndpoint implements HoldingEndpoint
 {
     private final Int2ObjectHashMap<StreamHeartbeats> heartbeatsBySession = new Int2ObjectHashMap<>();
     private final DataHeaderFlyweight frame = new DataHeaderFlyweight();
     private final DriverSockets sockets;
+    private final NanoClock clock;
     private SocketReadiness readiness;
 
     SendingEndpoint(
@@ -38,6 +41,8 @@ final class SendingEndpoint extends SigningSendEndpoint
     {
         super(authentication, channel, status, context);
         this.sockets = sockets;
+        clock = context.senderCachedNanoClock();
+        sockets.addHolding(this);
     }
 
     @Override
@@ -60,7 +65,7 @@ final class SendingEndpoint extends SigningSendEndpoint
         super.registerForSend(publication);
         if (!udpChannel().isMultiDestination())
         {
-            heartbeatsBySession.put(publication.sessionId(), new StreamHeartbeats());
+            heartbeatsBySession.put(publication.sessionId(), new StreamHeartbeats(clock.nanoTime()));
         }
     }
 
@@ -83,27 +88,75 @@ final class SendingEndpoint extends SigningSendEndpoint
         // With a flag the receiver asks for the stream, or leaves it.
         if (heartbeats != null && message.flags() == 0)
         {
-            heartbeats.onStatusMessage();
+            heartbeats.onStatusMessage(clock.nanoTime());
         }
         super.onStatusMessage(message, buffer, length, source, conductor);
     }
 
     @Override
+    public void onNakMessage(
+        final NakFlyweight message, final UnsafeBuffer buffer, final int length, final InetSocketAddress source)
+    {
+        sockets.sleepLimit.onChange();
+        super.onNakMessage(message, buffer, length, source);
+    }
+
+    /** Frames with data have multiples of 32 bytes, so the length identifies a SETUP frame. */
+    @Override
     public int send(final ByteBuffer buffer)
     {
-        if (buffer.remaining() > HEADER_LENGTH && udpChannel().isMultiDestination())
+        if (buffer.remaining() == SetupFlyweight.HEADER_LENGTH)
+        {
+            onUnanswered();
+        }
+        else if (buffer.remaining() > HEADER_LENGTH && udpChannel().isMultiDestination())
         {
             sockets.onFannedOut();
         }
-        return buffer.remaining() == HEADER_LENGTH && isNeedlessHeartbeat(buffer) ? HEADER_LENGTH : super.send(buffer);
+        return buffer.remaining() == HEADER_LENGTH && holdHeartbeat(buffer) ? HEADER_LENGTH : super.send(buffer);
     }
 
-    /** A heartbeat with further flags ends the stream, and is always needed. */
-    private boolean isNeedlessHeartbeat(final ByteBuffer buffer)
+    /** The log of a single master never has a receiver. */
+    private void onUnanswered()
+    {
+        if (!udpChannel().isMultiDestination())
+        {
+            sockets.sleepLimit.onChange();
+        }
+    }
+
+    private boolean holdHeartbeat(final ByteBuffer buffer)
     {
         frame.wrap(buffer, buffer.position(), HEADER_LENGTH);
         final StreamHeartbeats heartbeats = heartbeatsBySession.get(frame.sessionId());
-        return heartbeats != null && frame.frameLength() == 0 && frame.flags() == BEGIN_AND_END_FLAGS &&
-            !heartbeats.isNeeded(frame.termId(), frame.termOffset());
+        if (heartbeats == null || frame.frameLength() != 0)
+        {
+            return false;
+        }
+        if (heartbeats.isUnanswered(clock.nanoTime()))
+        {
+            onUnanswered();
+        }
+        return heartbeats.hold(frame, clock.nanoTime());
+    }
+
+    @Override
+    public void close()
+    {
+        sockets.removeHolding(this);
+        super.close();
+    }
+
+    @Override
+    public void sendHeld()
+    {
+        for (final StreamHeartbeats heartbeats : heartbeatsBySession.values())
+        {
+            final ByteBuffer held = heartbeats.takeHeld();
+            if (held != null)
+            {
+                super.send(held);
+            }
+        }
     }
 }

@@ -10,7 +10,9 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -85,6 +87,25 @@ final class SpreadThreads implements NodeThreads
     public void deferReceiving(final int streamId, final LongSupplier deferNs)
     {
         // Polling threads gain nothing by it.
+    }
+
+    @Override
+    public void sleepUntil(final LongSupplier timerNs)
+    {
+        // Polling threads find their timers themselves.
+    }
+
+    @Override
+    public AutoCloseable restWhile(final BooleanSupplier isVacant)
+    {
+        // A polling thread must not sleep for long, since nobody wakes it.
+        return () -> {};
+    }
+
+    @Override
+    public IdleStrategy clientIdleStrategy()
+    {
+        return new SleepingMillisIdleStrategy(TimeUnit.NANOSECONDS.toMillis(Aeron.Configuration.idleSleepDurationNs()));
     }
 
     @Override

@@ -6,6 +6,7 @@
  *   SPREAD    a thread for each of them, which polls
  * </pre>
  * A thread of a compact process sleeps until a datagram arrives, another thread wakes it, or {@code node.idleMax} has
- * passed. Its idle strategy decides that; the agents do not know about it.
+ * passed. Its idle strategy decides that; the agents do not know about it. {@code SleepLimit} has the cases in which
+ * the driver's thread sleeps for longer.
  */
 package io.muster.node.thread;

@@ -251,6 +251,25 @@ class LinkProtocolTest
     }
 
     @Test
+    void shouldNeedNoHeartbeatBetweenTwoSlotsOfAnIdleNode()
+    {
+        final long slotNs = TimeUnit.MILLISECONDS.toNanos(500);
+        register();
+        nowNs += slotNs;
+        link.poll(nowNs, ingress);
+        final long before = master.batches;
+        for (int i = 0; i < 10; i++)
+        {
+            nowNs += slotNs / 2;
+            link.heartbeatEarly(nowNs, ingress, slotNs);
+            nowNs += slotNs / 2;
+            assertEquals(0, link.poll(nowNs, ingress));
+        }
+
+        assertEquals(10, master.batches - before);
+    }
+
+    @Test
     void shouldSendFourHeartbeatsInAShortLease()
     {
         master.leaseMs = 400;

@@ -3,6 +3,8 @@ package io.muster.node.thread;
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 
+import java.util.function.BooleanSupplier;
+
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -46,6 +48,53 @@ class SleepLimitTest
         assertEquals(1, limitMsAfter(limit, 0));
         limit.onMessage();
         assertEquals(1, limitMsAfter(limit, 1_000));
+        limit.restWhile(() -> true);
+        limit.sleepUntil(() -> MILLISECONDS.toNanos(80));
+        assertEquals(1, limitMsAfter(limit, 10_000));
+    }
+
+    @Test
+    void shouldLastUntilTheNextSlotOnlyWhileAVacantNodeHasNeitherWorkNorChanges()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(50));
+        assertEquals(50, limitMsAfter(limit, 3_000));
+        limit.restWhile(() -> true);
+        assertEquals(401, limitMsAfter(limit, 100));
+
+        limit.onWork();
+        assertEquals(50, limitMsAfter(limit, 400));
+        assertEquals(501, limitMsAfter(limit, 1_000));
+
+        limit.onChange();
+        assertEquals(50, limitMsAfter(limit, 0));
+        assertEquals(50, limitMsAfter(limit, 2_900));
+        assertEquals(501, limitMsAfter(limit, 100));
+    }
+
+    @Test
+    void shouldStayShortWhileOneOfSeveralNodesIsOccupied()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(50));
+        final BooleanSupplier occupied = () -> false;
+        limit.restWhile(occupied);
+        limit.restWhile(() -> true);
+        assertEquals(50, limitMsAfter(limit, 3_000));
+
+        limit.remove(occupied);
+
+        assertEquals(501, limitMsAfter(limit, 0));
+    }
+
+    @Test
+    void shouldLastUntilAKnownTimerOnlyWhileTheDriverIsSettled()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(50));
+        limit.sleepUntil(() -> MILLISECONDS.toNanos(80));
+        assertEquals(80, limitMsAfter(limit, 3_000));
+
+        limit.onChange();
+
+        assertEquals(50, limitMsAfter(limit, 0));
     }
 
     private long limitMsAfter(final SleepLimit limit, final long ms)

@@ -1,18 +1,37 @@
 package io.muster.node.thread;
 
+import io.aeron.protocol.DataHeaderFlyweight;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 class StreamHeartbeatsTest
 {
-    private final StreamHeartbeats heartbeats = new StreamHeartbeats();
+    private final StreamHeartbeats heartbeats = new StreamHeartbeats(0);
+    private final ByteBuffer bytes = ByteBuffer.allocate(DataHeaderFlyweight.HEADER_LENGTH);
+    private final DataHeaderFlyweight frame = new DataHeaderFlyweight(bytes);
+
+    private long nowNs;
+
+    @BeforeEach
+    void fillFrame()
+    {
+        frame.termId(7).flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS);
+    }
 
     @Test
-    void shouldSendThreeHeartbeatsAfterEachMessageAndThenOneInTen()
+    void shouldSendThreeHeartbeatsAfterEachMessageAndThenHoldTheLatest()
     {
-        assertEquals("xxx......x.........x....", sent(24, 64, true));
+        assertEquals("xxx.................", sent(20, 64, true));
         assertEquals("xxx...", sent(6, 128, true));
+
+        assertEquals(bytes, heartbeats.takeHeld());
+        assertNull(heartbeats.takeHeld());
     }
 
     @Test
@@ -20,8 +39,19 @@ class StreamHeartbeatsTest
     {
         sent(10, 64, true);
 
-        assertEquals(".....xxxxxxx", sent(12, 64, false));
-        assertEquals("xxxxxxxx..", sent(10, 64, true));
+        assertEquals(".............xxx", sent(16, 64, false));
+        assertEquals("xxxxxxxxxxxx..", sent(14, 64, true));
+    }
+
+    @Test
+    void shouldHoldNothingOnceTheStreamEnds()
+    {
+        sent(5, 64, true);
+
+        frame.flags(DataHeaderFlyweight.BEGIN_END_AND_EOS_FLAGS);
+
+        assertEquals("xxxxx", sent(5, 64, true));
+        assertNull(heartbeats.takeHeld());
     }
 
     private String sent(final int count, final int termOffset, final boolean isAnswered)
@@ -29,10 +59,11 @@ class StreamHeartbeatsTest
         final StringBuilder sent = new StringBuilder();
         for (int i = 1; i <= count; i++)
         {
-            sent.append(heartbeats.isNeeded(7, termOffset) ? 'x' : '.');
-            if (isAnswered && i % 6 == 0)
+            nowNs += TimeUnit.MILLISECONDS.toNanos(100);
+            sent.append(heartbeats.hold(frame.termOffset(termOffset), nowNs) ? '.' : 'x');
+            if (isAnswered && i % 10 == 0)
             {
-                heartbeats.onStatusMessage();
+                heartbeats.onStatusMessage(nowNs);
             }
         }
         return sent.toString();

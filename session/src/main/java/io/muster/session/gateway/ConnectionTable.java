@@ -202,6 +202,11 @@ final class ConnectionTable
         }
     }
 
+    boolean isEmpty()
+    {
+        return live.isEmpty();
+    }
+
     /** Visits all connections once in a number of calls. The visitor may free the connection. */
     void sweep(final int stepsMax, final Consumer<Connection> visitor)
     {

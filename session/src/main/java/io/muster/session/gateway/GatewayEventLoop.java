@@ -11,6 +11,7 @@ import io.netty.util.concurrent.EventExecutor;
 import org.agrona.DirectBuffer;
 
 import java.net.InetAddress;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -35,6 +36,9 @@ final class GatewayEventLoop implements OutboundListener
     private final GatewayErrorHandler errors;
     private final EventLoopWaker waker;
     private int sweepSteps;
+    private long sweepStepMs;
+    /** Null while this loop has no connections. */
+    private ScheduledFuture<?> sweeps;
 
     GatewayEventLoop(
         final EventExecutor eventLoop,
@@ -81,6 +85,7 @@ final class GatewayEventLoop implements OutboundListener
         if (connection != null)
         {
             filter.awaitHandshake(connection);
+            startSweeps();
         }
         return connection;
     }
@@ -187,7 +192,8 @@ final class GatewayEventLoop implements OutboundListener
     }
 
     /**
-     * Starts the periodic check of deadlines, idle connections, heartbeats and pauses.
+     * Sets the periodic check of deadlines, idle connections, heartbeats and pauses. It runs while there are any
+     * connections.
      *
      * @param stepMs   interval of the steps of the check.
      * @param stepsMax number of steps in which all connections are checked.
@@ -195,8 +201,17 @@ final class GatewayEventLoop implements OutboundListener
     void start(final long stepMs, final int stepsMax)
     {
         sweepSteps = stepsMax;
-        final Runnable sweepAll = this::sweepAll;
-        eventLoop.scheduleWithFixedDelay(() -> errors.attempt(sweepAll), stepMs, stepMs, TimeUnit.MILLISECONDS);
+        sweepStepMs = stepMs;
+    }
+
+    private void startSweeps()
+    {
+        if (sweeps == null && sweepStepMs > 0)
+        {
+            final Runnable sweepAll = this::sweepAll;
+            sweeps = eventLoop.scheduleWithFixedDelay(
+                () -> errors.attempt(sweepAll), sweepStepMs, sweepStepMs, TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override
@@ -225,6 +240,11 @@ final class GatewayEventLoop implements OutboundListener
         clock.update();
         connections.sweep(sweepSteps, sweep);
         writer.flush();
+        if (connections.isEmpty())
+        {
+            sweeps.cancel(false);
+            sweeps = null;
+        }
     }
 
     private void sweep(final Connection connection)

@@ -24,6 +24,9 @@ final class Shipper
     /** After a batch of so many events the next one follows at once. Smaller ones wait, to spare the store. */
     private static final int BUSY_EVENTS = 100;
     static final long IDLE_MS = 200;
+    /** The pause after five seconds without events. Other nodes append too, so nothing can wake this one. */
+    static final long REST_MS = 1_000;
+    private static final int IDLE_PAUSES_MAX = 25;
     static final long RETRY_MAX_MS = 5_000;
 
     private final EventSink sink;
@@ -33,6 +36,7 @@ final class Shipper
     private final Map<EventQueue, EventQueue.Backlog> backlogs = new ConcurrentHashMap<>();
 
     private long retryMs = IDLE_MS;
+    private long idlePauses;
     private volatile long delivered;
     private volatile long failures;
     private volatile String problem;
@@ -61,7 +65,7 @@ final class Shipper
                 hasMore |= ship(queue);
             }
 
-            return hasMore ? 0 : IDLE_MS;
+            return hasMore ? 0 : idlePauseMs();
         }
         catch (final IOException ex)
         {
@@ -69,6 +73,11 @@ final class Shipper
             retryMs = Math.min(2 * retryMs, RETRY_MAX_MS);
             return retryMs;
         }
+    }
+
+    private long idlePauseMs()
+    {
+        return ++idlePauses > IDLE_PAUSES_MAX ? REST_MS : IDLE_MS;
     }
 
     /** Returns true if the queue may have more events. */
@@ -104,6 +113,7 @@ final class Shipper
 
         problem = null;
         retryMs = IDLE_MS;
+        idlePauses = 0;
         delivered += count;
     }
 
@@ -126,7 +136,7 @@ final class Shipper
     {
         sink.pause();
         problem = null;
-        return IDLE_MS;
+        return idlePauseMs();
     }
 
     /** Measures the queues. Blocks; any thread may call this method. A shard that is away keeps its last figures. */
