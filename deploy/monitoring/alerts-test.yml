@@ -3,6 +3,17 @@
 rule_files: [alerts.yml]
 evaluation_interval: 5m
 tests:
+  # Servers: their targets have no kind, and a single one has no other master to lose.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_ready{cluster="good",kind="master"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master"}', values: 0x60}
+      - {series: 'muster_master_is_leader{cluster="good",kind="master"}', values: 1x60}
+      - {series: 'muster_master_members{cluster="good",kind="master"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname=~"MusterNoLeader|MusterMemberDown",alertstate="firing"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
       - {series: 'up{cluster="good",job="muster",kind="master"}', values: 1x60}

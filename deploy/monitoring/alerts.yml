@@ -4,7 +4,7 @@ groups:
     rules:
       - alert: MusterNoLeader
         expr: >-
-          count by (cluster) (up{job="muster",kind="master"})
+          count by (cluster) (up{job="muster",kind="master"} or muster_ready{kind="master"})
           unless max by (cluster) (muster_master_is_leader * muster_ready) == 1
         for: 15s
         labels: {severity: page}
@@ -26,7 +26,7 @@ groups:
       - alert: MusterMemberDown
         expr: >-
           sum by (cluster) (muster_ready{kind="master"})
-          <= floor(max by (cluster) (muster_master_members) / 2) + 1
+          <= floor(max by (cluster) (muster_master_members > 1) / 2) + 1
         for: 2m
         labels: {severity: ticket}
         annotations:
@@ -35,7 +35,7 @@ groups:
       - alert: MusterMemberDown
         expr: >-
           sum by (cluster) (muster_ready{kind="master"})
-          <= floor(max by (cluster) (muster_master_members) / 2) + 1
+          <= floor(max by (cluster) (muster_master_members > 1) / 2) + 1
         for: 30m
         labels: {severity: page}
         annotations:
@@ -205,7 +205,8 @@ groups:
           runbook: docs/operating/monitoring.md#musterfull
       - alert: MusterWorldNodeDown
         expr: >-
-          (up{job="muster",kind="world"} unless on (cluster, node) (muster_world_slots > 0 or muster_draining == 1))
+          ((up{job="muster",kind="world"} or muster_ready{kind="world"})
+          unless on (cluster, node) (muster_world_slots > 0 or muster_draining == 1))
           and on (cluster) max by (cluster) (muster_feature_level) >= 5
         for: 2m
         labels: {severity: ticket}
@@ -214,7 +215,8 @@ groups:
           runbook: docs/operating/monitoring.md#musterworldnodedown
       - alert: MusterNoWorldNode
         expr: >-
-          (count by (cluster) (up{job="muster",kind="world"}) unless sum by (cluster) (muster_world_slots) > 0)
+          (count by (cluster) (up{job="muster",kind="world"} or muster_ready{kind="world"})
+          unless sum by (cluster) (muster_world_slots) > 0)
           and on (cluster) max by (cluster) (muster_feature_level) >= 5
           unless on (cluster) ALERTS{alertname="MusterNoLeader"}
         for: 30s

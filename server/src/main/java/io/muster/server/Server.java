@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -108,7 +109,7 @@ public final class Server implements Node
         open(onAnyFailure);
         project.build(url());
         startNodes();
-        startGameNode();
+        startGameNode(Map.of());
         return description();
     }
 
@@ -178,8 +179,12 @@ public final class Server implements Node
         }, onFailure)));
     }
 
-    /** Stops the game node if it runs, and begins the start of one with the present jars. Any thread may call this. */
-    public synchronized void startGameNode()
+    /**
+     * Stops the game node if it runs, and begins the start of one with the present jars. Any thread may call this.
+     *
+     * @param overrides settings of the game node that take precedence over all others.
+     */
+    public synchronized void startGameNode(final Map<String, String> overrides)
     {
         if (!isClosed)
         {
@@ -187,7 +192,7 @@ public final class Server implements Node
             {
                 stopGameNode();
             }
-            game = new StartingNode(new GameNode(settings.of(ProcessKind.GAME), threads), null, onFailure);
+            game = new StartingNode(new GameNode(settings.ofGame(overrides), threads), null, onFailure);
         }
     }
 

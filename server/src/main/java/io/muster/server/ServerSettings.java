@@ -89,7 +89,15 @@ final class ServerSettings
     /** Returns the settings of a node. */
     Settings of(final ProcessKind kind)
     {
-        return of(kind, Map.of(JARS, jars));
+        return of(kind, Map.of());
+    }
+
+    /** Returns the settings of a game node. */
+    Settings ofGame(final Map<String, String> overrides)
+    {
+        final Map<String, String> fixed = new HashMap<>(overrides);
+        fixed.put(JARS, jars);
+        return of(ProcessKind.GAME, fixed);
     }
 
     /** Returns the settings of a game node that loads no jar, since that of a project may not be built yet. */

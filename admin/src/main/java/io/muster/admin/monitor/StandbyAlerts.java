@@ -21,7 +21,7 @@ final class StandbyAlerts
         for (final ProcessReading node : games)
         {
             final String name = node.name();
-            if (games.size() == 1 && node.number("instances_alone") > 0)
+            if (games.size() == 1 && node.number("instances_alone") > 0 && !isOnlyServer(cluster, node))
             {
                 alerts.add(new ClusterAlert(name, false, "The instances of " + name + " have no standbys",
                     "They would end with their node. Start another game node, or cancel its drain."));
@@ -33,5 +33,13 @@ final class StandbyAlerts
             }
         }
         return alerts;
+    }
+
+    /** True if the node shares its process with the only master. Its operator has chosen to have no standbys. */
+    private static boolean isOnlyServer(final ClusterReading cluster, final ProcessReading node)
+    {
+        final long startMs = node.number("process_start_ms");
+        return startMs > 0 && cluster.masters().size() == 1 &&
+            cluster.masters().get(0).number("process_start_ms") == startMs;
     }
 }

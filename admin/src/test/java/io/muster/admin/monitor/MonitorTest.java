@@ -174,6 +174,8 @@ class MonitorTest
         ((ObjectNode)single.processes().get(2).status()).put("instances_alone", 1);
 
         assertEquals(List.of("The instances of game-1 have no standbys"), alerts(single));
+        single.processes().forEach((process) -> ((ObjectNode)process.status()).put("process_start_ms", 7));
+        assertEquals(List.of(), alerts(single), "all nodes are one server");
         assertEquals(List.of(), alerts(atLevel(5, node("game-2", true, Map.of("instances_alone", 1)))));
         assertEquals(List.of("A standby on game-2 has differed from its primary"),
             alerts(atLevel(5, node("game-2", true, Map.of("standbys_diverged_total", 1)))));

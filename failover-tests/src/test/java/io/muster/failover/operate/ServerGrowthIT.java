@@ -4,6 +4,7 @@ import io.muster.client.Player;
 import io.muster.client.account.Credential;
 import io.muster.codecs.GuildAdmission;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestCluster;
@@ -72,6 +73,9 @@ class ServerGrowthIT
         expectAllData(operator, 500);
         operator.whilePlayersPlay(() -> Await.until(Operator.COMMAND_S, () -> "a standby", () -> hasStandby(operator)));
         joinAGameNode(operator);
+        final LocalNode follower = operator.follower();
+        operator.promote(follower, "promote " + follower + " --yes");
+        operator.run("backup run --to backups");
 
         final int leader = operator.cluster().awaitLeader().spec().number();
         three.get(leader).kill();

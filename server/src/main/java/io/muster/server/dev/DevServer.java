@@ -22,12 +22,16 @@ import org.agrona.ErrorHandler;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 
 /** A server with a thread that builds the project after each change, and restarts the game node with the new jar. */
 final class DevServer implements Node
 {
     private static final long LOOK_MS = 200;
     private static final long READY_MS = 120_000;
+    /** A saved game would resume with its old code, which does not fit the page that reloads. */
+    private static final Map<String, String> WITHOUT_SAVED_GAMES =
+        Map.of("game.savedGames", "false", "game.durable", "");
 
     private final Server server;
     private final ProjectBuild build;
@@ -126,7 +130,7 @@ final class DevServer implements Node
             return false;
         }
         // A running game node would keep its instances on the old code, and refuse a changed declaration.
-        server.startGameNode();
+        server.startGameNode(WITHOUT_SAVED_GAMES);
         if (page.exists())
         {
             ClientLanguage.TYPESCRIPT.write(build.jar(), page.typesFolder());

@@ -157,7 +157,9 @@ final class LeaderChange
     private ControlProbe probe()
     {
         final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
-        final NodeSpec first = masters.get(0).spec();
+        // The masters of other servers are on other machines.
+        final NodeSpec first =
+            masters.stream().filter((master) -> master.process().isPresent()).findFirst().orElse(masters.get(0)).spec();
         return new ControlProbe(
             cluster.clusterKeyFile(),
             first.aeron().resolveSibling("console-" + ProcessHandle.current().pid()),
