@@ -23,7 +23,7 @@ x-process: &process
   security_opt: ['no-new-privileges:true']
   shm_size: 512m
   ulimits: { nofile: 65536 }
-  stop_grace_period: 15s
+  stop_grace_period: 30s
   # By default Docker keeps all output of a container.
   logging: { driver: json-file, options: { max-size: 16m, max-file: '5' } }
 

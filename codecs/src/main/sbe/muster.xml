@@ -857,8 +857,9 @@
             <validValue name="END" description="The master has ended the game, with the SeatReason number and the text">8</validValue>
             <validValue name="NODE_GONE" description="The session node id is down">9</validValue>
             <validValue name="NODE_STOPPING" description="The game was told that its node shall stop">10</validValue>
-            <validValue name="HOLD" description="The primary holds its outputs from here on, and the master counts its commands">11</validValue>
+            <validValue name="HOLD" description="The primary holds its outputs from here on, and the master counts its commands. In a saved game, id is the count before the first SavedCommand">11</validValue>
             <validValue name="LOAD" description="The primary loads the account id with the fence number. A takeover before the join releases its documents">12</validValue>
+            <validValue name="STOP" sinceVersion="6" description="The master has removed the instance. Only a saved game has this step">13</validValue>
         </enum>
         <enum name="PayloadKind" encodingType="uint8" description="The buffer of an instance in which a payload is kept">
             <validValue name="OUTPUT" description="An unacknowledged output of a place">1</validValue>
@@ -1065,6 +1066,7 @@
         <field name="kind" id="4" type="NodeKind"/>
         <field name="featureLevel" id="14" type="uint16" sinceVersion="4" description="The highest feature level that the node supports: the version of its schema"/>
         <field name="build" id="15" type="BuildName" sinceVersion="4"/>
+        <field name="savedIncarnation" id="16" type="int64" sinceVersion="6" description="The incarnation whose games a game node has on its disk, or 0. The reply is InstancesKept or InstancesResumed"/>
         <group name="gameTypes" id="5" dimensionType="groupSizeEncoding">
             <field name="gameType" id="6" type="GameType"/>
             <field name="seatsMin" id="7" type="uint8" description="The default number of seats"/>
@@ -1648,9 +1650,9 @@
         <field name="hasSlots" id="21" type="uint8" sinceVersion="5" description="1 if the node is in the slot table"/>
         <field name="isSuspended" id="23" type="uint8" sinceVersion="5" description="1 while a game node keeps its instances although it is silent"/>
         <field name="movesInstances" id="24" type="uint8" sinceVersion="5" description="1 if the drain of the node moves its instances"/>
-        <field name="locationId" id="22" type="int64" offset="112" sinceVersion="5" description="From OfferStore"/>
+        <field name="locationId" id="22" type="int64" offset="112" sinceVersion="5" description="From OfferStore. For a game node, from version 6 on: the savedIncarnation that it has yet to resume, or -1 after a restore"/>
         <field name="zone" id="25" type="Keyword" sinceVersion="5" description="From LocateNode"/>
-        <field name="suspectedMs" id="26" type="int64" sinceVersion="5" description="The time of the last takeover from the node after a PrimarySilent"/>
+        <field name="suspectedMs" id="26" type="int64" sinceVersion="5" description="The time of the last takeover from the node after a PrimarySilent. From version 6 on, the highest value while the node saves or resumes its games"/>
         <field name="regionHash" id="27" type="int64" sinceVersion="5" description="Of the region in LocateNode, or 0"/>
     </sbe:message>
     <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A starting or running instance, and its taken seats">
@@ -4254,7 +4256,7 @@
     </sbe:message>
     <sbe:message name="TakeOver" id="763" semanticType="master>game" sinceVersion="5" description="The standby is the primary from now on">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="commandCount" id="2" type="int64" description="As in CommandsCounted. The new primary sends the later commands again"/>
+        <field name="commandCount" id="2" type="int64" description="As in CommandsCounted, or for a saved game as in DurableCounted. The new primary sends the later commands again"/>
     </sbe:message>
     <sbe:message name="DropInstance" id="764" semanticType="master>game" sinceVersion="5" description="The node forgets a standby, or a primary whose standby has taken over. The game is not terminated">
         <field name="instanceId" id="1" type="int64"/>
@@ -4477,5 +4479,57 @@
         <field name="keptSeat" id="7" type="uint8"/>
         <field name="phase" id="8" type="uint8" description="1 leaving, 2 arriving, 3 returning"/>
         <field name="attempts" id="9" type="uint8" description="The offers of phase 3"/>
+    </sbe:message>
+
+    <!-- Saved games: instances that outlive the process of their game node. -->
+    <sbe:message name="SuspendNode" id="950" semanticType="game>master" sinceVersion="6" description="The node is about to save its games and stop. Ready standbys take over, and all other pairs of the node end. The reply is SaveInstances">
+        <field name="reserved" id="1" type="int32"/>
+    </sbe:message>
+    <sbe:message name="SaveInstances" id="951" semanticType="master>game" sinceVersion="6" description="The node is in no pair, and gets no further instance or player">
+        <field name="reserved" id="1" type="int32"/>
+    </sbe:message>
+    <sbe:message name="InstancesKept" id="952" semanticType="master>game" sinceVersion="6" description="Some instances that the savedIncarnation had. The node is suspended until it sends ResumeInstances">
+        <field name="commandSeq" id="1" type="int64" description="The last command of that incarnation that was applied; the highest value if that is not known"/>
+        <field name="isLast" id="2" type="BooleanType"/>
+        <group name="instances" id="3" dimensionType="groupSizeEncoding">
+            <field name="instanceId" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="InstanceMissing" id="953" semanticType="game>master" sinceVersion="6" description="The node cannot continue an instance after its restart. A ready standby takes over; otherwise the instance is lost">
+        <field name="instanceId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="ResumeInstances" id="954" semanticType="game>master" sinceVersion="6" description="The node has restored all kept instances that are not missing. The reply is TakeOver for each, and then InstancesResumed">
+        <field name="reserved" id="1" type="int32"/>
+    </sbe:message>
+    <sbe:message name="InstancesResumed" id="955" semanticType="master>game" sinceVersion="6" description="No further saved game continues. Without InstancesKept before it, the saved games are of an incarnation that the master does not know">
+        <field name="reserved" id="1" type="int32"/>
+    </sbe:message>
+    <sbe:message name="MakeDurable" id="956" semanticType="game>master" sinceVersion="6" description="The node keeps all steps of an instance on its disk. The master counts the commands of that instance until it moves or ends">
+        <field name="instanceId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="DurableCounted" id="957" semanticType="master>game" sinceVersion="6" description="Tells a node how many commands of a durable instance were applied since MakeDurable, so that it need not keep them">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="count" id="2" type="int64" description="Counts the same commands as CommandsCounted"/>
+        <field name="isClosed" id="3" type="BooleanType" description="TRUE if the instance has ended, so that its saved game is not needed"/>
+    </sbe:message>
+    <sbe:message name="DurableRecord" id="958" semanticType="master>master" sinceVersion="6" description="An instance whose node has sent MakeDurable">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="commandCount" id="2" type="int64" description="As in DurableCounted"/>
+    </sbe:message>
+    <sbe:message name="SavedCommand" id="959" semanticType="game>game" sinceVersion="6" description="A counted command that the master may not have applied, in the seed of a saved game">
+        <data name="message" id="1" type="varMessage"/>
+    </sbe:message>
+    <sbe:message name="SavedWrite" id="960" semanticType="game>game" sinceVersion="6" description="A write without an outcome, in the seed of a saved game. A write without changes is a release">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="fence" id="2" type="int64"/>
+        <field name="number" id="3" type="int64" description="The number that the game knows"/>
+        <group name="changes" id="4" dimensionType="shortGroup">
+            <field name="collection" id="5" type="Keyword" description="0 for ADD"/>
+            <field name="expectedVersion" id="6" type="int64"/>
+            <field name="delta" id="7" type="int64"/>
+            <field name="kind" id="8" type="ChangeKind"/>
+            <data name="name" id="9" type="keyString"/>
+            <data name="contents" id="10" type="documentBytes"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -3,17 +3,22 @@ package io.muster.console;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.disk.StopReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+
+import java.util.List;
 
 /** Stops the cluster that {@code up} started. */
 @Command(
     name = "down",
     header = "Stop the cluster that `up` started, or a server.",
     description = {
-        "The world nodes stop after the nodes that save through them, and the masters stop last." +
+        "Games with a snapshot are saved, and resume at the next start. The command names the games that end." +
             " Only processes that `up`, `serve` or `dev` started are stopped." +
             " The data remain, and the next `up` continues with them."
     },
@@ -32,8 +37,15 @@ public final class DownCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        final long beginMs = System.currentTimeMillis() / 1_000 * 1_000;
+        final List<LocalNode> gameNodes = BackgroundCluster.find(options.requireData()).nodes(ProcessKind.GAME);
         final long stopped = options.notice()
             .during(() -> "waiting for the nodes to stop", () -> BackgroundCluster.stop(options.requireData()));
+        for (final LocalNode node : gameNodes)
+        {
+            new StopReport(options.requireData().resolve("spool").resolve(node.name())).readSince(beginMs)
+                .forEach((sentence) -> spec.commandLine().getOut().println(node + ": " + sentence));
+        }
         spec.commandLine().getOut().println(stopped + " nodes stopped.");
         return 0;
     }

@@ -138,6 +138,17 @@ public interface GameType
     }
 
     /**
+     * True if each instance shall survive a kill of its node and a power cut, and lose nothing that a player has seen.
+     * The game must be deterministic, and must implement {@link Game#snapshot} and {@link Game#restore}. Its steps go
+     * to the disk of its node, and its outputs wait until that disk has synced them. A game with a snapshot outlives a
+     * planned restart without this.
+     */
+    default boolean isDurable()
+    {
+        return false;
+    }
+
+    /**
      * True if players may create instances, with parameters and seats of their choice. Otherwise only queues and areas
      * create instances, so the game can trust {@link Stage#parameters}; a player is refused with CREATE_FORBIDDEN.
      */

@@ -277,7 +277,7 @@ public final class ClusterPlan
         return Optional.ofNullable(temporary);
     }
 
-    PortBlock ports()
+    public PortBlock ports()
     {
         return ports;
     }
@@ -327,7 +327,7 @@ public final class ClusterPlan
         return ports.hostAgentPort();
     }
 
-    Map<String, String> settings(final ProcessKind kind)
+    public Map<String, String> settings(final ProcessKind kind)
     {
         return settings.get(kind);
     }

@@ -305,13 +305,25 @@ public final class LocalCluster implements AutoCloseable
             TimeUnit.NANOSECONDS.toSeconds(LEADER_NS) + " s; their logs are in " + plan.logs());
     }
 
+    /** True if a node is a game node whose instances would all outlive its stop. */
+    public boolean savesAllGames(final LocalNode node)
+    {
+        return status(node).filter((status) -> status.text("stop_saves_all").equals("true")).isPresent();
+    }
+
+    /** The same for a node of which only the status page is known. */
+    public boolean savesAllGames(final String statusHost, final int statusPort)
+    {
+        return savesAllGames(LocalNode.elsewhere(NodeSpec.elsewhere(ProcessKind.GAME, 0, 0, statusHost, statusPort)));
+    }
+
     /** Sends SIGKILL. The node ends at once, as after a power failure of its machine. */
     public void kill(final LocalNode node)
     {
         node.kill();
     }
 
-    /** Sends SIGTERM, for a graceful shutdown. The node is killed after ten seconds. */
+    /** Sends SIGTERM, for a graceful shutdown. The node is killed after half a minute. */
     public void stop(final LocalNode node)
     {
         node.requestStop();
@@ -348,12 +360,13 @@ public final class LocalCluster implements AutoCloseable
     }
 
     /**
-     * Stops the world nodes after the nodes that save through them, so that the spools drain. Stops the masters last,
-     * so that the other nodes can deregister.
+     * Stops the game nodes first, so that their games are saved with all players. Stops the world nodes after the nodes
+     * that save through them, so that the spools drain. Stops the masters last, so that the others can deregister.
      */
     public void stopAll()
     {
         final List<ProcessKind> last = List.of(ProcessKind.WORLD, ProcessKind.MASTER);
+        stopTogether(nodes(ProcessKind.GAME));
         stopTogether(nodes.stream().filter((node) -> !last.contains(node.spec().kind())).toList());
         last.forEach((kind) -> stopTogether(nodes(kind)));
         nodes.forEach((node) -> FileTrees.delete(node.spec().aeron()));

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** One node of a local cluster and its process, which can be stopped and started again. */
 public final class LocalNode
 {
-    private static final long STOP_MS = 10_000;
+    private static final long STOP_MS = 30_000;
     private static final long KILL_MS = 5_000;
     private static final int LOG_LINES = 8;
 

@@ -33,7 +33,7 @@ public enum ProcessKind
             "A game node takes no new instances or players, and waits until its instances end.",
             "Let the instances of {node} end? It takes no new ones.",
             "instances ended",
-            "Its {instances} instances end, at the latest after the time of --grace.")),
+            "Its {instances} instances move or are saved; those without a snapshot end, at the latest after --grace.")),
 
     /** Makes matches. */
     MATCH(256, 128,

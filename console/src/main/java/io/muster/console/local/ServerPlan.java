@@ -180,7 +180,7 @@ public final class ServerPlan
     }
 
     /** @param processOf returns the process of a node of this server, or null. */
-    LocalCluster cluster(final Function<String, ProcessHandle> processOf)
+    public LocalCluster cluster(final Function<String, ProcessHandle> processOf)
     {
         return new LocalCluster(plan, false, all.stream().map((node) -> plan.nodes().contains(node) ?
             new LocalNode(node, () -> processOf.apply(node.name())) : LocalNode.elsewhere(node)).toList());

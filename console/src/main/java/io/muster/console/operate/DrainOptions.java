@@ -33,6 +33,12 @@ public record DrainOptions(
             grace, "keep", spread.compareTo(SPREAD_MAX) < 0 ? spread : SPREAD_MAX, false, false, true, true);
     }
 
+    /** Returns these options for a drain that the master refuses for the last node. */
+    DrainOptions unforced()
+    {
+        return new DrainOptions(deadline, atDeadline, spread, allowsJoins, isKept, false, moves);
+    }
+
     /** Returns the request to drain a session node or a game node. */
     public OperationRequest request(final OperationTarget node, final String reason)
     {

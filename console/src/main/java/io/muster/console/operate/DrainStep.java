@@ -11,6 +11,7 @@ public final class DrainStep
     private final OperationClient client;
     private final OperationProgress progress;
     private String by = OperationRequest.operator();
+    private boolean savesGames;
 
     /** @param progress receives how many players or instances are left. */
     public DrainStep(final OperationClient client, final OperationProgress progress)
@@ -23,6 +24,13 @@ public final class DrainStep
     public DrainStep by(final String operator)
     {
         by = operator;
+        return this;
+    }
+
+    /** Sets if the node would save all its games. Then it is drained only if other nodes can take them. */
+    public DrainStep savingGames(final boolean isSaving)
+    {
+        savesGames = isSaving;
         return this;
     }
 
@@ -58,12 +66,12 @@ public final class DrainStep
             .findFirst();
         try
         {
-            return begun.isPresent() ? begun :
-                Optional.of(client.begin(options.request(node, reason).withBy(by).asPartOf(partOf)));
+            return begun.isPresent() ? begun : Optional.of(client.begin(
+                (savesGames ? options.unforced() : options).request(node, reason).withBy(by).asPartOf(partOf)));
         }
         catch (final CodedException ex)
         {
-            if (ex.error() != ErrorCode.DRAIN_STATE)
+            if (ex.error() != ErrorCode.DRAIN_STATE && !(savesGames && ex.error() == ErrorCode.LAST_NODE))
             {
                 throw ex;
             }

@@ -31,7 +31,7 @@ final class DrillSandbox
     /** Requirements that only namespaces of the drill's own can meet. */
     private static final Set<FaultRequirement> NAMESPACES = Set.of(
         FaultRequirement.NAMESPACES, FaultRequirement.MOUNTS, FaultRequirement.SPOOL_MOUNTS,
-        FaultRequirement.SMALL_SHARED_MEMORY,
+        FaultRequirement.SERVER_MOUNT, FaultRequirement.SMALL_SHARED_MEMORY,
         FaultRequirement.SMALL_STORE_DISK);
 
     private final boolean isInside = Boolean.getBoolean(INSIDE);
@@ -92,7 +92,7 @@ final class DrillSandbox
         {
             case NAMESPACES -> isInside ? tool("nft", "nftables", "--version") :
                 Optional.of("network namespaces require root, unshare (util-linux) and ip (iproute2)");
-            case MOUNTS, SPOOL_MOUNTS -> isInside ? tool("mkfs.ext4", "e2fsprogs", "-V") :
+            case MOUNTS, SPOOL_MOUNTS, SERVER_MOUNT -> isInside ? tool("mkfs.ext4", "e2fsprogs", "-V") :
                 Optional.of("mounting file systems requires root, and unshare (util-linux)");
             case HOST_NAMES, SMALL_SHARED_MEMORY, SMALL_STORE_DISK -> isInside ? Optional.empty() :
                 Optional.of("mounting files requires root, and unshare (util-linux)");

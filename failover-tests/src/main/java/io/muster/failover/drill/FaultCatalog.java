@@ -18,6 +18,7 @@ import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
 import io.muster.failover.fault.game.KillsDuringTransfers;
 import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.LoseServer;
 import io.muster.failover.fault.game.MoveInstances;
 import io.muster.failover.fault.game.PoisonInput;
 import io.muster.failover.fault.game.SuspendGameNode;
@@ -69,6 +70,10 @@ final class FaultCatalog
         LoseGameNode.killed(),
         LoseGameNode.withoutPower(),
         LoseGameNode.withoutCable(),
+        LoseServer.stopped(),
+        LoseServer.killed(),
+        LoseServer.withoutPower(),
+        LoseServer.withFullDisk(),
         PoisonInput.loop(),
         PoisonInput.memory(),
         PoisonInput.leak(),

@@ -99,9 +99,10 @@ final class FaultRun
         settings.overrides().forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
         BackgroundCluster.requireMemory(plan);
         try (FaultyCluster cluster = new FaultyCluster(
-            plan, environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
+            plan, fault.isOfServer(), environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
         {
-            progress.begin(fault.name(), "starting " + plan.nodes().size() + " processes");
+            progress.begin(fault.name(),
+                fault.isOfServer() ? "starting the server" : "starting " + plan.nodes().size() + " processes");
             cluster.start();
             final DrillResult row = run(cluster);
             recorded = recorder.finish("drill " + fault.name(),
@@ -120,7 +121,7 @@ final class FaultRun
 
     private DrillResult run(final FaultyCluster cluster)
     {
-        final ErrorLogCheck logs = new ErrorLogCheck(cluster.processes().nodes(), fault.expectedLogLines());
+        final ErrorLogCheck logs = cluster.checkLogs(fault.expectedLogLines());
         final PlayerSimulationSettings playerSettings = playerSettings(cluster);
         players = new PlayerSimulationThread(playerSettings);
         progress.showPlayers(players);
@@ -157,7 +158,7 @@ final class FaultRun
         }
         if (!violations.isEmpty() || !players.result().passed())
         {
-            progress.print("the logs of the nodes for " + fault.name() + " are in " + cluster.processes().keepFiles());
+            progress.print("the logs of the nodes for " + fault.name() + " are in " + cluster.keepFiles());
         }
         return row(players.result());
     }

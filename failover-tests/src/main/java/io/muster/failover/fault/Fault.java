@@ -29,6 +29,12 @@ public interface Fault
         return Set.of();
     }
 
+    /** True if the fault concerns {@code muster serve}, which then runs instead of a cluster. */
+    default boolean isOfServer()
+    {
+        return false;
+    }
+
     /** Adds the settings that the fault needs, before the cluster is started. */
     default void prepare(final ClusterPlan plan)
     {

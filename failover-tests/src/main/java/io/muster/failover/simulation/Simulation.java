@@ -5,6 +5,7 @@ import io.muster.failover.simulation.fault.SimulationPlan;
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.fault.UpgradeScenario;
 import io.muster.failover.simulation.invariant.Invariant;
+import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.SimulationCounters;
@@ -44,6 +45,8 @@ public final class Simulation
         plan = givenPlan != null ? givenPlan :
             SimulationPlan.draw(planRandom, steps, shape.players(), shape.actNs(), shape.faultNs());
         world = new SimulatedWorld(shape, random, features);
+        world.nodes().stream().filter((node) -> (seed + node.nodeId()) % 3 != 0)
+            .filter(SimulatedGameNode.class::isInstance).forEach((node) -> ((SimulatedGameNode)node).makeDurable());
         schedule = world.schedule();
         faults = new FaultInjector(schedule, world.cluster(), world.nodes(), world.counters());
     }

@@ -104,6 +104,13 @@ class DrillIT
         assertNothingIsLost(drill(fault));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "serve-restart", "serve-kill", "serve-power-cut", "serve-disk-full" })
+    void shouldResumeEveryGameOfAServer(final String fault) throws Exception
+    {
+        assertNothingIsLost(drill(fault));
+    }
+
     @Test
     void shouldDeliverEveryEventAfterTheOutageOfASink() throws Exception
     {

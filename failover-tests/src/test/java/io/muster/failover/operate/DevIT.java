@@ -88,11 +88,30 @@ class DevIT
                 ann.enter("name", "Ann").click("#create").expect("#notice", "Ann has arrived");
                 bob.enter("name", "Bob").expect("#rooms", "1 of 8 players").click("#rooms button");
                 ann.expect("#notice", "Bob has arrived");
+
+                server.down();
+                ann.expect("#notice", "Connecting ...");
+                assertFalse(server.start("--first-port " + ports.port(0) + " my-game").awaitReady().log()
+                    .contains("Building"));
+                shouldPlayOnInTheOldVersion(server, ann, bob);
             }
-            server.down();
-            assertFalse(server.start("--first-port " + ports.port(0) + " my-game").awaitReady().log()
-                .contains("Building"));
         }
+    }
+
+    /** The second version announces a player with another name. */
+    private void shouldPlayOnInTheOldVersion(final ServerProcess server, final ConsoleTab ann, final ConsoleTab bob)
+        throws IOException
+    {
+        bob.click("#leave").expect("#rooms", "1 of 8 players");
+        server.down();
+        save("new Arrived(", "new Arrived(\"Nobody\" + ");
+        server.start("--first-port " + ports.port(0) + " my-game").awaitReady();
+
+        bob.page.reload();
+        bob.expect("#rooms", "1 of 8 players").click("#rooms button");
+        ann.expect("#notice", "Bob has arrived");
+        assertFalse(ann.page.textContent("#notice").contains("Nobody"));
+        bob.click("#leave").click("#create").expect("#notice", "NobodyBob has arrived");
     }
 
     private void shouldOutlastAMistake(final ConsoleTab tab) throws IOException

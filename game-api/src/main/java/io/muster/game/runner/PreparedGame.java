@@ -3,6 +3,7 @@ package io.muster.game.runner;
 import io.muster.game.BalanceChange;
 import io.muster.game.Game;
 import io.muster.game.LoadingGame;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * A game that has been created but not started. A {@link LoadingGame} must load first.
@@ -46,10 +47,20 @@ public final class PreparedGame
     /** True if the game overrides {@link Game#balanceChanged}. */
     public boolean watchesBalances()
     {
+        return overrides("balanceChanged", int.class, BalanceChange.class);
+    }
+
+    /** True if the game overrides {@link Game#snapshot}. */
+    public boolean hasSnapshot()
+    {
+        return overrides("snapshot", MutableDirectBuffer.class, int.class);
+    }
+
+    private boolean overrides(final String method, final Class<?>... parameters)
+    {
         try
         {
-            return game != null && game.getClass().getMethod("balanceChanged", int.class, BalanceChange.class)
-                .getDeclaringClass() != Game.class;
+            return game != null && game.getClass().getMethod(method, parameters).getDeclaringClass() != Game.class;
         }
         catch (final NoSuchMethodException | LinkageError ex)
         {

@@ -35,6 +35,9 @@ public @interface Rules
 
     boolean wantsStandby() default true;
 
+    /** True if an instance survives a kill of its node and a power cut. Its outputs then wait for the disk. */
+    boolean durable() default false;
+
     /** The number of past ticks that {@link TypedGame#seenBy} can return. */
     int rewindTicks() default 0;
 

@@ -56,6 +56,11 @@ public final class WorkerHandle
         return waiting.size() < WAITING_BYTES_HIGH;
     }
 
+    boolean hasWaiting()
+    {
+        return !waiting.isEmpty();
+    }
+
     /** Sends an event, or queues it. Returns false when the queue is full: then the event is lost. */
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {

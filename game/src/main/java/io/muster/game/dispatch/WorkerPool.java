@@ -4,6 +4,7 @@ import io.muster.game.worker.WorkerChannel;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All workers of this node, from the game agent's point of view, and the worker of each instance. A new instance is
@@ -92,6 +93,12 @@ public final class WorkerPool
             }
         }
         return true;
+    }
+
+    /** True if events are queued for a worker that is not stuck. */
+    public boolean hasWaiting()
+    {
+        return Stream.of(workers).anyMatch((worker) -> worker.hasWaiting() && !worker.isStuck);
     }
 
     /** Sends queued events. Returns their number. */

@@ -6,8 +6,11 @@ import io.muster.codecs.BalancesReportedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsCountedDecoder;
 import io.muster.codecs.DropInstanceDecoder;
+import io.muster.codecs.DurableCountedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.HandOverDecoder;
+import io.muster.codecs.InstancesKeptDecoder;
+import io.muster.codecs.InstancesResumedDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
@@ -17,6 +20,7 @@ import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SamplesListedDecoder;
+import io.muster.codecs.SaveInstancesDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StartStandbyDecoder;
@@ -58,13 +62,14 @@ final class EventRouter implements LinkListener
     private final AgentCommands commands;
     private final HostCounters counters;
     private final StepLimits stepLimits;
+    private final GameAgent agent;
 
     EventRouter(
+        final GameAgent agent,
         final WorkerPool workers,
         final WorkerWatchdog watchdog,
         final HostEnvironment environment,
         final AgentCommands commands,
-        final HostCounters counters,
         final StepLimits stepLimits)
     {
         this.workers = workers;
@@ -73,13 +78,21 @@ final class EventRouter implements LinkListener
         store = environment.store();
         events = environment.events();
         this.commands = commands;
-        this.counters = counters;
+        this.agent = agent;
+        counters = agent.counters;
         this.stepLimits = stepLimits;
+    }
+
+    @Override
+    public long savedIncarnation()
+    {
+        return agent.resume.savedIncarnation();
     }
 
     @Override
     public void onRegistered(final long leaseMs)
     {
+        agent.onRegistered();
         counters.registered.setOrdered(1);
         counters.draining.setOrdered(0); // NodeDraining follows if the node is still drained.
         commands.setDraining(false);
@@ -90,6 +103,7 @@ final class EventRouter implements LinkListener
     public void onRules(final ClusterRules rules)
     {
         commands.onRules(rules);
+        agent.resume.onRules(rules);
         stepLimits.setStrict(rules.isStrict());
     }
 
@@ -132,9 +146,18 @@ final class EventRouter implements LinkListener
                 on(new AssignStandbyDecoder().wrapAndApplyHeader(buffer, offset, header));
                 sendToInstance(buffer, offset, length);
             }
-            case CommandsCountedDecoder.TEMPLATE_ID, KeepSeatsDecoder.TEMPLATE_ID, TakeOverDecoder.TEMPLATE_ID,
+            case CommandsCountedDecoder.TEMPLATE_ID, KeepSeatsDecoder.TEMPLATE_ID, DurableCountedDecoder.TEMPLATE_ID,
                 DropInstanceDecoder.TEMPLATE_ID, AnnounceStopDecoder.TEMPLATE_ID, HandOverDecoder.TEMPLATE_ID ->
                 sendToInstance(buffer, offset, length);
+            case TakeOverDecoder.TEMPLATE_ID ->
+            {
+                agent.resume.onTakeOver(new TakeOverDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId());
+                sendToInstance(buffer, offset, length);
+            }
+            case InstancesKeptDecoder.TEMPLATE_ID ->
+                agent.resume.on(new InstancesKeptDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstancesResumedDecoder.TEMPLATE_ID -> agent.resume.onResumed();
+            case SaveInstancesDecoder.TEMPLATE_ID -> agent.stop.onSuspended();
             case NodeUpDecoder.TEMPLATE_ID -> on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
             case NodeDrainingDecoder.TEMPLATE_ID -> onDraining(buffer, offset, length);
             case NodeGoneDecoder.TEMPLATE_ID -> on(nodeGone.wrapAndApplyHeader(buffer, offset, header));
@@ -158,6 +181,7 @@ final class EventRouter implements LinkListener
     {
         counters.registered.setOrdered(0);
         commands.linkDown();
+        agent.resume.onDown();
         for (int i = 0; i < workers.count(); i++)
         {
             workers.restart(workers.at(i));

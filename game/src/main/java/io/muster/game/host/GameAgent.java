@@ -5,6 +5,7 @@ import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.MasterPublisher;
+import io.muster.game.saved.SaveChannel;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerChannel;
@@ -35,6 +36,8 @@ public final class GameAgent implements Agent
     private static final long SPOOL_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
     final HostCounters counters;
+    final NodeResume resume;
+    final NodeStop stop;
 
     private final NanoClock clock;
     private final WorkerPool workers;
@@ -46,6 +49,7 @@ public final class GameAgent implements Agent
     private final PlayPort players;
     private final MasterPort master;
     private final StoreChannel store;
+    private final SaveChannel saves;
     private final EventSender events;
     private final ControlledMessageHandler toMaster = this::onCommand;
     private final MessageHandler toPlayers = this::onPacket;
@@ -78,8 +82,11 @@ public final class GameAgent implements Agent
         packets = new PacketRouter(workers, store, events, counters);
         deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
+        saves = environment.saves();
+        resume = new NodeResume(workers, environment);
+        stop = new NodeStop(workers, saves);
         master = environment.linkOf()
-            .apply(new EventRouter(workers, watchdog, environment, commands, counters, stepLimits));
+            .apply(new EventRouter(this, workers, watchdog, environment, commands, stepLimits));
     }
 
     /** True while this node is registered at the master. Thread-safe. */
@@ -98,6 +105,29 @@ public final class GameAgent implements Agent
     public boolean isDraining()
     {
         return counters.draining.get() != 0;
+    }
+
+    void onRegistered()
+    {
+        resume.onRegistered(master);
+    }
+
+    /** True if this node is registered at a master that would keep its saved games. Thread-safe. */
+    boolean maySaveGames()
+    {
+        return isRegistered() && resume.hasSavedGames();
+    }
+
+    /** Begins to save all games for a planned stop. {@link #beginStop} follows when they are saved. Thread-safe. */
+    public void saveGames()
+    {
+        stop.request();
+    }
+
+    /** True if {@link #saveGames} has done all that it can. Thread-safe. */
+    public boolean areGamesSaved()
+    {
+        return stop.isStopped();
     }
 
     /**
@@ -127,7 +157,7 @@ public final class GameAgent implements Agent
     {
         final long nowNs = clock.nanoTime();
         queueFatal();
-        if (isStopping)
+        if (isStopping || stop.isStopped())
         {
             commands.acceptInstances(false);
             commands.send(master);
@@ -136,7 +166,9 @@ public final class GameAgent implements Agent
         watchdog.check(nowNs);
         blockedSteps.check(nowNs);
         return sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
-            players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs);
+            players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs) +
+            (stop.hasBegun() ? 0 : resume.poll(master, nowNs)) +
+            stop.poll(master, maySaveGames(), nowNs);
     }
 
     private void queueFatal()
@@ -154,7 +186,7 @@ public final class GameAgent implements Agent
 
     private int sendCommands(final long nowNs)
     {
-        if (!commands.send(master) || !commands.reportDrain(master, leftToDrain(nowNs)))
+        if (!stop.takesCommands() && (!commands.send(master) || !commands.reportDrain(master, leftToDrain(nowNs))))
         {
             return 0;
         }
@@ -191,6 +223,11 @@ public final class GameAgent implements Agent
             counters.commandsStale.increment();
             return Action.CONTINUE;
         }
+        if (stop.takesCommands())
+        {
+            stop.send(master, buffer, index, length);
+            return Action.CONTINUE;
+        }
         return master.send(buffer, index, length) ? Action.CONTINUE : Action.ABORT;
     }
 
@@ -214,6 +251,10 @@ public final class GameAgent implements Agent
     {
         queueFatal();
         commands.sendLast(master);
+        if (saves.hasGames())
+        {
+            master.protocol().stayRegistered();
+        }
         master.close();
         players.close();
     }

@@ -12,6 +12,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Creates and connects the game agent and the workers of a node. Starts no thread and reads no clock but the given one.
@@ -31,14 +32,28 @@ public final class GameHost implements AutoCloseable
         final Counters counters,
         final HostEnvironment environment)
     {
+        this(settings, types, List.of(), clock, counters, environment);
+    }
+
+    /** @param savedTypes earlier versions of games, which only saved games use. */
+    public GameHost(
+        final GameSettings settings,
+        final List<GameType> types,
+        final List<GameType> savedTypes,
+        final NanoClock clock,
+        final Counters counters,
+        final HostEnvironment environment)
+    {
+        final List<GameType> allTypes = Stream.concat(types.stream(), savedTypes.stream()).toList();
         counted = new InstanceCounters(counters);
         stepLimits = new StepLimits(clock, settings.stepMaxNs, settings.stuckMaxNs);
         final List<WorkerChannel> channels = new ArrayList<>();
         for (int i = 0; i < settings.workers; i++)
         {
-            final WorkerChannel channel = WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes);
+            final WorkerChannel channel =
+                WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes, environment.saves());
             channels.add(channel);
-            workers.add(new WorkerAgent(i, clock, channel, types, new InstanceHost(settings.limits, stepLimits,
+            workers.add(new WorkerAgent(i, clock, channel, allTypes, new InstanceHost(settings.limits, stepLimits,
                 channel.commands(), channel.toPlayers(), environment.journals().get(),
                 new StoreClient(environment.store(), i), environment.events().newRecorder(), counted,
                 environment.reports()),

@@ -10,12 +10,15 @@ import io.muster.game.guard.GameThread;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
+import io.muster.game.saved.SaveChannel;
+import io.muster.game.saved.SaveThread;
 import io.muster.game.spool.SpoolDirectory;
 import io.muster.game.store.SpoolThread;
 import io.muster.game.store.StoreEnvironment;
 import io.muster.game.store.StorePages;
 import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerAgent;
+import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -45,10 +48,15 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
 
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
 {
+    /** Longer than all waits of a planned stop together. */
+    private static final long SAVE_WAIT_MS = 19_000;
+    private static final int CLOSE_LIMIT_S = 28;
+
     private final ThreadSource threadSource;
     private final NodeSettings node;
     private final LinkSettings link;
@@ -59,6 +67,7 @@ public final class GameNode implements Node
     private final NodeResources resources = new NodeResources();
     private Capture capture;
     private volatile FatalFaults fatalFaults;
+    private volatile boolean hasFailed;
 
     public GameNode(final Settings settings)
     {
@@ -73,6 +82,7 @@ public final class GameNode implements Node
         captureSettings = new CaptureSettings(settings);
         game = new GameSettings(settings);
         gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
+        settings.require(game.savesGames || game.durableTypes.equals(Set.of("")), "game.durable needs game.savedGames");
     }
 
     public static void main(final String[] args)
@@ -81,20 +91,27 @@ public final class GameNode implements Node
     }
 
     @Override
-    public String start(final ErrorHandler onFailure)
+    public String start(final ErrorHandler onProcessFailure)
     {
+        final ErrorHandler onFailure = (failure) ->
+        {
+            hasFailed = true;
+            onProcessFailure.onError(failure);
+        };
         final String eventEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.eventPort));
         final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
         final NodeRegistration registration = new NodeRegistration(
             game.instancesMax, eventEndpoint, playEndpoint, new GamePart(gameTypes.offers()));
 
         resources.add(gameTypes.watch(GameNode::warn));
+        gameTypes.requireAll("game.durable", game.durableTypes);
         capture = resources.add(
             new CaptureThread(captureSettings, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
         final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
-        final SpoolThread spool = startSpool(threads, onFailure);
+        final SaveThread saves = startSaves(threads, onFailure);
+        final SpoolThread spool = startSpool(threads, saves.channel().hasRecovered(), onFailure);
         final CrashQueue crashes = new CrashQueue(SystemNanoClock.INSTANCE, captureSettings.dir, game.jars);
         final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId, crashes);
         final LoaderThreads loaders = resources.add(new LoaderThreads(game.loaders, game.instancesMax));
@@ -106,15 +123,16 @@ public final class GameNode implements Node
             loaders,
             () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
             spool.channel(),
+            saves.channel(),
             events,
             new SecureRandom(),
             log);
-        final GameHost host =
-            new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
+        final GameHost host = new GameHost(game, gameTypes.types(), saves.loadVersions(gameTypes::hasVersion),
+            SystemNanoClock.INSTANCE, counters, environment);
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
             .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),
-            host.agent()::endFatal);
+            (instanceId) -> endFatal(instanceId, host.agent(), saves.channel()));
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
@@ -130,6 +148,7 @@ public final class GameNode implements Node
             resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs, worker::hasUrgent), onFailure,
                 (work) -> new GameThread(work, host.stepLimits())));
         resources.add(host.agent()::beginStop);
+        resources.add(() -> saveGames(host.agent(), saves, threads));
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
         new StorePages(spool.channel())
             .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
@@ -137,6 +156,8 @@ public final class GameNode implements Node
             .problem(log::problem).probes(probes(threads, log))
             .text("game_types", () -> gameTypes.only(host.agent()::runs).names())
             .text("game_seats", () -> gameTypes.only(host.agent()::runs).seats())
+            .text("stop_saves_all", () -> String.valueOf(
+                host.agent().maySaveGames() && host.counted().instancesWithoutSnapshot.get() == 0))
             .text("slowest_instances", ticks::status)
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .metrics((text) -> text.metric("muster_game_events_lost_total", "events of games that were dropped")
@@ -146,16 +167,57 @@ public final class GameNode implements Node
     }
 
     @Override
+    public int closeLimitS()
+    {
+        return CLOSE_LIMIT_S;
+    }
+
+    @Override
     public Throwable explain(final Thread thread, final Throwable failure)
     {
         return fatalFaults == null ? failure : fatalFaults.explain(thread, failure);
     }
 
+    /** No standby and no later start shall repeat the step that ends this node. */
+    private void endFatal(final long instanceId, final GameAgent agent, final SaveChannel saves)
+    {
+        hasFailed = true;
+        agent.endFatal(instanceId);
+        saves.remove(instanceId, () -> {});
+    }
+
+    /** A node that has failed cannot rely on its agent and workers, so only its durable games survive. */
+    private void saveGames(final GameAgent agent, final SaveThread saves, final NodeThreads threads)
+    {
+        if (!hasFailed)
+        {
+            saves.onStop();
+            agent.saveGames();
+            threads.wake();
+            Await.within(SAVE_WAIT_MS, () -> agent.areGamesSaved() || hasFailed);
+        }
+    }
+
+    private SaveThread startSaves(final NodeThreads threads, final ErrorHandler onFailure)
+    {
+        final SaveThread saves =
+            resources.add(new SaveThread(game.spoolDir(node.nodeId), game.durableTypes, GameNode::warn));
+        if (game.savesGames)
+        {
+            saves.start(counters, threads::wake, onFailure);
+        }
+        return saves;
+    }
+
     /** A node whose games never store has no such thread, unless an earlier process has left a spool. */
-    private SpoolThread startSpool(final NodeThreads threads, final ErrorHandler onFailure)
+    private SpoolThread startSpool(final NodeThreads threads, final boolean isResuming, final ErrorHandler onFailure)
     {
         final SpoolThread spool = resources.add(new SpoolThread());
         final SpoolDirectory disk = new SpoolDirectory(game.spoolDir(node.nodeId));
+        if (isResuming)
+        {
+            spool.channel().beginResume();
+        }
         if (disk.exists() || gameTypes.types().stream().anyMatch(GameType::usesStore))
         {
             spool.start(new StoreEnvironment(node.nodeId, disk, game.spoolBytesMax, SystemNanoClock.INSTANCE,

@@ -8,6 +8,8 @@ import org.agrona.SystemUtil;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The settings of a game node: read once, validated together, immutable. */
@@ -31,6 +33,8 @@ public final class GameSettings
     /** Directory for thread dumps of stuck workers. */
     public final Path dumpDir;
     public final long spoolBytesMax;
+    public final boolean savesGames;
+    public final Set<String> durableTypes;
     public final InstanceLimits limits;
 
     private final String spoolDir;
@@ -82,7 +86,11 @@ public final class GameSettings
         dumpDir = Path.of(settings.text(
             "game.dumpDir", SystemUtil.tmpDirName(), "directory for thread dumps of stuck workers"));
         spoolDir = settings.text("game.spoolDir", "",
-            "directory of this node for writes that wait for the store; empty: data/spool-ID with the node's id");
+            "directory of this node for saved games and waiting writes; empty: data/spool-ID with the node's id");
+        savesGames = settings.flag("game.savedGames", true,
+            "games with a snapshot outlive a planned restart of the node, and durable games also a crash");
+        durableTypes = Set.copyOf(List.of(settings.commaSeparated("game.durable", "",
+            "comma-separated game types that are durable although their code does not ask for it").split(" *, *")));
         spoolBytesMax = settings.bytes("game.spoolMax", "256m", "64k", "16g",
             "writes that wait for the store; at this size games that use the store are paused");
 

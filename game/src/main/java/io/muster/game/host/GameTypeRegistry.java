@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
+import io.muster.game.jar.JarVersion;
 import io.muster.game.jar.JarWatcher;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.samples.HeroHall;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -105,6 +107,26 @@ public final class GameTypeRegistry
     GameTypeRegistry only(final Predicate<GameType> isKept)
     {
         return new GameTypeRegistry(types.stream().filter(isKept).toList(), jars);
+    }
+
+    /** @throws CodedException SETTING_MALFORMED if a setting names a game type that this node does not run. */
+    void requireAll(final String setting, final Set<String> typeNames)
+    {
+        for (final String name : typeNames)
+        {
+            if (!name.isEmpty() && types.stream().noneMatch((type) -> type.name().equals(name)))
+            {
+                throw ErrorCode.SETTING_MALFORMED.exception(
+                    setting + ": there is no game type " + name + "; there are " + names());
+            }
+        }
+    }
+
+    /** True if new instances would use a version of a jar. */
+    boolean hasVersion(final long version)
+    {
+        return jars.stream().flatMap((jar) -> jar.versions().stream())
+            .anyMatch((type) -> JarVersion.checksumOf(type) == version);
     }
 
     /** Starts to reload jars that are rebuilt. @param onReport receives messages for the operator. */

@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
+import io.muster.game.saved.SaveChannel;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.node.link.LinkListener;
@@ -19,6 +20,7 @@ import java.util.random.RandomGenerator;
  * @param loader   loads games on a thread that may block.
  * @param journals creates the journal of one worker.
  * @param store    the connection to the spool's thread.
+ * @param saves    the connection to the saving thread.
  * @param events   the sender of the events that games record.
  * @param secrets  draws the keys of instances, on the threads of all workers. Predictable only in tests.
  * @param reports  receives events that an operator must know.
@@ -29,13 +31,14 @@ public record HostEnvironment(
     Executor loader,
     Supplier<Journal> journals,
     StoreChannel store,
+    SaveChannel saves,
     EventSender events,
     RandomGenerator secrets,
     HostListener reports)
 {
     private static final int EVENT_RING_BYTES = 64 << 10;
 
-    /** Creates the environment of a host without a store. */
+    /** Creates the environment of a host without a store, which saves no games. */
     public HostEnvironment(
         final Function<LinkListener, MasterPort> linkOf,
         final PlayPort players,
@@ -44,7 +47,7 @@ public record HostEnvironment(
         final RandomGenerator secrets,
         final HostListener reports)
     {
-        this(linkOf, players, loader, journals, new StoreChannel(), new EventSender(0, EVENT_RING_BYTES, () -> 0),
-            secrets, reports);
+        this(linkOf, players, loader, journals, new StoreChannel(), new SaveChannel(),
+            new EventSender(0, EVENT_RING_BYTES, () -> 0), secrets, reports);
     }
 }

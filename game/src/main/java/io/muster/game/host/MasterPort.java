@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.node.link.LinkProtocol;
 import io.muster.node.link.MasterLink;
 import org.agrona.DirectBuffer;
 
@@ -11,6 +12,12 @@ public interface MasterPort extends AutoCloseable
 
     /** As {@link MasterLink#send}. */
     boolean send(DirectBuffer buffer, int offset, int length);
+
+    /** Returns the protocol of the link, which a node needs only if it saves games. */
+    default LinkProtocol protocol()
+    {
+        throw new UnsupportedOperationException("this port has no link");
+    }
 
     @Override
     void close();
@@ -30,6 +37,12 @@ public interface MasterPort extends AutoCloseable
             public boolean send(final DirectBuffer buffer, final int offset, final int length)
             {
                 return link.send(buffer, offset, length);
+            }
+
+            @Override
+            public LinkProtocol protocol()
+            {
+                return link.protocol();
             }
 
             @Override

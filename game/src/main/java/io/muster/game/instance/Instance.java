@@ -48,7 +48,9 @@ public final class Instance implements InstanceAccounts.JoinListener
     long wheelRound;
     final TickHistogram tickTimes = new TickHistogram();
 
-    /** Receives the steps for a standby. */
+    /** Receive the steps for a standby, for the disk, and for both. */
+    InstanceSteps standbySteps = InstanceSteps.NONE;
+    InstanceSteps diskSteps = InstanceSteps.NONE;
     InstanceSteps steps = InstanceSteps.NONE;
 
     private final long id;
@@ -58,7 +60,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     final JournaledGame game;
     final GameRunner runner;
     final Seats seats;
-    private final PlayerInputs inputs;
+    final PlayerInputs inputs;
     /** Null if the game does not use the store. */
     final InstanceAccounts accounts;
     private final SeatClosing closing;
@@ -66,6 +68,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     private final SeatTraffic traffic;
     private final LeakWatch leaks = new LeakWatch();
     final RoomReports reports;
+    final boolean hasSnapshot;
     private State state = State.RUNNING;
     private SeatReason endReason = SeatReason.INSTANCE_ENDED;
     private String endText = "";
@@ -82,6 +85,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         this.prepared = prepared;
         this.host = host;
         type = prepared.setup().type();
+        hasSnapshot = prepared.hasSnapshot();
         game = host.journal().of(id, prepared);
         seats = new Seats(prepared.setup(), host);
         inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
@@ -90,7 +94,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, host);
         runner = actions.runner;
         traffic = new SeatTraffic(id, seats, inputs, closing, actions, host);
-        reports = new RoomReports(id, runner, host.master());
+        reports = new RoomReports(id, runner, host);
     }
 
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
@@ -111,6 +115,11 @@ public final class Instance implements InstanceAccounts.JoinListener
     public long id()
     {
         return id;
+    }
+
+    public GameType type()
+    {
+        return type;
     }
 
     /** Returns the generator of the game, which gets its key before {@link #start}. */
@@ -135,6 +144,11 @@ public final class Instance implements InstanceAccounts.JoinListener
     RefusalCode endCode()
     {
         return Causes.codeOf(runner.failure() == null ? endReason : SeatReason.GAME_FAILED);
+    }
+
+    SeatReason endReason()
+    {
+        return endReason;
     }
 
     /** True if the instance has ended completely and can be removed: none of its outputs waits for a standby. */
@@ -388,6 +402,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Terminates the game of an instance that the master has removed, after its queued inputs. */
     public void stop(final long nowNs)
     {
+        step(StepKind.STOP, 0, 0, "", nowNs);
         if (state == State.RUNNING)
         {
             applyQueuedInputs(nowNs);
@@ -423,7 +438,12 @@ public final class Instance implements InstanceAccounts.JoinListener
      */
     public void tick(final long newTick, final long nowNs)
     {
-        if (!steps.isStalled())
+        if (steps.isPaused(nowNs))
+        {
+            wheelRound += newTick - runner.stage().tick();
+            inputs.isHeldUp = true;
+        }
+        else if (!steps.isStalled())
         {
             tick(newTick, accounts != null && accounts.isPaused(), nowNs);
         }
@@ -582,6 +602,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         if (accounts != null)
         {
             accounts.releaseAll(false);
+            accounts.onClosed();
         }
         for (int i = 0; i < seats.places(); i++)
         {

@@ -11,10 +11,13 @@ public final class InstanceCounters
 {
     public final AtomicCounter instances;
     public final AtomicCounter instancesAlone;
+    public final AtomicCounter instancesWithoutSnapshot;
     public final AtomicCounter standbys;
     public final AtomicCounter standbysFailed;
     public final AtomicCounter standbysDiverged;
     public final AtomicCounter takeovers;
+    public final AtomicCounter instancesResumed;
+    public final AtomicCounter instancesNotResumed;
     public final AtomicCounter instancesStarted;
     public final AtomicCounter instancesNotStarted;
     public final AtomicCounter gamesFailed;
@@ -46,10 +49,13 @@ public final class InstanceCounters
         tickDurations = counters.histogram("muster_game_tick_seconds", "duration of the ticks of instances");
         instances = counters.counter("instances", "instances that run or wait for last acknowledgements");
         instancesAlone = counters.counter("instances_alone", "instances that ask for a standby, and have none ready");
+        instancesWithoutSnapshot = counters.counter("instances_without_snapshot", "instances that a stop would end");
         standbys = counters.counter("standbys", "standbys of instances of other nodes");
         standbysFailed = counters.counter("standbys_failed_total", "pairs of instances that this node has given up");
         standbysDiverged = counters.counter("standbys_diverged_total", "standbys that differed from their primary");
         takeovers = counters.counter("takeovers_total", "standbys that became primaries, by a failure or a move");
+        instancesResumed = counters.counter("instances_resumed_total", "saved games that continued after the start");
+        instancesNotResumed = counters.counter("instances_not_resumed_total", "saved games that did not continue");
         instancesStarted = counters.counter("instances_started_total", "instances started");
         instancesNotStarted = counters.counter("instances_not_started_total", "instances that failed to start");
         gamesFailed = counters.counter("games_failed_total", "instances that ended because their game threw");

@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.game.jar.JarVersion;
 import io.muster.game.progress.WorkerProgress;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -55,10 +56,18 @@ public final class InstanceRegistry
         return null;
     }
 
-    /** Returns the wheel of a game type, or null if this node does not run it. */
-    public TickWheel wheelOf(final String gameType)
+    /** Returns the wheel of a version of a game type; otherwise that for new instances, or null. */
+    public TickWheel wheelOf(final String gameType, final long version)
     {
-        return Stream.of(wheels).filter((wheel) -> wheel.type().name().equals(gameType)).findFirst().orElse(null);
+        final List<TickWheel> named = Stream.of(wheels).filter((it) -> it.type().name().equals(gameType)).toList();
+        return named.stream().filter((wheel) -> JarVersion.checksumOf(wheel.type()) == version).findFirst()
+            .orElse(named.isEmpty() ? null : named.get(0));
+    }
+
+    /** Returns a copy of the list of instances. */
+    public List<Instance> all()
+    {
+        return List.copyOf(byId.values());
     }
 
     /** True if the game of an instance asks for a standby, and this node allows it. */
@@ -104,6 +113,7 @@ public final class InstanceRegistry
         byId.put(instance.id(), instance);
         wheel.add(instance);
         counters.instances.increment();
+        counters.instancesWithoutSnapshot.getAndAdd(instance.hasSnapshot ? 0 : 1);
         counters.instancesAlone.getAndAdd(wantsStandby(instance) ? 1 : 0);
     }
 
@@ -120,6 +130,7 @@ public final class InstanceRegistry
         byId.remove(instance.id());
         instance.wheel.remove(instance);
         counters.instances.getAndAdd(-1);
+        counters.instancesWithoutSnapshot.getAndAdd(instance.hasSnapshot ? 0 : -1);
         rememberEnded(instance.id(), code);
         master.instanceRemoved(instance.id());
     }
@@ -127,7 +138,7 @@ public final class InstanceRegistry
     /** Marks the players of a lost session node as disconnected, until their next packet arrives. */
     public void onNodeGone(final int nodeId, final long nowNs)
     {
-        for (final Instance instance : List.copyOf(byId.values()))
+        for (final Instance instance : all())
         {
             progress.startCall(instance.id());
             instance.onNodeGone(nodeId, nowNs);
@@ -157,7 +168,7 @@ public final class InstanceRegistry
     /** Stops and removes all instances. */
     public void stopAll(final long nowNs)
     {
-        for (final Instance instance : List.copyOf(byId.values()))
+        for (final Instance instance : all())
         {
             progress.startCall(instance.id());
             instance.abandon(nowNs);

@@ -57,6 +57,12 @@ public interface InstanceSteps
     {
     }
 
+    /** True if the time of the game stands still, so that the tick that is due neither runs nor counts. */
+    default boolean isPaused(final long nowNs)
+    {
+        return false;
+    }
+
     /** True while the instance must not tick. */
     default boolean isStalled()
     {

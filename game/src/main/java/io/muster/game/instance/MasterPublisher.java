@@ -3,10 +3,12 @@ package io.muster.game.instance;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
+import io.muster.codecs.InstanceMissingEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
 import io.muster.codecs.InstanceOverEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.MakeDurableEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReadOwnerEncoder;
 import io.muster.codecs.RefusalCode;
@@ -106,6 +108,12 @@ public final class MasterPublisher
 
     /** True if every node that may continue an instance knows the keys of random numbers. */
     public boolean knowsRandomKeys()
+    {
+        return level >= ClusterRules.FAIR_PLAY;
+    }
+
+    /** True if the master keeps the instances of a node that has saved them. */
+    public boolean knowsSavedGames()
     {
         return level >= ClusterRules.FAIR_PLAY;
     }
@@ -238,6 +246,18 @@ public final class MasterPublisher
     {
         instanceEnded.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).reason(reason);
         send(instanceEnded.encodedLength());
+    }
+
+    void instanceMissing(final long instanceId)
+    {
+        send(new InstanceMissingEncoder().wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+            .encodedLength());
+    }
+
+    public void makeDurable(final long instanceId)
+    {
+        send(new MakeDurableEncoder().wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+            .encodedLength());
     }
 
     /** Sends a result by seat. */

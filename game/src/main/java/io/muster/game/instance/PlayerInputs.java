@@ -22,6 +22,8 @@ final class PlayerInputs
 
     /** The input in which the game has failed, or null. */
     FailedInput failed;
+    /** True while no ticks empty the queue. Further inputs are no fault of the player then, who repeats them later. */
+    boolean isHeldUp;
 
     /** @param number among the inputs of the player's seat, from 1. */
     record FailedInput(Player player, int seat, long number)
@@ -60,7 +62,10 @@ final class PlayerInputs
         else if (length > inputBytesMax || seat.inputsQueued() == host.limits().seatInputsMax() ||
             seat.inputBytesQueued + length > SEAT_BYTES_MAX)
         {
-            refuse(seat, nodeId, packet, length > inputBytesMax ? PAYLOAD_TOO_LARGE : INPUTS_TOO_MANY, nowNs);
+            if (length > inputBytesMax || !isHeldUp)
+            {
+                refuse(seat, nodeId, packet, length > inputBytesMax ? PAYLOAD_TOO_LARGE : INPUTS_TOO_MANY, nowNs);
+            }
         }
         else
         {
@@ -92,6 +97,7 @@ final class PlayerInputs
     /** Passes all queued inputs to the game. */
     void applyTo(final GameRunner runner)
     {
+        isHeldUp = false;
         while (queued.hasNext())
         {
             final Seat seat = seats.at(queued.seat());

@@ -16,6 +16,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -60,10 +62,62 @@ public final class Replica
         return JarVersion.checksumOf(instance.prepared.game());
     }
 
+    /** Returns the private copy of the game's jar, or null. */
+    public Path jar()
+    {
+        return JarVersion.fileOf(instance.prepared.game());
+    }
+
     /** Passes all later steps to a receiver, or with {@link InstanceSteps#NONE} to nobody. */
     public void recordTo(final InstanceSteps steps)
     {
-        instance.steps = steps;
+        instance.standbySteps = steps;
+        instance.steps = BothSteps.of(steps, instance.diskSteps);
+    }
+
+    /** Passes all later steps also to the disk, or with {@link InstanceSteps#NONE} not any more. */
+    public void saveTo(final InstanceSteps steps)
+    {
+        instance.diskSteps = steps;
+        instance.steps = BothSteps.of(instance.standbySteps, steps);
+    }
+
+    /** Runs the next tick at once, so that no input is queued. */
+    public void tickNow(final long nowNs)
+    {
+        instance.tick(runner().stage().tick() + 1, false, nowNs);
+    }
+
+    /** Tells the players that the game waits for a disk. @param direct holds nothing back. */
+    public void reportPause(final InstanceHost.Ports direct)
+    {
+        final InstanceHost.Ports ports = ports();
+        instance.host.connect(direct);
+        instance.seats.reportStoreOutage(instance.id(), true);
+        instance.host.connect(ports);
+    }
+
+    /** Passes each user that plays and has a connection to a visitor. */
+    public void visitConnected(final LongConsumer visitor)
+    {
+        IntStream.range(0, runner().setup().seatsMax()).mapToObj(instance.seats::at)
+            .filter((seat) -> seat.isPlaying() && seat.isAttached()).forEach((seat) -> visitor.accept(seat.userId));
+    }
+
+    /** Tells the game that a user has lost its connection. */
+    public void detach(final long userId)
+    {
+        final Seat seat = instance.seats.of(userId);
+        if (seat != null)
+        {
+            instance.traffic().detach(userId, seat.attachment);
+        }
+    }
+
+    /** Returns the receivers of all that the instance emits. */
+    public InstanceHost.Ports ports()
+    {
+        return instance.host.ports();
     }
 
     /** Starts or stops the hash of outputs. Both copies start it at the seed. */
@@ -130,7 +184,6 @@ public final class Replica
         }
         final boolean isRestored = state.restore(runner());
         instance.seats.clearBroadcasts();
-        hashOutputs(true);
         return isRestored;
     }
 
@@ -167,6 +220,7 @@ public final class Replica
             case TICK -> instance.tick(step.id(), step.number() != 0, nowNs);
             case VACATE -> instance.vacate(step.id(), MessageConverter.reason((int)step.number()), nowNs);
             case END -> instance.end(SeatReason.get((short)step.number()), step.text(), nowNs);
+            case STOP -> instance.stop(nowNs);
             case NODE_GONE -> instance.onNodeGone((int)step.id(), nowNs);
             case NODE_STOPPING -> instance.nodeStopping(nowNs);
             case LOAD -> accounts.onLoad(step.id(), step.number());
@@ -185,9 +239,14 @@ public final class Replica
         hashOutputs(false);
         instance.game.takeOver(ports.journal(), runner());
         instance.reports.markUnsent();
+        instance.inputs.isHeldUp = true;
         if (accounts != null)
         {
             accounts.takeOver();
+            if (instance.isGone())
+            {
+                instance.accounts.onClosed();
+            }
         }
         for (int i = 0; i < instance.seats.places(); i++)
         {
@@ -214,16 +273,36 @@ public final class Replica
             }
             else if (seat.isTaken() && attached.get(seat.userId) == 0)
             {
-                instance.traffic().detach(seat.userId, seat.attachment);
+                detach(seat.userId);
             }
         }
         instance.applyEffects(nowNs);
+    }
+
+    /**
+     * Ends an instance that cannot be saved, and tells the master. The players of a game that was over already get its
+     * last outputs and its reason.
+     */
+    public void giveUp(final long nowNs)
+    {
+        final boolean wasRunning = instance.isRunning();
+        final boolean wasGone = instance.isGone();
+        instance.abandon(nowNs);
+        if (wasRunning)
+        {
+            instance.host.master().instanceMissing(instance.id());
+        }
+        else if (!wasGone)
+        {
+            instance.host.master().instanceEnded(instance.id(), instance.endReason());
+        }
     }
 
     /** Frees the instance without a call of its game, since the other node has it. @param muted sends nothing. */
     public void drop(final InstanceHost.Ports muted, final long nowNs)
     {
         recordTo(InstanceSteps.NONE);
+        saveTo(InstanceSteps.NONE);
         connect(muted);
         if (accounts != null)
         {

@@ -11,15 +11,15 @@ final class RoomReports
 {
     private final long instanceId;
     private final GameRunner runner;
-    private final MasterPublisher master;
+    private final InstanceHost host;
     private boolean isSpectatorsMaxUnsent;
     private long nextTick;
 
-    RoomReports(final long instanceId, final GameRunner runner, final MasterPublisher master)
+    RoomReports(final long instanceId, final GameRunner runner, final InstanceHost host)
     {
         this.instanceId = instanceId;
         this.runner = runner;
-        this.master = master;
+        this.host = host;
         isSpectatorsMaxUnsent = runner.placesMax() > runner.setup().seatsMax();
     }
 
@@ -32,7 +32,7 @@ final class RoomReports
     /** Sends the description if the master needs it to admit or refuse users. */
     void sendAccess()
     {
-        if (master.knowsRooms() && (isSpectatorsMaxUnsent || runner.room().isAccessChanged()))
+        if (host.master().knowsRooms() && (isSpectatorsMaxUnsent || runner.room().isAccessChanged()))
         {
             send();
         }
@@ -41,8 +41,8 @@ final class RoomReports
     /** Sends the description if it has changed, and the last such change was sent at least a second ago. */
     void sendChanges(final long tick)
     {
-        if (tick >= nextTick &&
-            (runner.stage().description().isChanged() || master.knowsRooms() && runner.room().isChanged()) && send())
+        if (tick >= nextTick && (runner.stage().description().isChanged() ||
+            host.master().knowsRooms() && runner.room().isChanged()) && send())
         {
             nextTick = tick + runner.setup().type().ticksPerSecond();
         }
@@ -50,8 +50,8 @@ final class RoomReports
 
     private boolean send()
     {
-        final boolean isSent = master.describe(instanceId, runner);
-        if (isSent && master.knowsRooms())
+        final boolean isSent = host.master().describe(instanceId, runner);
+        if (isSent && host.master().knowsRooms())
         {
             runner.room().markSent();
             isSpectatorsMaxUnsent = false;

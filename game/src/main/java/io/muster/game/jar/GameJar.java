@@ -49,6 +49,12 @@ public final class GameJar
         return List.copyOf(types.values());
     }
 
+    /** Returns the game types of the present version, which a rebuilt jar does not change. */
+    public List<GameType> versions()
+    {
+        return types.values().stream().map(JarGameType::newest).toList();
+    }
+
     /**
      * Loads the file again if it has changed and is complete. A build takes some time to write it, so it must be the
      * same in two successive calls.
@@ -77,7 +83,7 @@ public final class GameJar
     }
 
     /** Deletes all private copies. To be called when no instance runs any more. */
-    void deleteCopies()
+    public void deleteCopies()
     {
         copies.forEach(File::delete);
     }

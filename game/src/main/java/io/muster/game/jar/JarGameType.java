@@ -48,7 +48,13 @@ final class JarGameType implements GameType
             "collections " + type.collections(), "usesStore " + type.usesStore(),
             "leaderboards " + type.leaderboards(), "tradableAssets " + type.tradableAssets(),
             "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax(),
-            "wantsStandby " + type.wantsStandby());
+            "wantsStandby " + type.wantsStandby(), "isDurable " + type.isDurable());
+    }
+
+    /** Returns the version for new instances. */
+    GameType newest()
+    {
+        return newest;
     }
 
     /** Sets the version for new instances; running ones keep theirs. */
@@ -152,6 +158,12 @@ final class JarGameType implements GameType
     public boolean wantsStandby()
     {
         return declared.wantsStandby();
+    }
+
+    @Override
+    public boolean isDurable()
+    {
+        return declared.isDurable();
     }
 
     @Override

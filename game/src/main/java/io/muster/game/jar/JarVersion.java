@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -71,9 +72,16 @@ public final class JarVersion extends URLClassLoader
         }
     }
 
-    /** Returns the checksum of the jar that a game comes from; 0 for a game on the class path. */
-    public static long checksumOf(final Game game)
+    /** Returns the checksum of the jar that a game or a game type comes from; 0 for one on the class path. */
+    public static long checksumOf(final Object gameOrType)
     {
-        return game.getClass().getClassLoader() instanceof JarVersion version ? version.checksum : 0;
+        return gameOrType.getClass().getClassLoader() instanceof JarVersion version ? version.checksum : 0;
+    }
+
+    /** Returns the private copy of the jar that a game comes from; null for a game on the class path. */
+    public static Path fileOf(final Game game)
+    {
+        return game.getClass().getClassLoader() instanceof JarVersion version ?
+            Path.of(version.classes.getName()) : null;
     }
 }

@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -78,11 +79,8 @@ public final class SpoolDirectory implements SpoolDisk
     {
         if (!Files.isDirectory(directory))
         {
-            DurableFiles.createDirectories(directory);
-            if (isPosix())
-            {
-                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            }
+            DurableFiles.createDirectories(directory, !isPosix() ? new FileAttribute<?>[0] : new FileAttribute<?>[]
+                {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))});
         }
     }
 

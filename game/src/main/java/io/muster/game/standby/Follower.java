@@ -5,6 +5,8 @@ import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SavedCommandDecoder;
+import io.muster.codecs.SavedWriteDecoder;
 import io.muster.codecs.StandbyBalanceDecoder;
 import io.muster.codecs.StandbyHoldingDecoder;
 import io.muster.codecs.StandbyOutcomeDecoder;
@@ -24,6 +26,7 @@ import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.SeatOffer;
 import io.muster.node.error.ErrorCode;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.RejectedExecutionException;
 
@@ -43,13 +46,18 @@ final class Follower
     /** True from the step after which the primary holds its output. */
     boolean isHeld;
 
+    /** The number of counted commands before that step. */
+    long commandsBeforeHold;
     /** True after a check with another hash. */
     boolean isDiverged;
+    /** The wheel of the game's version. Null before the seed. */
+    TickWheel wheel;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstanceStepDecoder step = new InstanceStepDecoder();
     private final long instanceId;
     private final StandbyContext context;
+    private final boolean isSaved;
     private long version;
     private long divergedTick;
     private CopiedState seed;
@@ -58,8 +66,10 @@ final class Follower
     /** Null unless the game has been given to a loader thread. */
     private LoadTask load;
 
-    Follower(final long instanceId, final StandbyContext context)
+    /** @param isSaved true for the steps of a saved game, whose checks cover no outputs. */
+    Follower(final long instanceId, final StandbyContext context, final boolean isSaved)
     {
+        this.isSaved = isSaved;
         this.instanceId = instanceId;
         this.context = context;
     }
@@ -104,6 +114,10 @@ final class Follower
                 on(new StandbyOutcomeDecoder().wrapAndApplyHeader(buffer, index, header));
             case StandbyBalanceDecoder.TEMPLATE_ID ->
                 on(new StandbyBalanceDecoder().wrapAndApplyHeader(buffer, index, header));
+            case SavedWriteDecoder.TEMPLATE_ID ->
+                replica.accounts.on(new SavedWriteDecoder().wrapAndApplyHeader(buffer, index, header));
+            case SavedCommandDecoder.TEMPLATE_ID ->
+                on(new SavedCommandDecoder().wrapAndApplyHeader(buffer, index, header));
             case HandOverDecoder.TEMPLATE_ID ->
                 replica.instance.on(new HandOverDecoder().wrapAndApplyHeader(buffer, index, header), stepNs);
             default -> context.packets.apply(replica.instance, 0, buffer, index, length, stepNs);
@@ -117,7 +131,11 @@ final class Follower
         {
             case TIME -> stepNs = message.id();
             case SEED -> version = message.id();
-            case HOLD -> isHeld = true;
+            case HOLD ->
+            {
+                isHeld = true;
+                commandsBeforeHold = message.id();
+            }
             case CHECK -> check(message.id(), message.number());
             case RESTORE ->
             {
@@ -134,7 +152,7 @@ final class Follower
 
     private RefusalCode prepare(final CopiedState state)
     {
-        final TickWheel wheel = context.instances.wheelOf(state.gameType());
+        wheel = context.instances.wheelOf(state.gameType(), version);
         if (wheel == null || !context.host.pool().budget().hasRoomForInstances())
         {
             return wheel == null ? RefusalCode.GAME_TYPE_UNKNOWN : RefusalCode.GAME_NODES_FULL;
@@ -169,6 +187,7 @@ final class Follower
         replica = new Replica(
             new Instance(instanceId, prepared, context.host.copy(context.muted().ports)), context.scratch);
         final boolean isRestored = replica.restore(seed);
+        replica.hashOutputs(!isSaved);
         seed = null;
         return isRestored ? RefusalCode.NONE : RefusalCode.SNAPSHOT_MISSING;
     }
@@ -183,6 +202,13 @@ final class Follower
         {
             replica.join(offer, stepNs);
         }
+    }
+
+    private void on(final SavedCommandDecoder message)
+    {
+        final UnsafeBuffer command = new UnsafeBuffer(0, 0);
+        message.wrapMessage(command);
+        replica.ports().master().forward(command, 0, command.capacity());
     }
 
     private void on(final StandbyOutcomeDecoder message)
@@ -218,7 +244,7 @@ final class Follower
         {
             isDiverged = true;
             divergedTick = replica.runner().stage().tick();
-            context.host.counters().standbysDiverged.increment();
+            context.host.counters().standbysDiverged.getAndAdd(isSaved ? 0 : 1);
         }
     }
 

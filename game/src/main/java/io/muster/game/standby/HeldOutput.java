@@ -1,15 +1,19 @@
 package io.muster.game.standby;
 
+import io.muster.codecs.seat.CountedCommands;
+import io.muster.game.instance.InstanceHost;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 
-/** All that a primary has emitted and its standby may lack the steps for: packets, commands, events and writes. */
+/** All that an instance has emitted and a standby or a disk may lack the steps for: packets, commands, writes. */
 final class HeldOutput implements Executor
 {
     /** The types of entries, beside the ids of session nodes. */
@@ -25,14 +29,19 @@ final class HeldOutput implements Executor
     private final ExpandableRingBuffer.MessageConsumer release = this::release;
     private final MessageHandler hold = this::hold;
     private final Queue<Runnable> writes = new ArrayDeque<>();
-    private final StandbyContext context;
+    private final MutableDirectBuffer scratch;
+    private final Queue<DirectBuffer> counted;
+    private InstanceHost.Ports outlet;
+    private Executor gate;
     private int newWrites;
     private long position;
     private boolean dropsPackets;
 
-    HeldOutput(final StandbyContext context)
+    /** @param counted receives a copy of each counted command that is held; or null. */
+    HeldOutput(final MutableDirectBuffer scratch, final Queue<DirectBuffer> counted)
     {
-        this.context = context;
+        this.scratch = scratch;
+        this.counted = counted;
     }
 
     /** Holds a load, a write or a release. {@link #collect} follows. */
@@ -49,45 +58,51 @@ final class HeldOutput implements Executor
      * @param stepsEnd the position after the steps that have caused it.
      * @return true if there was anything.
      */
-    boolean collect(final long stepsEnd)
+    boolean collect(final DivertedPorts ports, final long stepsEnd)
     {
         position = stepsEnd;
         final int sizeBefore = entries.size();
-        context.held().drain(hold);
+        ports.drain(hold);
         if (newWrites > 0)
         {
-            context.scratch.putInt(MESSAGE_OFFSET, newWrites);
+            scratch.putInt(MESSAGE_OFFSET, newWrites);
             append(WRITES, Integer.BYTES);
             newWrites = 0;
         }
         return entries.size() > sizeBefore;
     }
 
-    /** Drops later packets, which their senders repeat. So a long wait for the master needs little memory. */
-    void dropPackets()
+    /** Drops later packets, which their senders repeat. So a long wait needs little memory. */
+    void dropPackets(final boolean isDropping)
     {
-        dropsPackets = true;
+        dropsPackets = isDropping;
     }
 
     private void hold(final int typeId, final DirectBuffer message, final int index, final int length)
     {
+        if (counted != null && typeId == COMMAND && CountedCommands.instanceIdOf(message, index) != 0)
+        {
+            counted.add(InstanceCopy.copyOf(message, index, length));
+        }
         if (!dropsPackets || typeId >= EVENT)
         {
-            context.scratch.putBytes(MESSAGE_OFFSET, message, index, length);
+            scratch.putBytes(MESSAGE_OFFSET, message, index, length);
             append(typeId, length);
         }
     }
 
     private void append(final int typeId, final int length)
     {
-        context.scratch.putLong(0, position);
-        context.scratch.putInt(TYPE_OFFSET, typeId);
-        entries.append(context.scratch, 0, MESSAGE_OFFSET + length);
+        scratch.putLong(0, position);
+        scratch.putInt(TYPE_OFFSET, typeId);
+        entries.append(scratch, 0, MESSAGE_OFFSET + length);
     }
 
     /** Sends all that the steps before a position have caused. */
-    void releaseUpTo(final long applied)
+    void releaseUpTo(final long applied, final InstanceHost.Ports to, final Executor writeGate)
     {
+        outlet = to;
+        gate = writeGate;
         position = applied;
         entries.consume(release, Integer.MAX_VALUE);
     }
@@ -102,10 +117,10 @@ final class HeldOutput implements Executor
         final int index = offset + MESSAGE_OFFSET;
         switch (typeId)
         {
-            case COMMAND -> context.host.master().forward(entry, index, length - MESSAGE_OFFSET);
-            case EVENT -> context.host.events().forward(entry, index, length - MESSAGE_OFFSET);
+            case COMMAND -> outlet.master().forward(entry, index, length - MESSAGE_OFFSET);
+            case EVENT -> outlet.events().forward(entry, index, length - MESSAGE_OFFSET);
             case WRITES -> releaseWrites(entry.getInt(index));
-            default -> context.host.players().forward(typeId, entry, index, length - MESSAGE_OFFSET);
+            default -> outlet.players().forward(typeId, entry, index, length - MESSAGE_OFFSET);
         }
         return true;
     }
@@ -114,8 +129,24 @@ final class HeldOutput implements Executor
     {
         for (int i = 0; i < count; i++)
         {
-            writes.remove().run();
+            gate.execute(writes.remove());
         }
+    }
+
+    /** Returns copies of the counted commands that are held. */
+    List<DirectBuffer> countedCommands()
+    {
+        final List<DirectBuffer> commands = new ArrayList<>();
+        entries.forEach((entry, offset, length, headOffset) ->
+        {
+            final int index = offset + MESSAGE_OFFSET;
+            if (entry.getInt(offset + TYPE_OFFSET) == COMMAND && CountedCommands.instanceIdOf(entry, index) != 0)
+            {
+                commands.add(InstanceCopy.copyOf(entry, index, length - MESSAGE_OFFSET));
+            }
+            return true;
+        }, Integer.MAX_VALUE);
+        return commands;
     }
 
     boolean isEmpty()

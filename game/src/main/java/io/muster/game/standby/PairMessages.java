@@ -9,6 +9,7 @@ import io.muster.codecs.StandbyFailedEncoder;
 import io.muster.codecs.StandbyReadyEncoder;
 import io.muster.codecs.StandbyStepsEncoder;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.MasterPublisher;
 import io.muster.game.output.StepBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
@@ -62,9 +63,10 @@ final class PairMessages
         }
     }
 
-    void ready(final Pair pair)
+    /** @param master the way of the instance's own commands, which must not be overtaken. */
+    void ready(final Pair pair, final MasterPublisher master)
     {
-        send(new StandbyReadyEncoder().wrapAndApplyHeader(command, 0, header)
+        master.forward(command, 0, new StandbyReadyEncoder().wrapAndApplyHeader(command, 0, header)
             .instanceId(pair.instanceId()).epoch(pair.epoch()).limit());
     }
 

@@ -4,16 +4,15 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StandbyAckDecoder;
 import io.muster.codecs.StepKind;
-import io.muster.game.BalanceChange;
-import io.muster.game.WriteOutcome;
 import io.muster.game.guard.GameThread;
 import io.muster.game.instance.Instance;
+import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceSteps;
 import io.muster.game.instance.Replica;
 import io.muster.game.journal.CopiedState;
-import io.muster.game.store.SeatOffer;
 import org.agrona.DirectBuffer;
 
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
@@ -24,7 +23,7 @@ import java.util.concurrent.Executor;
  * After StandbyReady the master may let the standby take over at any time. So a primary that loses its standby cannot
  * go on alone: it stalls until the master has ended the pair, or has dropped this primary.
  */
-final class Primary implements InstanceSteps
+final class Primary implements StepRecorder
 {
     /** A standby that lacks at most so many bytes of steps has caught up. */
     private static final int CAUGHT_UP_BYTES = 16 * 1024;
@@ -52,7 +51,6 @@ final class Primary implements InstanceSteps
     private StepWriter writer;
     private PairState state = PairState.BEFORE_PAIR;
     private long nowNs;
-    private long stepNs;
 
     /** The last time at which the standby made progress, or had nothing to do. */
     private long answeredNs;
@@ -75,7 +73,7 @@ final class Primary implements InstanceSteps
         this.context = context;
         this.nowNs = nowNs;
         replica = new Replica(instance, context.scratch);
-        held = new HeldOutput(context);
+        held = new HeldOutput(context.scratch, null);
         wantsStandby = context.instances.wantsStandby(instance);
         replica.recordTo(this);
         startNs = nowNs;
@@ -110,56 +108,16 @@ final class Primary implements InstanceSteps
         {
             GameThread.noteStandby();
         }
-        if (isRecording() && timeNs != stepNs)
+        if (isRecording())
         {
-            stepNs = timeNs;
-            writer.step(StepKind.TIME, timeNs, 0, "");
+            writer.time(timeNs);
         }
     }
 
     @Override
-    public void onStep(final StepKind kind, final long id, final long number, final String text)
+    public StepWriter recording()
     {
-        if (isRecording())
-        {
-            writer.step(kind, id, number, text);
-        }
-    }
-
-    @Override
-    public void onPacket(final DirectBuffer packet, final int offset, final int length)
-    {
-        if (isRecording())
-        {
-            sender.stream.append(packet, offset, length);
-        }
-    }
-
-    @Override
-    public void onJoin(final SeatOffer offer, final boolean isLoaded)
-    {
-        if (isRecording())
-        {
-            writer.player(offer, isLoaded);
-        }
-    }
-
-    @Override
-    public void onOutcome(final long fence, final WriteOutcome outcome)
-    {
-        if (isRecording())
-        {
-            writer.outcome(fence, 0, outcome);
-        }
-    }
-
-    @Override
-    public void onLedger(final long fence, final long entry, final BalanceChange change)
-    {
-        if (isRecording())
-        {
-            writer.balance(fence, entry, 0, change);
-        }
+        return isRecording() ? writer : null;
     }
 
     /** Outputs are compared at each tick, and the whole state once a second. */
@@ -207,9 +165,7 @@ final class Primary implements InstanceSteps
             return;
         }
         state = PairState.SEEDING;
-        stepNs = nowNs;
-        writer.step(StepKind.TIME, nowNs, 0, "");
-        writer.seed(replica, replica.state(snapshot));
+        writer.seed(replica, replica.state(snapshot), nowNs);
         awaited = Long.MAX_VALUE;
         replica.hashOutputs(true);
         if (replica.accounts != null)
@@ -222,7 +178,7 @@ final class Primary implements InstanceSteps
     void collect()
     {
         final boolean isAwaited =
-            (isHolding() || holdsFirstSeats) && held.collect(isPaired() ? sender.stream.end() : 0);
+            (isHolding() || holdsFirstSeats) && held.collect(context.held(), isPaired() ? sender.stream.end() : 0);
         if (isRecording() && (isAwaited || hasTicked && state == PairState.SEEDING))
         {
             sender.send(nowNs);
@@ -277,12 +233,12 @@ final class Primary implements InstanceSteps
         {
             state = PairState.READY;
             countAlone(-1);
-            held.releaseUpTo(beforeHold);
-            context.messages.ready(pair);
+            release(beforeHold);
+            context.messages.ready(pair, outlet().master());
         }
         if (state == PairState.READY)
         {
-            held.releaseUpTo(applied);
+            release(applied);
         }
     }
 
@@ -314,9 +270,9 @@ final class Primary implements InstanceSteps
         if (holdsFirstSeats && !isHolding() && timeNs - startNs > FIRST_WAIT_TIMEOUTS * context.timeoutNs)
         {
             holdsFirstSeats = false;
-            held.releaseUpTo(Long.MAX_VALUE);
-            replica.connect(context.host.ports());
-            gateLoads(Runnable::run);
+            release(Long.MAX_VALUE);
+            replica.connect(outlet());
+            gateLoads(outletGate());
         }
 
         final long timeoutNs = isHolding() ? context.timeoutNs * 2 / 3 : context.timeoutNs * SEED_TIMEOUTS;
@@ -333,7 +289,7 @@ final class Primary implements InstanceSteps
         if (state == PairState.READY)
         {
             state = PairState.STALLED;
-            held.dropPackets();
+            held.dropPackets(true);
         }
         else
         {
@@ -357,11 +313,11 @@ final class Primary implements InstanceSteps
     void runAlone()
     {
         context.switchTo(null);
-        held.releaseUpTo(Long.MAX_VALUE);
+        release(Long.MAX_VALUE);
         replica.recordTo(InstanceSteps.NONE);
         replica.hashOutputs(false);
-        replica.connect(context.host.ports());
-        gate(Runnable::run);
+        replica.connect(outlet());
+        gate(outletGate());
         if (replica.accounts != null && isPaired() && state != PairState.BEFORE_SEED && state != PairState.ALONE)
         {
             replica.accounts.share(false);
@@ -381,6 +337,29 @@ final class Primary implements InstanceSteps
     {
         countAlone(mayBeReplaced() ? 1 : 0);
         state = PairState.ALONE;
+    }
+
+    /** Returns the counted commands that are held. */
+    List<DirectBuffer> heldCommands()
+    {
+        context.switchTo(null);
+        return held.countedCommands();
+    }
+
+    private void release(final long position)
+    {
+        held.releaseUpTo(position, outlet(), outletGate());
+    }
+
+    /** Returns the receivers after the standby. The output of a durable instance still waits for the disk there. */
+    private InstanceHost.Ports outlet()
+    {
+        return context.disks.outletOf(replica.instance.id());
+    }
+
+    private Executor outletGate()
+    {
+        return context.disks.gateOf(replica.instance.id());
     }
 
     private void gate(final Executor gate)

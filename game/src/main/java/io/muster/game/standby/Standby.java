@@ -1,45 +1,21 @@
 package io.muster.game.standby;
 
-import io.muster.codecs.AttachSeatDecoder;
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StandbyStepsDecoder;
-import io.muster.codecs.frame.FrameSchema;
-import io.muster.codecs.seat.CountedCommands;
-import io.muster.game.instance.Instance;
-import io.muster.game.instance.Replica;
 import io.muster.game.output.StepBuffer;
 import io.muster.game.store.SharedAccounts;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2LongHashMap;
-import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Queue;
 
 /** The standby of an instance of another node: it receives and acknowledges the steps, and watches the primary. */
 final class Standby
 {
-    /** Attachments that may arrive just before the takeover. Session nodes repeat further ones. */
-    private static final int EARLY_PACKETS_MAX = 256;
+    final InstanceCopy copy;
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
-    private final StepBuffer stream = new StepBuffer();
-    private final MessageHandler keepCommand = this::keepCommand;
-
-    /** The counted commands that the master may not have applied. */
-    private final Queue<DirectBuffer> commands = new ArrayDeque<>();
-    private final List<DirectBuffer> earlyPackets = new ArrayList<>();
-    private final Long2LongHashMap attached = new Long2LongHashMap(-1);
+    private final StepBuffer stream;
     private final Pair pair;
     private final StandbyContext context;
     private final Follower follower;
-    private long commandCount;
-
     /** The position up to which the steps were applied with the same results as on the primary. */
     private long verified;
     private long heardNs;
@@ -49,7 +25,9 @@ final class Standby
     {
         this.pair = pair;
         this.context = context;
-        follower = new Follower(pair.instanceId(), context);
+        copy = new InstanceCopy(pair.instanceId(), context, false);
+        stream = copy.stream;
+        follower = copy.follower;
         heardNs = nowNs;
     }
 
@@ -71,15 +49,7 @@ final class Standby
 
     private void applySteps()
     {
-        RefusalCode code = RefusalCode.NONE;
-        for (int length = stream.firstLength(); length >= 0 && code == RefusalCode.NONE && !follower.isLoading();
-            length = stream.firstLength())
-        {
-            context.instances.startCall(pair.instanceId());
-            code = follower.apply(stream.buffer(), stream.indexOf(stream.start()) + StepBuffer.PREFIX_BYTES, length);
-            stream.removeUpTo(stream.start() + StepBuffer.PREFIX_BYTES + length);
-            context.muted().drain(keepCommand);
-        }
+        RefusalCode code = copy.applySteps(Integer.MAX_VALUE);
         verified = follower.isDiverged ? verified : stream.start();
         final SharedAccounts accounts = follower.replica == null ? null : follower.replica.accounts;
         code = code != RefusalCode.NONE ? code :
@@ -98,24 +68,6 @@ final class Standby
         }
     }
 
-    private void keepCommand(final int typeId, final DirectBuffer command, final int index, final int length)
-    {
-        if (follower.isHeld && CountedCommands.instanceIdOf(command, index) != 0)
-        {
-            commandCount++;
-            commands.add(copyOf(command, index, length));
-        }
-    }
-
-    /** Forgets the commands that the master has applied. */
-    void onCounted(final long count)
-    {
-        while (!commands.isEmpty() && commandCount - commands.size() < count)
-        {
-            commands.remove();
-        }
-    }
-
     /** Asks to take over while the primary is silent. @param pausedNs as in {@link Primary#poll}. */
     void poll(final long nowNs, final long pausedNs)
     {
@@ -127,47 +79,13 @@ final class Standby
         }
     }
 
-    /** Keeps an AttachSeat, since a session node may learn of a takeover before this node does. */
-    void keepForTakeover(final DirectBuffer packet, final int index, final int length)
-    {
-        if (earlyPackets.size() < EARLY_PACKETS_MAX &&
-            FrameSchema.templateId(packet, index) == AttachSeatDecoder.TEMPLATE_ID)
-        {
-            earlyPackets.add(copyOf(packet, index, length));
-        }
-    }
-
-    void on(final KeepSeatsDecoder event)
-    {
-        event.users().forEach((user) -> attached.put(user.userId(), user.isAttached() == BooleanType.TRUE ? 1 : 0));
-    }
-
     /**
      * Continues the instance on this node. The master orders this only after StandbyReady, so the copy has all steps
      * whose results have left the primary, even if it has failed at a later step.
      */
-    Instance takeOver(final long appliedCommands, final long nowNs)
+    void takeOver(final long appliedCommands, final long nowNs)
     {
-        final Replica replica = follower.replica;
-        onCounted(appliedCommands);
-        commands.forEach((command) -> context.host.master().forward(command, 0, command.capacity()));
-        context.instances.startCall(pair.instanceId());
-        replica.takeOver(context.host.ports(), nowNs - follower.stepNs, nowNs);
-        context.instances.add(replica.instance, context.instances.wheelOf(replica.runner().setup().type().name()));
-        replica.reconcile(attached, nowNs);
-        earlyPackets.forEach((it) -> context.packets.apply(replica.instance, 0, it, 0, it.capacity(), nowNs));
-        return replica.instance;
-    }
-
-    void drop()
-    {
-        follower.drop();
-    }
-
-    private static DirectBuffer copyOf(final DirectBuffer message, final int index, final int length)
-    {
-        final byte[] copy = new byte[length];
-        message.getBytes(index, copy);
-        return new UnsafeBuffer(copy);
+        context.disks.onStarted(copy.takeOver(nowNs));
+        copy.reconcile(appliedCommands, nowNs);
     }
 }

@@ -1,10 +1,14 @@
 package io.muster.game.standby;
 
+import io.muster.codecs.RefusalCode;
+import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.Replica;
 import io.muster.game.instance.SeatPackets;
+import io.muster.game.saved.SaveClient;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 import java.util.concurrent.Executor;
@@ -20,6 +24,9 @@ final class StandbyContext
     final InstanceHost host;
     final InstanceRegistry instances;
     final PairMessages messages;
+    final DiskStandbys disks;
+    /** The instances that have a standby on another node, or are about to get one. */
+    final Long2ObjectHashMap<Primary> primaries = new Long2ObjectHashMap<>();
     final Executor loader;
     final long timeoutNs;
 
@@ -29,12 +36,14 @@ final class StandbyContext
     private DivertedPorts muted;
 
     StandbyContext(
-        final InstanceHost host, final InstanceRegistry instances, final RingBuffer toPeers, final Executor loader)
+        final InstanceHost host, final InstanceRegistry instances, final RingBuffer toPeers, final Executor loader,
+        final SaveClient saves)
     {
         this.host = host;
         this.instances = instances;
         this.loader = loader;
         messages = new PairMessages(toPeers, host);
+        disks = new DiskStandbys(this, saves);
         timeoutNs = host.limits().standbyTimeoutNs();
     }
 
@@ -58,6 +67,22 @@ final class StandbyContext
     {
         muted = muted == null ? DivertedPorts.muted() : muted;
         return muted;
+    }
+
+    /** Removes an instance that continues elsewhere or later. It sends nothing more, and its saved game stays. */
+    void leave(final Instance instance, final long nowNs)
+    {
+        final Primary primary = primaries.remove(instance.id());
+        disks.forget(instance.id());
+        if (primary == null)
+        {
+            drop(new Replica(instance, scratch), nowNs);
+        }
+        else
+        {
+            primary.drop(nowNs);
+        }
+        instances.remove(instance, RefusalCode.NONE);
     }
 
     /** Frees an instance that the other node has, without a trace on this node. */

@@ -4,17 +4,19 @@ import io.muster.codecs.AssignStandbyDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsCountedDecoder;
 import io.muster.codecs.DropInstanceDecoder;
+import io.muster.codecs.DurableCountedDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StandbyAckDecoder;
 import io.muster.codecs.StandbyStepsDecoder;
 import io.muster.codecs.StartStandbyDecoder;
 import io.muster.codecs.TakeOverDecoder;
+import io.muster.game.GameType;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
+import io.muster.game.saved.SaveClient;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
@@ -23,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** The primaries and the standbys of one worker. It passes them the master's events and the packets of their peers. */
+/** The primaries, standbys and saved games of one worker. It passes them the master's events and their packets. */
 public final class Standbys
 {
     /** The interval of heartbeats and timeouts. */
@@ -32,21 +34,29 @@ public final class Standbys
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StandbyStepsDecoder steps = new StandbyStepsDecoder();
     private final StandbyAckDecoder ack = new StandbyAckDecoder();
-    private final Long2ObjectHashMap<Primary> primaries = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<Standby> standbys = new Long2ObjectHashMap<>();
     private final List<Primary> done = new ArrayList<>();
     private final StandbyContext context;
+    private final Long2ObjectHashMap<Primary> primaries;
+    private final DiskStandbys disks;
+    private final ResumingGames resuming;
     private final InstanceRegistry instances;
     private final InstanceHost host;
+    /** Null until the node stops. */
+    private StoppingGames stopping;
     private long polledNs;
 
     /** @param toPeers the worker's ring of packets for other nodes. */
     public Standbys(
-        final InstanceHost host, final InstanceRegistry instances, final RingBuffer toPeers, final Executor loader)
+        final InstanceHost host, final InstanceRegistry instances, final RingBuffer toPeers, final Executor loader,
+        final SaveClient saves)
     {
         this.host = host;
         this.instances = instances;
-        context = new StandbyContext(host, instances, toPeers, loader);
+        context = new StandbyContext(host, instances, toPeers, loader, saves);
+        primaries = context.primaries;
+        disks = context.disks;
+        resuming = new ResumingGames(context);
     }
 
     /** True for the packets between game nodes. */
@@ -61,10 +71,20 @@ public final class Standbys
         return primaries.isEmpty() && standbys.isEmpty();
     }
 
-    /** Handles an instance that has started and asks for a standby. The master replies with AssignStandby. */
+    /** True unless a game type is durable, and the disk cannot be written. */
+    public boolean mayStart(final GameType type)
+    {
+        return !disks.saves.channel.isFailing() || !disks.saves.channel.isDurable(type);
+    }
+
+    /** Handles an instance that has started. If it asks for a standby, the master replies with AssignStandby. */
     public void onStarted(final Instance instance, final long nowNs)
     {
-        primaries.put(instance.id(), new Primary(instance, true, context, nowNs));
+        disks.onStarted(instance);
+        if (instances.wantsStandby(instance) && host.master().knowsStandbys())
+        {
+            primaries.put(instance.id(), new Primary(instance, true, context, nowNs));
+        }
     }
 
     public void on(final AssignStandbyDecoder event, final long nowNs)
@@ -108,33 +128,45 @@ public final class Standbys
         final Standby standby = standbys.get(event.instanceId());
         if (standby != null)
         {
-            standby.onCounted(event.count());
+            standby.copy.onCounted(event.count());
+        }
+    }
+
+    public void on(final DurableCountedDecoder event)
+    {
+        final DiskStandby disk = disks.settled(event.instanceId());
+        if (disk != null)
+        {
+            disk.on(event);
         }
     }
 
     public void on(final KeepSeatsDecoder event)
     {
-        final Standby standby = standbys.get(event.instanceId());
-        if (standby != null)
+        if (copyOf(event.instanceId()) != null)
         {
-            standby.on(event);
+            copyOf(event.instanceId()).on(event);
         }
+    }
+
+    private InstanceCopy copyOf(final long instanceId)
+    {
+        return standbys.containsKey(instanceId) ? standbys.get(instanceId).copy : resuming.copyOf(instanceId);
     }
 
     /** A worker that was abandoned has lost its standbys. The instance then ends. */
     public void on(final TakeOverDecoder event, final long nowNs)
     {
         final Standby standby = removeStandby(event.instanceId());
-        if (standby == null)
+        disks.switchTo(null, nowNs);
+        if (standby != null)
+        {
+            host.counters().takeovers.increment();
+            standby.takeOver(event.commandCount(), nowNs);
+        }
+        else if (!resuming.resume(event.instanceId(), event.commandCount(), nowNs))
         {
             host.master().instanceEnded(event.instanceId(), SeatReason.GAME_FAILED);
-            return;
-        }
-        host.counters().takeovers.increment();
-        final Instance instance = standby.takeOver(event.commandCount(), nowNs);
-        if (instance.isClosed())
-        {
-            instances.remove(instance);
         }
     }
 
@@ -143,12 +175,13 @@ public final class Standbys
         final Standby standby = removeStandby(event.instanceId());
         if (standby != null)
         {
-            standby.drop();
+            standby.copy.follower.drop();
             host.master().instanceRemoved(event.instanceId());
         }
         if (event.isPrimary() == BooleanType.TRUE)
         {
-            drop(primaries.remove(event.instanceId()), nowNs);
+            resuming.discard(event.instanceId(), "its standby has taken over");
+            drop(event.instanceId(), nowNs);
             host.master().instanceEnded(event.instanceId(), SeatReason.INSTANCE_ENDED);
         }
     }
@@ -160,32 +193,85 @@ public final class Standbys
         return standby;
     }
 
-    private void drop(final Primary primary, final long nowNs)
+    /** Frees an instance whose standby may have taken over. */
+    private void drop(final long instanceId, final long nowNs)
     {
-        if (primary != null)
+        if (disks.of(instanceId) != null)
         {
-            primary.drop(nowNs);
-            instances.remove(primary.replica.instance, RefusalCode.NONE);
+            disks.forget(instanceId);
+            disks.remove(instanceId);
+        }
+        if (primaries.containsKey(instanceId))
+        {
+            context.leave(primaries.get(instanceId).replica.instance, nowNs);
         }
     }
 
-    /** Ends all pairs, since the node stops or was declared down. A game whose standby is ready is not terminated. */
-    public void dropAll(final long nowNs)
+    /**
+     * Ends all pairs and saved games, since the node was declared down or stops without saving. A game whose standby is
+     * ready is not terminated.
+     *
+     * @param keepsSaved true if the node stops. Then no game is terminated that the next start can resume.
+     */
+    public void dropAll(final boolean keepsSaved, final long nowNs)
     {
-        for (final Primary primary : List.copyOf(primaries.values()))
+        resuming.dropAll(keepsSaved);
+        for (final DiskStandby disk : keepsSaved ? disks.all() : List.<DiskStandby>of())
         {
-            if (primary.mayBeReplaced())
+            if (disk.isSaved() && instances.byId(disk.replica.instance.id()) != null)
             {
-                drop(primaries.remove(primary.replica.instance.id()), nowNs);
+                context.leave(disk.replica.instance, nowNs);
             }
-            else
+            else if (disk.isSaved())
             {
-                runAlone(primary.replica.instance.id());
+                disks.forget(disk.replica.instance.id());
             }
         }
-        standbys.values().forEach(Standby::drop);
+        endPairs();
+        List.copyOf(primaries.keySet()).forEach((instanceId) -> drop(instanceId, nowNs));
+        disks.all().forEach(DiskStandby::end);
+    }
+
+    /** Drops the standbys of other nodes, and lets each primary run alone that cannot have been replaced. */
+    private void endPairs()
+    {
+        List.copyOf(primaries.values()).stream().filter((primary) -> !primary.mayBeReplaced())
+            .forEach((primary) -> runAlone(primary.replica.instance.id()));
+        standbys.values().forEach((standby) -> standby.copy.follower.drop());
         host.counters().standbys.getAndAdd(-standbys.size());
         standbys.clear();
+    }
+
+    /** Takes the next step in saving all instances for a planned stop. Returns the work done. */
+    public int pollStop(final long nowNs)
+    {
+        if (stopping == null)
+        {
+            resuming.dropAll(true);
+            endPairs();
+            stopping = new StoppingGames(context);
+        }
+        final int work = stopping.poll(nowNs);
+        context.switchTo(null);
+        return work + disks.poll(nowNs);
+    }
+
+    /** True from the first {@link #pollStop} on. */
+    public boolean isStopping()
+    {
+        return stopping != null;
+    }
+
+    /** True while a stop has not begun to save, so that the outcome of a write still reaches the saved game. */
+    public boolean awaitsOutcomes()
+    {
+        return stopping != null && stopping.isAwaitingOutcomes();
+    }
+
+    /** True if each instance is saved or has ended. */
+    public boolean isStopped()
+    {
+        return stopping != null && stopping.isStopped();
     }
 
     /** Handles a StandbySteps or a StandbyAck. */
@@ -207,24 +293,34 @@ public final class Standbys
         }
     }
 
-    /** Takes a packet of a session node if its instance has a standby here. Returns true if so. */
+    /** Takes a packet of a session node if its instance has a standby or a saved game here. Returns true if so. */
     public boolean keepForTakeover(final long instanceId, final DirectBuffer packet, final int index, final int length)
     {
-        final Standby standby = standbys.get(instanceId);
-        if (standby != null)
+        final InstanceCopy copy = copyOf(instanceId);
+        if (copy != null)
         {
-            standby.keepForTakeover(packet, index, length);
+            copy.keepForTakeover(packet, index, length);
         }
-        return standby != null;
+        return copy != null || !disks.saves.recovered.isEmpty();
     }
 
     /**
      * Ends a duty cycle: sends the steps of the last primary, and handles the timers. A node that was paused has
      * not listened, so that time is no silence of its peers.
+     *
+     * @return the work done.
      */
-    public void poll(final long nowNs)
+    public int poll(final long nowNs)
     {
         context.switchTo(null);
+        final int work = disks.poll(nowNs);
+        pollPairs(nowNs);
+        disks.switchTo(null, nowNs);
+        return work + (resuming.isEmpty() ? 0 : resuming.poll(nowNs));
+    }
+
+    private void pollPairs(final long nowNs)
+    {
         if (nowNs - polledNs < POLL_NS && polledNs != 0)
         {
             return;
@@ -252,6 +348,6 @@ public final class Standbys
     /** Returns the time until {@link #poll} has work. */
     public long untilPollNs(final long nowNs)
     {
-        return isEmpty() ? Long.MAX_VALUE : polledNs + POLL_NS - nowNs;
+        return !resuming.isEmpty() ? 0 : isEmpty() ? Long.MAX_VALUE : polledNs + POLL_NS - nowNs;
     }
 }

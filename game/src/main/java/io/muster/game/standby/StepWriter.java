@@ -2,6 +2,8 @@ package io.muster.game.standby;
 
 import io.muster.codecs.InstanceStepEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.SavedCommandEncoder;
+import io.muster.codecs.SavedWriteEncoder;
 import io.muster.codecs.StandbyBalanceEncoder;
 import io.muster.codecs.StandbyHoldingEncoder;
 import io.muster.codecs.StandbyOutcomeEncoder;
@@ -19,12 +21,16 @@ import io.muster.game.journal.TicketConverter;
 import io.muster.game.output.StepBuffer;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.store.SeatOffer;
+import org.agrona.DirectBuffer;
+
+import java.util.List;
 
 /** Encodes the seed and the steps of a primary. Packets and ticks allocate nothing. */
 final class StepWriter
 {
     private final InstanceStepEncoder step = new InstanceStepEncoder();
     private final StepBuffer out;
+    private long stepNs;
 
     StepWriter(final StepBuffer out)
     {
@@ -37,9 +43,59 @@ final class StepWriter
         out.commit((text.isEmpty() ? step.putText(out.buffer(), 0, 0) : step.text(text)).limit());
     }
 
-    /** Writes all that a standby needs to continue from here. To be called right after a tick. */
-    void seed(final Replica replica, final CopiedState state)
+    /** Writes the time of the following steps, unless it is that of the last step. */
+    void time(final long nowNs)
     {
+        if (nowNs != stepNs || out.end() == 0)
+        {
+            stepNs = nowNs;
+            step(StepKind.TIME, nowNs, 0, "");
+        }
+    }
+
+    void packet(final DirectBuffer packet, final int offset, final int length)
+    {
+        out.append(packet, offset, length);
+    }
+
+    /**
+     * Follows a seed with what a standby on another node would wait for instead: the writes without an outcome, and the
+     * commands that the master may not have applied.
+     *
+     * @param appliedCommands the number of counted commands before the given ones.
+     */
+    void unresolved(final Replica replica, final long appliedCommands, final List<DirectBuffer> commands)
+    {
+        if (replica.accounts != null)
+        {
+            replica.accounts.seedWrites(
+                () -> new SavedWriteEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header()), out::commit);
+        }
+        step(StepKind.HOLD, appliedCommands, 0, "");
+        commands.forEach((command) -> out.commit(new SavedCommandEncoder()
+            .wrapAndApplyHeader(out.buffer(), out.next(), out.header()).putMessage(command, 0, command.capacity())
+            .limit()));
+    }
+
+    /** Returns the bytes of the stream since the last call. */
+    byte[] take()
+    {
+        final byte[] steps = new byte[out.size()];
+        out.buffer().getBytes(out.indexOf(out.start()), steps);
+        out.removeUpTo(out.end());
+        return steps;
+    }
+
+    /** Returns the length of the stream so far. */
+    long end()
+    {
+        return out.end();
+    }
+
+    /** Writes all that a standby needs to continue from here. To be called right after a tick. */
+    void seed(final Replica replica, final CopiedState state, final long nowNs)
+    {
+        time(nowNs);
         final GameRunner runner = replica.runner();
         step(StepKind.SEED, replica.version(), 0, "");
         out.append(state.message(), 0, state.message().capacity());

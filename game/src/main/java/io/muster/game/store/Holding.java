@@ -24,7 +24,7 @@ final class Holding
     /** The instance has all changes from outside up to this entry of the ledger. Belongs to the worker's thread. */
     long entry = UNWATCHED;
 
-    /** In a standby, the latest writes and releases without an outcome. */
+    /** The latest writes and releases without an outcome, or null. */
     Queue<GameWrite> kept;
 
     /** This field and the following ones belong to the spool's thread. */

@@ -299,6 +299,12 @@ public final class InstanceAccounts
         loading.clear();
     }
 
+    /** Handles the end of the instance, after {@link #releaseAll}. */
+    public void onClosed()
+    {
+        writes.onClosed();
+    }
+
     /** Declines the offers whose loads take too long. */
     public void expire(final long nowNs)
     {

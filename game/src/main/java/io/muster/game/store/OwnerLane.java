@@ -26,14 +26,21 @@ final class OwnerLane
     /** The latest attempt of the first write, or null. */
     Attempt attempt;
 
-    /**
-     * A write in the spool.
-     *
-     * @param holding    receives the outcome; null for a release, and for a write of an earlier process.
-     * @param gameNumber the number that the game knows.
-     */
-    record SpooledWrite(SpoolEntry entry, Holding holding, long gameNumber)
+    /** A write in the spool. */
+    static final class SpooledWrite
     {
+        final SpoolEntry entry;
+        /** Receives the outcome; null for a write of an earlier process that no saved game has claimed. */
+        Holding holding;
+        /** The number that the game knows. */
+        long gameNumber;
+
+        SpooledWrite(final SpoolEntry entry, final Holding holding, final long gameNumber)
+        {
+            this.entry = entry;
+            this.holding = holding;
+            this.gameNumber = gameNumber;
+        }
     }
 
     /** A WriteOwner that was sent. */

@@ -59,7 +59,7 @@ final class OwnerWrites
     }
 
     /** Queues an entry of the spool behind the other writes of its owner. */
-    void add(final SpoolEntry entry, final Holding holding, final long gameNumber)
+    SpooledWrite add(final SpoolEntry entry, final Holding holding, final long gameNumber)
     {
         final OwnerLane lane = lanes.computeIfAbsent(entry.owner(), (final long owner) -> new OwnerLane(owner));
         lane.writes.add(new SpooledWrite(entry, holding, gameNumber));
@@ -69,6 +69,7 @@ final class OwnerWrites
         {
             schedule(lane);
         }
+        return lane.writes.getLast();
     }
 
     /** True if the next write of an owner waits only for a sync. */
@@ -179,12 +180,12 @@ final class OwnerWrites
         lane.attempt = null;
         lane.finished++;
         count--;
-        bytes -= Math.max(COUNTED_BYTES_MIN, write.entry().length());
-        spool.remove(write.entry());
-        if (write.holding() != null)
+        bytes -= Math.max(COUNTED_BYTES_MIN, write.entry.length());
+        spool.remove(write.entry);
+        if (write.holding != null)
         {
-            watches.deliver(lastEntry, newEntries, new StoreReply(write.holding(), code, null,
-                new WriteOutcome(write.gameNumber(), lane.owner, MessageConverter.cause(code), version, balances)));
+            watches.deliver(lastEntry, newEntries, new StoreReply(write.holding, code, null,
+                new WriteOutcome(write.gameNumber, lane.owner, MessageConverter.cause(code), version, balances)));
         }
         if (lane.writes.isEmpty())
         {
@@ -280,7 +281,7 @@ final class OwnerWrites
     boolean awaitsOutcome(final Holding seat)
     {
         final OwnerLane lane = lanes.get(seat.owner);
-        final Holding writer = lane == null || parked.contains(lane) ? null : lane.writes.element().holding();
+        final Holding writer = lane == null || parked.contains(lane) ? null : lane.writes.element().holding;
         return writer != null && writer.instanceId == seat.instanceId;
     }
 

@@ -5,6 +5,7 @@ import io.muster.game.runner.GameWrite;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -13,6 +14,7 @@ import java.util.concurrent.Executor;
  * <p>
  * A primary passes them through its gate, which waits for the standby. A standby keeps them instead. It makes the same
  * writes with the same ids, so after a takeover it repeats those without an outcome, and the store applies each once.
+ * Every other instance keeps its writes too while there is room, since the seed of a saved game contains them.
  */
 final class SeatWrites
 {
@@ -46,16 +48,30 @@ final class SeatWrites
     {
         holding.writeCount++;
         unresolved.add(holding);
-        if (gate == null)
-        {
-            holding.kept = holding.kept == null ? new ArrayDeque<>() : holding.kept;
-            holding.kept.add(write);
-            client.keptBytes += bytesOf(write);
-        }
-        else
+        keep(holding, write);
+        if (gate != null)
         {
             gate.execute(() -> submit(holding, write));
         }
+    }
+
+    /** Adds the next write without an outcome. A write without changes is a release. */
+    void keep(final Holding holding, final GameWrite write)
+    {
+        if (gate != null && client.unresolvedBytes > KEPT_BYTES_MAX)
+        {
+            discardKept(holding);
+            return;
+        }
+        holding.kept = holding.kept == null ? new ArrayDeque<>() : holding.kept;
+        holding.kept.add(write.changes().isEmpty() ? RELEASE : write);
+        count(bytesOf(write));
+    }
+
+    private void count(final long bytes)
+    {
+        client.keptBytes += gate == null ? bytes : 0;
+        client.unresolvedBytes += gate == null ? 0 : bytes;
     }
 
     private void submit(final Holding holding, final GameWrite write)
@@ -75,7 +91,7 @@ final class SeatWrites
         }
         if (isKept(holding))
         {
-            client.keptBytes -= bytesOf(holding.kept.remove());
+            count(-bytesOf(holding.kept.remove()));
         }
         if (++holding.outcomeCount == holding.writeCount)
         {
@@ -103,17 +119,32 @@ final class SeatWrites
         if (holding.kept != null)
         {
             holding.kept.forEach((write) -> submit(holding, write));
+            client.keptBytes -= bytesOf(holding.kept);
+            client.unresolvedBytes += bytesOf(holding.kept);
         }
-        discardKept(holding);
     }
 
     void discardKept(final Holding holding)
     {
         if (holding.kept != null)
         {
-            client.keptBytes -= holding.kept.stream().mapToInt(SeatWrites::bytesOf).sum();
+            count(-bytesOf(holding.kept));
             holding.kept = null;
         }
+    }
+
+    /** Forgets the writes of an instance that has ended, which gets no further outcome. A standby still needs them. */
+    void onClosed()
+    {
+        if (gate != null)
+        {
+            unresolved.forEach(this::discardKept);
+        }
+    }
+
+    private static long bytesOf(final Queue<GameWrite> kept)
+    {
+        return kept.stream().mapToLong(SeatWrites::bytesOf).sum();
     }
 
     private static int bytesOf(final GameWrite write)

@@ -1,5 +1,7 @@
 package io.muster.game.store;
 
+import io.muster.codecs.SavedWriteDecoder;
+import io.muster.codecs.SavedWriteEncoder;
 import io.muster.codecs.StandbyHoldingDecoder;
 import io.muster.codecs.StandbyHoldingEncoder;
 import org.agrona.collections.LongLongConsumer;
@@ -113,6 +115,42 @@ public final class SharedAccounts
             .writeCount(holding.writeCount).outcomeCount(holding.outcomeCount).seat(seat.shortValue()).limit()));
     }
 
+    /** Encodes each write without an outcome for the seed of a saved game, which needs {@link #isComplete}. */
+    public void seedWrites(final Supplier<SavedWriteEncoder> next, final IntConsumer commit)
+    {
+        for (final Holding holding : writes.unresolved)
+        {
+            holding.kept.forEach((write) -> commit.accept(WriteMessages.encode(next.get(), holding, write)));
+        }
+    }
+
+    /** Adds a write of a seed, after its holding. */
+    public void on(final SavedWriteDecoder message)
+    {
+        writes.keep(writes.unresolved.stream()
+            .filter((it) -> it.owner == message.accountId() && it.fence == message.fence()).findFirst().orElseThrow(),
+            WriteMessages.writeOf(message));
+    }
+
+    /** True if a write has no outcome yet, and the store is expected to answer soon. */
+    public boolean awaitsOutcomes()
+    {
+        return !writes.unresolved.isEmpty() && channel.hasWorldNodes && !accounts.isStoreBehind();
+    }
+
+    /** Runs a task on any thread, when the writes so far are on the disk of this node. */
+    public void afterSpooled(final Runnable task)
+    {
+        if (channel.isServed)
+        {
+            channel.submit((agent) -> agent.afterSync(task));
+        }
+        else
+        {
+            task.run();
+        }
+    }
+
     /** Returns each holding with its seat. Those of departed players are in the order of their departure. */
     private Map<Holding, Integer> holdings()
     {
@@ -155,7 +193,7 @@ public final class SharedAccounts
         }
     }
 
-    /** True if the standby has each write that has no outcome. */
+    /** True if this copy has each write that has no outcome. */
     public boolean isComplete()
     {
         return writes.areAllKept();
@@ -164,7 +202,13 @@ public final class SharedAccounts
     /** True if this node could not take the writes of its standby. */
     public boolean isOverloaded()
     {
-        return accounts.client.keptBytes > SeatWrites.KEPT_BYTES_MAX || accounts.hasHoldings && !channel.hasSpool;
+        return accounts.client.keptBytes > SeatWrites.KEPT_BYTES_MAX || lacksSpool();
+    }
+
+    /** True if accounts have had seats, and this node has no spool for their writes. */
+    public boolean lacksSpool()
+    {
+        return accounts.hasHoldings && !channel.hasSpool;
     }
 
     /** Continues the seats on this node, repeats the writes without an outcome, and releases unfinished loads. */

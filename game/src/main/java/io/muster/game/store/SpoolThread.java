@@ -1,21 +1,21 @@
 package io.muster.game.store;
 
+import io.muster.game.spool.DiskThread;
 import io.muster.node.status.Counters;
 import org.agrona.ErrorHandler;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs the {@link StoreAgent} of a node. The thread sleeps until it has a task, whatever the other threads do. */
+/** Runs the {@link StoreAgent} of a node. */
 public final class SpoolThread implements AutoCloseable
 {
-    /** The time that a stopping node waits for the store. A node must close within ten seconds. */
+    /** The time that a stopping node waits for the store. */
     private static final long STOP_WAIT_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long STOP_POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private final StoreChannel channel = new StoreChannel(this::wake);
-    private volatile Thread thread;
-    private volatile boolean isRunning = true;
+    private final DiskThread thread = new DiskThread();
+    private final StoreChannel channel = new StoreChannel(thread::wake);
 
     public StoreChannel channel()
     {
@@ -43,32 +43,7 @@ public final class SpoolThread implements AutoCloseable
             environment.disk().close();
             throw ex;
         }
-        thread = new Thread(() -> run(agent, wakeOthers), agent.roleName());
-        thread.setUncaughtExceptionHandler((ignored, failure) -> onFailure.onError(failure));
-        thread.start();
-    }
-
-    /** An AgentRunner would interrupt the thread when it closes, and so close the file before the last sync. */
-    private void run(final StoreAgent agent, final Runnable wakeOthers)
-    {
-        try
-        {
-            while (isRunning)
-            {
-                if (agent.doWork() > 0)
-                {
-                    wakeOthers.run();
-                }
-                else if (channel.tasks.isEmpty() && isRunning)
-                {
-                    LockSupport.parkNanos(agent.timerNs());
-                }
-            }
-        }
-        finally
-        {
-            agent.onClose();
-        }
+        thread.start(agent, wakeOthers, onFailure);
     }
 
     /** Waits a bounded time until the store has confirmed the writes. The game agent must still run. */
@@ -81,27 +56,10 @@ public final class SpoolThread implements AutoCloseable
         }
     }
 
-    private void wake()
-    {
-        LockSupport.unpark(thread);
-    }
-
     /** Returns when the last writes are on the disk. */
     @Override
     public void close()
     {
-        isRunning = false;
-        wake();
-        try
-        {
-            if (thread != null)
-            {
-                thread.join();
-            }
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        thread.close();
     }
 }

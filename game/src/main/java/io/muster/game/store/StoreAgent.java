@@ -9,17 +9,16 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.game.Change;
 import io.muster.game.runner.GameWrite;
+import io.muster.game.spool.DiskAgent;
 import io.muster.game.spool.Spool;
 import io.muster.game.spool.SpoolEntry;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.Agent;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * All writes that arrive during one sync share the next sync. A new spool is created only when the cluster has a store,
  * so a node of a cluster without world nodes needs no directory.
  */
-public final class StoreAgent implements Agent
+public final class StoreAgent implements DiskAgent
 {
     private static final int TASKS_MAX = 1_024;
     private static final long BUSY_TIMER_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -49,10 +48,11 @@ public final class StoreAgent implements Agent
     private final StoreCounters counters;
     private final WorldRoutes routes;
     private final LedgerWatches watches;
-    /** These three are null until the spool is open. */
+    /** These four are null until the spool is open. */
     private Spool spool;
     private OwnerWrites writes;
     private AccountLoads loads;
+    private EarlierWrites earlier;
     private long nowNs;
     private long diskDueNs;
     private long ageDueNs;
@@ -91,7 +91,7 @@ public final class StoreAgent implements Agent
         channel.isServed = true;
     }
 
-    /** The seats of an earlier process have ended, so their deferred releases now follow their writes. */
+    /** The deferred releases of an earlier process follow its writes, unless a saved game continues the seat. */
     private void open() throws IOException
     {
         final List<SpoolEntry> recovered = new ArrayList<>();
@@ -99,15 +99,24 @@ public final class StoreAgent implements Agent
         writes = new OwnerWrites(spool, routes, counters, environment, watches);
         loads = new AccountLoads(spool, routes, counters, this::hold, watches);
         channel.hasSpool = true;
-        recovered.sort(Comparator.comparing(SpoolEntry::isDeferred));
-        recovered.forEach((entry) -> writes.add(entry, null, 0));
+        earlier = new EarlierWrites(spool, writes, recovered);
+        if (!channel.isResuming)
+        {
+            earlier.releaseAll();
+        }
         if (!recovered.isEmpty())
         {
             environment.log().accept("writes in the spool from before the restart: " + recovered.size());
         }
     }
 
-    /** Returns how long the thread may sleep without a task. */
+    @Override
+    public boolean hasTask()
+    {
+        return !channel.tasks.isEmpty();
+    }
+
+    @Override
     public long timerNs()
     {
         if (spool == null)
@@ -134,7 +143,7 @@ public final class StoreAgent implements Agent
         }
         if (spool != null)
         {
-            work += loads.poll(nowNs) + writes.send(nowNs) + watches.poll(nowNs);
+            work += loads.poll(nowNs) + (channel.isResuming ? 0 : writes.send(nowNs)) + watches.poll(nowNs);
             publish();
         }
         return work;
@@ -345,6 +354,20 @@ public final class StoreAgent implements Agent
         {
             hold(holding);
         }
+        if (earlier != null)
+        {
+            earlier.continueSeat(holding);
+        }
+    }
+
+    /** Releases the seats of the earlier process that no saved game has continued, and sends all writes. */
+    void endResume()
+    {
+        channel.isResuming = false;
+        if (earlier != null)
+        {
+            earlier.releaseAll();
+        }
     }
 
     /** Continues to read the ledger for a seat of another node. */
@@ -363,7 +386,15 @@ public final class StoreAgent implements Agent
 
     void write(final Holding holding, final GameWrite write)
     {
-        writes.add(append(holding, ++holding.lastNumber, write.changes()), holding, write.number());
+        addNext(holding, write.changes(), write.number());
+    }
+
+    private void addNext(final Holding holding, final List<Change> changes, final long gameNumber)
+    {
+        if (!earlier.claim(holding, ++holding.lastNumber, gameNumber))
+        {
+            writes.add(append(holding, holding.lastNumber, changes), holding, gameNumber);
+        }
     }
 
     /**
@@ -379,7 +410,7 @@ public final class StoreAgent implements Agent
         }
         if (held.remove(holding))
         {
-            writes.add(append(holding, ++holding.lastNumber, List.of()), holding, 0);
+            addNext(holding, List.of(), 0);
             removeDeferredRelease(holding);
         }
     }

@@ -30,6 +30,8 @@ public final class StoreChannel
     /** False on a node that has neither a game that uses the store nor a spool, and so no {@link StoreAgent}. */
     volatile boolean isServed;
     volatile boolean hasSpool;
+    /** True while saved games may still continue the seats of an earlier process. No write is sent meanwhile. */
+    volatile boolean isResuming;
     volatile boolean hasWorldNodes;
     volatile SpoolLevel level = SpoolLevel.NORMAL;
     /** True while the spool has writes of owners that are not parked. */
@@ -69,6 +71,18 @@ public final class StoreChannel
             handler.onMessage(packet.nodeId, packet.message, 0, packet.message.capacity());
         }
         return sent;
+    }
+
+    /** Holds the spool back until {@link #endResume}. To be called before the spool opens. */
+    public void beginResume()
+    {
+        isResuming = true;
+    }
+
+    /** Releases the documents of all seats of the earlier process that no saved game has continued. */
+    public void endResume()
+    {
+        submit(StoreAgent::endResume);
     }
 
     /** Releases the documents that the seats of an abandoned worker hold, so that its players can play elsewhere. */

@@ -15,6 +15,8 @@ public final class StoreClient
 
     /** The size of the writes that the standbys of this worker keep. */
     long keptBytes;
+    /** The size of the writes that the other instances of this worker keep for the seeds of saved games. */
+    long unresolvedBytes;
 
     public StoreClient(final StoreChannel channel, final int worker)
     {

@@ -34,6 +34,12 @@ public final class StoreReply
         return this;
     }
 
+    /** True for the end of a load, which calls the game. */
+    public boolean isLoad()
+    {
+        return account != null || outcome == null && code != RefusalCode.NONE;
+    }
+
     public long entry()
     {
         return entry;

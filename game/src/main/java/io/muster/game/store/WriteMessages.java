@@ -5,10 +5,13 @@ import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.SavedWriteDecoder;
+import io.muster.codecs.SavedWriteEncoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.WriteOwnerEncoder;
 import io.muster.game.Change;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.GameWrite;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -43,6 +46,40 @@ final class WriteMessages
                 .putContents(change.contents(), 0, change.contents().capacity());
         }
         return Arrays.copyOf(buffer.byteArray(), encoder.limit());
+    }
+
+    /** Encodes a write for the seed of a saved game, and returns the end of the message. */
+    static int encode(final SavedWriteEncoder message, final Holding holding, final GameWrite write)
+    {
+        final SavedWriteEncoder.ChangesEncoder group = message.accountId(holding.owner).fence(holding.fence)
+            .number(write.number()).changesCount(write.changes().size());
+        write.changes().forEach((it) -> group.next().collection(MessageConverter.collectionOf(it))
+            .expectedVersion(it.expectedVersion()).delta(it.delta()).kind(MessageConverter.kindOf(it)).name(it.name())
+            .putContents(it.contents(), 0, it.contents().capacity()));
+        return message.limit();
+    }
+
+    static GameWrite writeOf(final SavedWriteDecoder message)
+    {
+        final List<Change> changes = new ArrayList<>();
+        message.changes().forEach((change) -> changes.add(changeOf(change)));
+        return new GameWrite(message.number(), message.accountId(), changes);
+    }
+
+    private static Change changeOf(final SavedWriteDecoder.ChangesDecoder change)
+    {
+        final String name = change.name();
+        final UnsafeBuffer contents = new UnsafeBuffer(0, 0);
+        change.wrapContents(contents);
+        if (change.kind() == ChangeKind.ADD)
+        {
+            final String reason = contents.getStringWithoutLengthUtf8(0, contents.capacity());
+            return change.delta() > 0 ?
+                Change.grant(name, change.delta(), reason) : Change.spend(name, -change.delta(), reason);
+        }
+        final String collection = Keyword.text(change.collection());
+        return (change.kind() == ChangeKind.DELETE ? Change.delete(collection, name) :
+            Change.store(collection, name, contents, 0, contents.capacity())).ifVersion(change.expectedVersion());
     }
 
     /** Sets the fields that differ between two attempts. */

@@ -13,11 +13,11 @@ import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.standby.Standbys;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import static io.muster.codecs.RefusalCode.GAME_NODES_FULL;
@@ -29,10 +29,12 @@ import static io.muster.codecs.RefusalCode.SEATS_OUT_OF_RANGE;
 final class InstanceStarter
 {
     final LoadingInstances loading;
+    /** The time of the worker's present duty cycle. */
+    long nowNs;
     private final InstanceRegistry instances;
     private final InstanceHost host;
     private final RandomGenerator secrets;
-    private final Consumer<Instance> onWantsStandby;
+    private final Standbys standbys;
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
 
     InstanceStarter(
@@ -40,12 +42,12 @@ final class InstanceStarter
         final InstanceHost host,
         final Executor loader,
         final RandomGenerator secrets,
-        final Consumer<Instance> onWantsStandby)
+        final Standbys standbys)
     {
         this.instances = instances;
         this.host = host;
         this.secrets = secrets;
-        this.onWantsStandby = onWantsStandby;
+        this.standbys = standbys;
         loading = new LoadingInstances(loader);
     }
 
@@ -79,7 +81,7 @@ final class InstanceStarter
         {
             notStarted(instanceId, GAME_NODES_FULL);
         }
-        else if (!host.store().hasRoomFor(wheel.type()))
+        else if (!host.store().hasRoomFor(wheel.type()) || !standbys.mayStart(wheel.type()))
         {
             notStarted(instanceId, RefusalCode.STORE_BEHIND);
         }
@@ -135,10 +137,7 @@ final class InstanceStarter
             host.counters().instancesStarted.increment();
             host.master().instanceStarted(instanceId, instances.wantsStandby(instance));
             instance.describeAccess();
-            if (instances.wantsStandby(instance) && host.master().knowsStandbys())
-            {
-                onWantsStandby.accept(instance);
-            }
+            standbys.onStarted(instance, nowNs);
         }
         else
         {

@@ -5,6 +5,7 @@ import io.muster.codecs.AssignStandbyDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandsCountedDecoder;
 import io.muster.codecs.DropInstanceDecoder;
+import io.muster.codecs.DurableCountedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.HandOverDecoder;
 import io.muster.codecs.KeepSeatsDecoder;
@@ -73,7 +74,16 @@ final class MasterAdapter implements MessageHandler
     int poll(final long newNowNs)
     {
         nowNs = newNowNs;
+        starts.nowNs = nowNs;
         return host.master().hasRoom() ? startLoaded() + pollStore() + events.read(this, EVENT_LIMIT) : 0;
+    }
+
+    /** Reads only the outcomes of writes, since the instances are being saved. */
+    int pollOutcomes(final long newNowNs)
+    {
+        nowNs = newNowNs;
+        starts.loading.cancelAll();
+        return standbys.awaitsOutcomes() ? pollStore() : 0;
     }
 
     @Override
@@ -83,7 +93,7 @@ final class MasterAdapter implements MessageHandler
         {
             case WorkerChannel.NEW_INCARNATION ->
             {
-                stopAll();
+                stopAll(false);
                 isDraining = false;
                 host.master().incarnation(buffer.getInt(index));
             }
@@ -98,11 +108,11 @@ final class MasterAdapter implements MessageHandler
         return starts.loading.count() > 0;
     }
 
-    /** Stops all instances, and cancels those that are loading. */
-    void stopAll()
+    /** Stops all instances, and cancels those that are loading. @param keepsSaved as in {@link Standbys#dropAll}. */
+    void stopAll(final boolean keepsSaved)
     {
         starts.loading.cancelAll();
-        standbys.dropAll(nowNs);
+        standbys.dropAll(keepsSaved, nowNs);
         instances.stopAll(nowNs);
     }
 
@@ -135,7 +145,14 @@ final class MasterAdapter implements MessageHandler
                 return count;
             }
             final Instance instance = instances.byId(reply.instanceId());
-            if (instance != null)
+            if (instance != null && standbys.isStopping())
+            {
+                if (!reply.isLoad())
+                {
+                    instance.on(reply, nowNs);
+                }
+            }
+            else if (instance != null)
             {
                 instance.on(reply, nowNs);
                 removeIfGone(instance);
@@ -195,6 +212,8 @@ final class MasterAdapter implements MessageHandler
                 standbys.on(new StartStandbyDecoder().wrapAndApplyHeader(buffer, index, header), nowNs);
             case CommandsCountedDecoder.TEMPLATE_ID ->
                 standbys.on(new CommandsCountedDecoder().wrapAndApplyHeader(buffer, index, header));
+            case DurableCountedDecoder.TEMPLATE_ID ->
+                standbys.on(new DurableCountedDecoder().wrapAndApplyHeader(buffer, index, header));
             case KeepSeatsDecoder.TEMPLATE_ID ->
                 standbys.on(new KeepSeatsDecoder().wrapAndApplyHeader(buffer, index, header));
             case TakeOverDecoder.TEMPLATE_ID ->

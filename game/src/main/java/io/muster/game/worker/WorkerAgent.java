@@ -73,12 +73,10 @@ public final class WorkerAgent implements Agent
             .map((type) -> new TickWheel(type, clock, host.counters(), progress))
             .toArray(TickWheel[]::new);
         instances = new InstanceRegistry(wheels, host, progress);
-        standbys = new Standbys(host, instances, channel.toPlayers(), loader);
+        standbys = new Standbys(host, instances, channel.toPlayers(), loader, channel.saves());
         fromMaster = new MasterAdapter(
             channel.events(), instances, host,
-            new InstanceStarter(
-                instances, host, loader, secrets, (instance) -> standbys.onStarted(instance, clock.nanoTime())),
-            standbys);
+            new InstanceStarter(instances, host, loader, secrets, standbys), standbys);
         fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, standbys, host.players());
         final long nowNs = clock.nanoTime();
         tickLateness = new TickLateness(counters, index, nowNs);
@@ -128,7 +126,7 @@ public final class WorkerAgent implements Agent
     /** True if the worker must be woken. An input is no reason: it counts at the next tick. Any thread may call it. */
     public boolean hasUrgent()
     {
-        return channel.hasUrgent() || store.hasReply();
+        return channel.hasUrgent() || store.hasReply() && !channel.saves().isStopped;
     }
 
     /**
@@ -140,8 +138,17 @@ public final class WorkerAgent implements Agent
     {
         final long nowNs = clock.nanoTime();
         progress.startCycle();
-        final int work = toMaster.sendWaiting() ? fromMaster.poll(nowNs) + fromPlayers.poll(nowNs) + tick(nowNs) : 0;
+        final int work = !toMaster.sendWaiting() ? 0 :
+            channel.saves().isStopDue && (standbys.isStopping() || channel.events().size() == 0) ? stop(nowNs) :
+            fromMaster.poll(nowNs) + fromPlayers.poll(nowNs) + tick(nowNs);
         progress.endCycle();
+        return work;
+    }
+
+    private int stop(final long nowNs)
+    {
+        final int work = fromMaster.pollOutcomes(nowNs) + standbys.pollStop(nowNs);
+        channel.saves().isStopped = standbys.isStopped() && !toMaster.isWaiting();
         return work;
     }
 
@@ -158,7 +165,7 @@ public final class WorkerAgent implements Agent
                 tickedNs = nowNs;
             }
         }
-        standbys.poll(nowNs);
+        final int work = ticked + standbys.poll(nowNs);
         if (ticked > 0)
         {
             planTick(nowNs);
@@ -170,7 +177,7 @@ public final class WorkerAgent implements Agent
             publishSlowest();
             buffers.trim();
         }
-        return ticked;
+        return work;
     }
 
     private void publishSlowest()
@@ -185,7 +192,7 @@ public final class WorkerAgent implements Agent
     @Override
     public void onClose()
     {
-        fromMaster.stopAll();
+        fromMaster.stopAll(true);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.muster.game.worker;
 
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.progress.WorkerProgress;
+import io.muster.game.saved.SaveChannel;
+import io.muster.game.saved.SaveClient;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
@@ -23,6 +25,7 @@ import static org.agrona.concurrent.ringbuffer.RingBufferDescriptor.TRAILER_LENG
  * @param toPlayers   packets from the worker. The type id is the id of the destination session node.
  * @param urgentPosition the position in {@code fromPlayers} up to which the worker must not wait for a tick.
  * @param progress    of the worker.
+ * @param saves       the worker's saved games.
  */
 public record WorkerChannel(
     RingBuffer events,
@@ -30,7 +33,8 @@ public record WorkerChannel(
     RingBuffer commands,
     RingBuffer toPlayers,
     AtomicLong urgentPosition,
-    WorkerProgress progress)
+    WorkerProgress progress,
+    SaveClient saves)
 {
     /** An event of the master, with its message header. */
     public static final int EVENT = 1;
@@ -47,15 +51,21 @@ public record WorkerChannel(
     /** Creates a channel with ring buffers of the given sizes, which must be powers of two. */
     public static WorkerChannel ofBytes(final int controlBytes, final int packetBytes)
     {
+        return ofBytes(controlBytes, packetBytes, new SaveChannel());
+    }
+
+    /** Creates such a channel for a worker that saves its games. */
+    public static WorkerChannel ofBytes(final int controlBytes, final int packetBytes, final SaveChannel saves)
+    {
         return new WorkerChannel(ring(controlBytes), ring(packetBytes), ring(controlBytes), ring(packetBytes),
-            new AtomicLong(), new WorkerProgress());
+            new AtomicLong(), new WorkerProgress(), new SaveClient(saves));
     }
 
     /** True if the worker has messages that must not wait for its next tick. Any thread may call it. */
     boolean hasUrgent()
     {
-        return events.size() > 0 || urgentPosition.get() > fromPlayers.consumerPosition() ||
-            fromPlayers.size() > WAITING_INPUT_BYTES_MAX;
+        return !saves.isStopped && (events.size() > 0 || urgentPosition.get() > fromPlayers.consumerPosition() ||
+            fromPlayers.size() > WAITING_INPUT_BYTES_MAX || saves.hasUrgent());
     }
 
     private static RingBuffer ring(final int bytes)

@@ -14,6 +14,7 @@ import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.host.FakeWorldNodes.WorldRequest;
 import io.muster.game.journal.Journal;
+import io.muster.game.saved.SaveChannel;
 import io.muster.game.spool.FaultyDisk;
 import io.muster.game.store.StoreAgent;
 import io.muster.game.store.StoreChannel;
@@ -77,8 +78,8 @@ final class StoreFixture implements MasterPort
         final List<GameType> types = List.of(new SavingGame.Type("saving", false, games),
             new SavingGame.Type("members", true, games), new ScriptedGame.Type());
         host = new GameHost(settings, types, clock, counters, new HostEnvironment(
-            this::join, network, Runnable::run, Journal::off, channel, new EventSender(1, 1 << 16, () -> 0),
-            new Random(1), new RecordingHostListener()));
+            this::join, network, Runnable::run, Journal::off, channel, new SaveChannel(),
+            new EventSender(1, 1 << 16, () -> 0), new Random(1), new RecordingHostListener()));
         link.onRegistered(1_000);
         if (storeId != 0)
         {

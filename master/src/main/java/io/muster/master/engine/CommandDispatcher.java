@@ -18,10 +18,12 @@ import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.EndTicketDecoder;
 import io.muster.codecs.InstanceBlockedDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
+import io.muster.codecs.InstanceMissingDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.LocateNodeDecoder;
+import io.muster.codecs.MakeDurableDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.MuteAccountDecoder;
@@ -47,6 +49,7 @@ import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RestoreScoreDecoder;
+import io.muster.codecs.ResumeInstancesDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
@@ -56,6 +59,7 @@ import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.StandbyFailedDecoder;
 import io.muster.codecs.StandbyReadyDecoder;
 import io.muster.codecs.StoreTicketDecoder;
+import io.muster.codecs.SuspendNodeDecoder;
 import io.muster.codecs.UnmuteAccountDecoder;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
@@ -144,6 +148,9 @@ final class CommandDispatcher
     private final StandbyReadyDecoder standbyReady = new StandbyReadyDecoder();
     private final StandbyFailedDecoder standbyFailed = new StandbyFailedDecoder();
     private final PrimarySilentDecoder primarySilent = new PrimarySilentDecoder();
+    private final RegisterNodeDecoder registerNode = new RegisterNodeDecoder();
+    private final InstanceMissingDecoder instanceMissing = new InstanceMissingDecoder();
+    private final MakeDurableDecoder makeDurable = new MakeDurableDecoder();
     private final InstanceBlockedDecoder instanceBlocked = new InstanceBlockedDecoder();
     private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
     private final SeatHandedOverDecoder seatHandedOver = new SeatHandedOverDecoder();
@@ -212,6 +219,10 @@ final class CommandDispatcher
         final long countedId = CountedCommands.instanceIdOf(buffer, offset);
         if (countedId == 0 || standbys.admit(from, countedId))
         {
+            if (countedId != 0)
+            {
+                standbys.savedGames().count(from, countedId);
+            }
             dispatch(from, buffer, offset);
         }
         else if (FrameSchema.templateId(buffer, offset) == InstanceEndedDecoder.TEMPLATE_ID)
@@ -255,7 +266,7 @@ final class CommandDispatcher
                 nodes.on(from, changeCapacity.wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID ->
                 nodes.on(from, reportDrain.wrapAndApplyHeader(buffer, offset, header));
-            case RegisterNodeDecoder.TEMPLATE_ID -> nodes.announce(from);
+            case RegisterNodeDecoder.TEMPLATE_ID -> on(from, registerNode.wrapAndApplyHeader(buffer, offset, header));
             case DeregisterNodeDecoder.TEMPLATE_ID -> nodes.declareDown(from, RefusalCode.NODE_STOPPED);
             case PlaceMatchDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, placeMatch.wrapAndApplyHeader(buffer, offset, header));
@@ -332,6 +343,12 @@ final class CommandDispatcher
                 standbys.on(from, primarySilent.wrapAndApplyHeader(buffer, offset, header));
             case InstanceBlockedDecoder.TEMPLATE_ID ->
                 standbys.on(from, instanceBlocked.wrapAndApplyHeader(buffer, offset, header));
+            case SuspendNodeDecoder.TEMPLATE_ID -> standbys.savedGames().onSuspend(from);
+            case ResumeInstancesDecoder.TEMPLATE_ID -> standbys.savedGames().onResume(from);
+            case InstanceMissingDecoder.TEMPLATE_ID ->
+                standbys.savedGames().on(from, instanceMissing.wrapAndApplyHeader(buffer, offset, header));
+            case MakeDurableDecoder.TEMPLATE_ID ->
+                standbys.savedGames().on(from, makeDurable.wrapAndApplyHeader(buffer, offset, header));
             case RequestTransferDecoder.TEMPLATE_ID ->
                 on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));
             case SeatHandedOverDecoder.TEMPLATE_ID ->
@@ -341,6 +358,12 @@ final class CommandDispatcher
                 // The schema may have commands that this build does not apply. An exception would crash every replica.
             }
         }
+    }
+
+    private void on(final Node from, final RegisterNodeDecoder command)
+    {
+        nodes.announce(from);
+        standbys.savedGames().on(from, command, nodes.takeSavedCommandSeq());
     }
 
     private void on(final Node from, final InstanceStartedDecoder command)

@@ -65,6 +65,7 @@ import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.master.engine.snapshot.SnapshotReader;
 import io.muster.master.engine.snapshot.SnapshotSink;
 import io.muster.master.engine.snapshot.SnapshotWriter;
+import io.muster.master.engine.standby.SavedGames;
 import io.muster.master.engine.standby.Standbys;
 import io.muster.master.engine.stream.ResultEvents;
 import io.muster.master.engine.stream.StreamEvents;
@@ -120,6 +121,7 @@ public final class Engine
     private final NodeView nodes;
     private final Parties parties;
     private final Areas areas;
+    private final SavedGames savedGames;
     private final StoreDirectory store;
     private final Schema1Log schema1;
     private SnapshotReader snapshot;
@@ -149,6 +151,7 @@ public final class Engine
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
         final Suspensions suspensions = new Suspensions(directories, events.outboxes(), seats, clock);
         final Standbys standbys = new Standbys(directories, operations, events, seats, suspensions, clock);
+        savedGames = standbys.savedGames();
         final RoomCodes codes = new RoomCodes(directories, clock);
         final Kicks kicks = new Kicks(directories, operations, events, clock);
         final UserCommands users = new UserCommands(directories, events, seats, kicks, features, clock);
@@ -448,6 +451,7 @@ public final class Engine
         beginEntry(timestampMs, position);
         directories.settings().beginHistory(historyId);
         parties.skipIds(IDS_SKIPPED);
+        savedGames.onRestore();
         for (final Table table : List.of(directories.users().table(), directories.instances().table()))
         {
             table.restoreNextId(table.nextId() + IDS_SKIPPED);

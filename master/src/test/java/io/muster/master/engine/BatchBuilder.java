@@ -59,6 +59,8 @@ public final class BatchBuilder
     private final CommandBatchEncoder batch = new CommandBatchEncoder();
     /** The feature level that nodes support. */
     int featureLevel = MessageHeaderEncoder.SCHEMA_VERSION;
+    /** For the next registrations. */
+    long savedIncarnation;
     private final RegisterNodeEncoder registerNode = new RegisterNodeEncoder();
     private final UserEnterEncoder userEnter = new UserEnterEncoder();
     private final UserDetachEncoder userDetach = new UserDetachEncoder();
@@ -112,6 +114,7 @@ public final class BatchBuilder
     BatchBuilder register(final int nodeId, final NodeKind kind, final int capacity, final String... games)
     {
         registerNode.wrapAndApplyHeader(buffer, room(), header)
+            .savedIncarnation(savedIncarnation)
             .capacity(capacity)
             .tcpPort(kind == NodeKind.SESSION ? 40_000 + nodeId : 0)
             .webSocketPort(0)

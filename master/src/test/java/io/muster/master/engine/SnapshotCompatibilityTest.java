@@ -67,7 +67,13 @@ class SnapshotCompatibilityTest
             assertEquals(RESUMED, session.exchange((it) -> it.resume(15, 3, 0)), "version " + version);
             log.addRestoredReplica();
             log.advance(TestLog.SETTINGS.leaseMs());
-            log.advance(TestLog.SETTINGS.graceMs());
+            // From level 6 on, a grace time runs only while a session node is up.
+            session.register();
+            for (long ms = 0; ms < TestLog.SETTINGS.graceMs(); ms += 1_000)
+            {
+                log.advance(1_000);
+                session.heartbeat();
+            }
             assertEquals(0, log.engine().users(), "version " + version);
         }
     }

@@ -81,6 +81,14 @@ public final class TestNode
         return up();
     }
 
+    /** Registers a new incarnation that has the saved games of an earlier one. */
+    public void registerWithGamesOf(final long savedIncarnation)
+    {
+        batch.savedIncarnation = savedIncarnation;
+        register();
+        batch.savedIncarnation = 0;
+    }
+
     /** Registers a new incarnation. */
     public ApplyResult register()
     {

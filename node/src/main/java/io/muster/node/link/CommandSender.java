@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Sends the commands of one incarnation in batches, and sends them again when necessary.
@@ -91,6 +92,20 @@ final class CommandSender
     long lastSeq()
     {
         return window.lastSeq();
+    }
+
+    boolean isEmpty()
+    {
+        return window.count() == 0;
+    }
+
+    void visitUnapplied(final ObjLongConsumer<DirectBuffer> visitor)
+    {
+        for (long seq = window.firstSeq(); seq <= window.lastSeq(); seq++)
+        {
+            final int length = window.copy(seq, 1, buffer, 0) - CommandWindow.LENGTH_BYTES;
+            visitor.accept(new UnsafeBuffer(buffer, CommandWindow.LENGTH_BYTES, length), seq);
+        }
     }
 
     void onApplied(final long nowNs, final long appliedSeq)

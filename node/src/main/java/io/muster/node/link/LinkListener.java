@@ -13,6 +13,12 @@ public interface LinkListener
      */
     void onRegistered(long leaseMs);
 
+    /** Returns the incarnation whose games a game node has on its disk, or 0. Called for each registration. */
+    default long savedIncarnation()
+    {
+        return 0;
+    }
+
     /** The rules of the cluster: before each {@link #onRegistered}, and after each change. */
     default void onRules(final ClusterRules rules)
     {

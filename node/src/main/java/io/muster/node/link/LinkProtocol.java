@@ -21,6 +21,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
@@ -76,6 +77,7 @@ public final class LinkProtocol
     private final LeaderTermDecoder leaderTerm = new LeaderTermDecoder();
 
     private State state = State.DOWN;
+    private boolean staysRegistered;
     private RefusalCode lastRefusal = RefusalCode.NONE;
     /** The time at which the current batch was received. */
     private long takenNs;
@@ -263,12 +265,24 @@ public final class LinkProtocol
         return leadershipTermId;
     }
 
+    /** Makes {@link #deregister} only deliver the remaining commands, so that the master keeps the node's instances. */
+    public void stayRegistered()
+    {
+        staysRegistered = true;
+    }
+
+    /** Passes the commands that are not known to be applied to a visitor, each as a whole buffer with its number. */
+    public void visitUnapplied(final ObjLongConsumer<DirectBuffer> visitor)
+    {
+        commands.visitUnapplied(visitor);
+    }
+
     /** Deregisters the node. Call {@link #poll} afterwards until {@link #isDeregistered}. */
     public void deregister()
     {
-        if (state != State.REGISTERED)
+        if (state != State.REGISTERED || staysRegistered)
         {
-            become(State.DEREGISTERED);
+            become(state == State.REGISTERED ? State.DEREGISTERING : State.DEREGISTERED);
             return;
         }
 
@@ -281,7 +295,7 @@ public final class LinkProtocol
 
     public boolean isDeregistered()
     {
-        return state == State.DEREGISTERED;
+        return state == State.DEREGISTERED || state == State.DEREGISTERING && staysRegistered && commands.isEmpty();
     }
 
     public boolean isRegistered()
@@ -316,7 +330,7 @@ public final class LinkProtocol
         counters.incarnations.incrementRelease();
 
         final ExpandableArrayBuffer command = new ExpandableArrayBuffer();
-        if (!commands.append(command, 0, registration.encode(command, 0)))
+        if (!commands.append(command, 0, registration.encode(command, 0, listener.savedIncarnation())))
         {
             throw new IllegalStateException("the registration does not fit into the window");
         }

@@ -118,6 +118,12 @@ public final class MasterLink implements AutoCloseable
         return link.isRegistered();
     }
 
+    /** Returns the protocol, for a game node that saves its games. */
+    public LinkProtocol protocol()
+    {
+        return link;
+    }
+
     /** Returns the reason for the end of the last incarnation, or {@code NONE}. */
     public RefusalCode lastRefusal()
     {

@@ -149,7 +149,7 @@ public record NodeRegistration(int capacity, String eventEndpoint, String playEn
     }
 
     /** Writes the command {@code RegisterNode}, header first. */
-    int encode(final MutableDirectBuffer buffer, final int offset)
+    int encode(final MutableDirectBuffer buffer, final int offset, final long savedIncarnation)
     {
         final RegisterNodeEncoder command = new RegisterNodeEncoder()
             .wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder())
@@ -157,6 +157,7 @@ public record NodeRegistration(int capacity, String eventEndpoint, String playEn
             .tcpPort(role.tcpPort())
             .webSocketPort(role.webSocketPort())
             .kind(role.kind())
+            .savedIncarnation(savedIncarnation)
             .featureLevel(MessageHeaderEncoder.SCHEMA_VERSION)
             .putBuild(BuildVersion.bytes(RegisterNodeEncoder.buildLength()), 0);
         final RegisterNodeEncoder.GameTypesEncoder offers = command.gameTypesCount(role.gameTypes().size());

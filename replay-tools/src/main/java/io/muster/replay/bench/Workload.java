@@ -100,7 +100,7 @@ final class Workload
         enterAll(nodeId, 1);
         final RegisterNodeEncoder.GameTypesEncoder group = register.wrapAndApplyHeader(command, 0, header)
             .capacity(1_000_000).tcpPort(0).webSocketPort(0).kind(kind)
-            .featureLevel(MessageHeaderEncoder.SCHEMA_VERSION).build("")
+            .featureLevel(MessageHeaderEncoder.SCHEMA_VERSION).build("").savedIncarnation(0)
             .gameTypesCount(games);
         for (int i = 0; i < games; i++)
         {

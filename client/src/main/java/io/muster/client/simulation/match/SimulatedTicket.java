@@ -1,6 +1,7 @@
 package io.muster.client.simulation.match;
 
 import io.muster.client.Player;
+import io.muster.client.PlayerState;
 import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.RefusalCode;
@@ -65,6 +66,8 @@ public final class SimulatedTicket implements TicketListener
             cancelAfterNs = -1;
             player.tickets().cancel();
         }
+        // No match node can reach a player that has no connection.
+        confirmedNs = player.state() == PlayerState.ATTACHED ? confirmedNs : nowNs;
         if (isOpen && nowNs - confirmedNs > SILENCE_MAX_NS)
         {
             lose("no match node has its ticket");

@@ -8,6 +8,7 @@ import io.muster.console.master.MasterPages;
 import io.muster.console.operate.OperationRequest;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,12 +93,21 @@ public final class LeaveCommand implements MusterCommand
         });
         if (memberId.isEmpty())
         {
-            options.notice().whileRunning(node::obstacle, () -> node.drain(nodeId));
+            final int statusPort = settings.count("node.statusPort", 0, 0, 65_535, "the port of its status page");
+            final boolean savesGames = statusPort != 0 && cluster.savesAllGames(statusHostOf(settings), statusPort);
+            options.notice().whileRunning(node::obstacle, () -> node.drain(nodeId, savesGames));
         }
         else
         {
             options.notice().whileRunning(node::obstacle, () -> node.handOver(Integer.parseInt(memberId)));
         }
         return 0;
+    }
+
+    /** A page that listens on every address is reached on loopback. */
+    private static String statusHostOf(final Settings settings)
+    {
+        final String host = settings.text("node.statusHost", "127.0.0.1", "the address of the node's status page");
+        return host.matches("0\\.0\\.0\\.0|\\[?::]?|") ? "localhost" : Endpoint.withoutBrackets(host);
     }
 }

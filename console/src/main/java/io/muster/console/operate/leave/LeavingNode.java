@@ -54,10 +54,16 @@ final class LeavingNode
         return grace.minusNanos(System.nanoTime() - beginNs);
     }
 
-    /** Drains a session node or a game node. @throws CodedException ENDED_OTHERWISE, or why it was refused. */
-    void drain(final int nodeId)
+    /**
+     * Drains a session node or a game node.
+     *
+     * @param savesGames as in {@link DrainStep#savingGames}.
+     * @throws CodedException ENDED_OTHERWISE, or why it was refused.
+     */
+    void drain(final int nodeId, final boolean savesGames)
     {
-        final DrainStep step = new DrainStep(new OperationClient(cluster), OperationProgress.NONE);
+        final DrainStep step =
+            new DrainStep(new OperationClient(cluster), OperationProgress.NONE).savingGames(savesGames);
         final OperationTarget target = new OperationTarget(TargetKind.NODE, nodeId);
         while (true)
         {
@@ -69,7 +75,8 @@ final class LeavingNode
                     throw new CodedException(ErrorCode.ENDED_OTHERWISE, "node " + nodeId + " has " + rest +
                         " players or instances left after " + grace.toSeconds() + " s");
                 }
-                out.accept("Node " + nodeId + " is empty. Its process can stop.");
+                out.accept(
+                    "Node " + nodeId + (savesGames ? " loses no game." : " is empty.") + " Its process can stop.");
                 return;
             }
             catch (final CodedException ex)

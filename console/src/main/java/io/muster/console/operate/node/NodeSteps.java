@@ -113,6 +113,7 @@ final class NodeSteps
             if (!drain.deadline().isZero() && !control.cluster().isBeforeLevelOf(node))
             {
                 new DrainStep(new OperationClient(control.cluster()), progress).by(operation.text("by"))
+                    .savingGames(control.cluster().savesAllGames(node))
                     .run(OperationTarget.of(node), drain, operation.toString(), operation.id());
             }
             return;

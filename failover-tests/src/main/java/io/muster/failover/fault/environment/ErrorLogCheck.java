@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class ErrorLogCheck
     private static final int SHOWN_MAX = 240;
     private static final List<String> ALWAYS_EXPECTED = List.of(
         "ready .*",
+        "muster: (games saved for the next start|saved games that have resumed): .*",
         // Belongs to the line with an error code before it, which is checked.
         "hint: .*",
         "WARNING: existing errors saved to: .*",
@@ -40,29 +42,41 @@ public final class ErrorLogCheck
         // Aeron recovers from these by itself: elections, and operations that an election interrupts.
         "muster: (survived|\\d+ x) io\\.aeron\\.\\S+: WARN - .*");
 
-    private final Map<LocalNode, Integer> begins = new LinkedHashMap<>();
+    private final Map<Path, Integer> begins = new LinkedHashMap<>();
     private final List<Pattern> expected = new ArrayList<>();
+
+    private ErrorLogCheck(final List<String> patterns)
+    {
+        ALWAYS_EXPECTED.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
+        patterns.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
+    }
 
     /**
      * @param nodes    of a cluster that has just started. Processes that have ended before are not checked.
      * @param patterns of whole lines that the fault is expected to cause.
      */
-    public ErrorLogCheck(final List<LocalNode> nodes, final List<String> patterns)
+    static ErrorLogCheck of(final List<LocalNode> nodes, final List<String> patterns)
     {
-        nodes.forEach((node) -> begins.put(node, (int)node.logBegin()));
-        ALWAYS_EXPECTED.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
-        patterns.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
+        final ErrorLogCheck check = new ErrorLogCheck(patterns);
+        nodes.forEach((node) -> check.begins.put(node.spec().log(), (int)node.logBegin()));
+        return check;
+    }
+
+    /** Returns the check of the log of a server. */
+    static ErrorLogCheck of(final Path log, final List<String> patterns)
+    {
+        final ErrorLogCheck check = new ErrorLogCheck(patterns);
+        check.begins.put(log, 0);
+        return check;
     }
 
     /** Returns the unexpected lines in the logs of the nodes, or empty. */
     public Optional<String> violation()
     {
         final List<String> unexpected = new ArrayList<>();
-        for (final LocalNode node : begins.keySet())
-        {
-            read(node, begins.get(node)).lines().filter(this::isUnexpected).map((line) -> node + " logged: " + line)
-                .forEach(unexpected::add);
-        }
+        begins.forEach((log, begin) -> read(log, begin).lines().filter(this::isUnexpected)
+            .map((line) -> log.getFileName().toString().replace(".log", "") + " logged: " + line)
+            .forEach(unexpected::add));
         return unexpected.isEmpty() ? Optional.empty() : Optional.of(unexpected.size() + " unexpected log lines: " +
             String.join("; ", unexpected.stream().limit(EXAMPLES_MAX).map(ErrorLogCheck::shorten).toList()));
     }
@@ -78,11 +92,11 @@ public final class ErrorLogCheck
     }
 
     /** Returns what the processes of a node have logged, from an offset in bytes on. */
-    static String read(final LocalNode node, final int begin)
+    static String read(final Path log, final int begin)
     {
         try
         {
-            final byte[] bytes = Files.readAllBytes(node.spec().log());
+            final byte[] bytes = Files.readAllBytes(log);
             return new String(bytes, begin, bytes.length - begin, StandardCharsets.UTF_8);
         }
         catch (final IOException ex)

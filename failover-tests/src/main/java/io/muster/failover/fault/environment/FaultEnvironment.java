@@ -35,7 +35,9 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
     public void prepare(final ClusterPlan plan)
     {
         disks = needs.contains(FaultRequirement.MOUNTS) ? new MasterDisks(plan, ProcessKind.MASTER) :
-            needs.contains(FaultRequirement.SPOOL_MOUNTS) ? new MasterDisks(plan, ProcessKind.GAME) : null;
+            needs.contains(FaultRequirement.SPOOL_MOUNTS) ? new MasterDisks(plan, ProcessKind.GAME) :
+            needs.contains(FaultRequirement.SERVER_MOUNT) ?
+            new MasterDisks(plan.data().resolveSibling("disks"), List.of(plan.data())) : null;
         storeDisk = needs.contains(FaultRequirement.SMALL_STORE_DISK) ?
             mountSmall(plan.storeFolder().toString()) : null;
         if (network != null)

@@ -13,6 +13,8 @@ public enum FaultRequirement
     MOUNTS("root", "e2fsprogs"),
     /** The same for the spool of each game node. */
     SPOOL_MOUNTS("root", "e2fsprogs"),
+    /** The same for the directory of a server. */
+    SERVER_MOUNT("root", "e2fsprogs"),
     /** A C compiler, for the library between a process and its disk and clock. */
     COMPILER("gcc"),
     /** Python, for the network emulator. */

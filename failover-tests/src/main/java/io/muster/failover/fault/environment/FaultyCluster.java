@@ -29,6 +29,10 @@ public final class FaultyCluster implements AutoCloseable
     private static final char STOPPED = 'T';
 
     private final LocalCluster cluster;
+    /** Owns the temporary directory and the ports. */
+    private final LocalCluster planned;
+    /** Null unless all nodes run in one process. */
+    private final ServerProcess server;
     private final ClusterPlan plan;
     private final FaultEnvironment environment;
     private final Runnable onFault;
@@ -36,11 +40,13 @@ public final class FaultyCluster implements AutoCloseable
     private final List<String> violations = new ArrayList<>();
 
     /**
-     * @param onFault called for each change that players may notice.
-     * @param onPhase starts another phase of the measurement of inputs.
+     * @param isServer true to run all nodes in one process, by {@code muster serve}.
+     * @param onFault  called for each change that players may notice.
+     * @param onPhase  starts another phase of the measurement of inputs.
      */
     public FaultyCluster(
         final ClusterPlan plan,
+        final boolean isServer,
         final FaultEnvironment environment,
         final Runnable onFault,
         final Consumer<FaultPhase> onPhase)
@@ -49,13 +55,35 @@ public final class FaultyCluster implements AutoCloseable
         this.environment = environment;
         this.plan = plan;
         this.onFault = onFault;
-        cluster = new LocalCluster(plan, true);
+        planned = new LocalCluster(plan, true);
+        server = isServer ? new ServerProcess(plan) : null;
+        cluster = isServer ? server.cluster() : planned;
     }
 
     /** @throws CodedException as {@link LocalCluster#start}. */
     public void start()
     {
-        cluster.start();
+        if (server == null)
+        {
+            cluster.start();
+        }
+        else
+        {
+            server.start();
+            awaitAllHealthy();
+        }
+    }
+
+    /** Returns a check of what the processes log from now on. @param patterns of the lines that are expected. */
+    public ErrorLogCheck checkLogs(final List<String> patterns)
+    {
+        return server == null ? ErrorLogCheck.of(cluster.nodes(), patterns) : ErrorLogCheck.of(server.log(), patterns);
+    }
+
+    /** Retains the files of the cluster. Returns the directory of the logs. */
+    public Path keepFiles()
+    {
+        return planned.keepFiles();
     }
 
     /** The network between the nodes; only for faults that require namespaces. */
@@ -215,7 +243,19 @@ public final class FaultyCluster implements AutoCloseable
     /** Restarts nodes that were killed or stopped. */
     public void restart(final LocalNode... nodes)
     {
-        Stream.of(nodes).forEach(cluster::restart);
+        Stream.of(nodes).forEach(this::start);
+    }
+
+    private void start(final LocalNode node)
+    {
+        if (server == null)
+        {
+            cluster.restart(node);
+        }
+        else
+        {
+            server.start();
+        }
     }
 
     /** Restarts a node if it has exited because of a fault. */
@@ -223,7 +263,7 @@ public final class FaultyCluster implements AutoCloseable
     {
         if (!node.isAlive())
         {
-            cluster.restart(node);
+            start(node);
         }
     }
 
@@ -275,8 +315,8 @@ public final class FaultyCluster implements AutoCloseable
     /** Returns how often the processes of a node have logged an error with this code. */
     public long errors(final LocalNode node, final ErrorCode code)
     {
-        return ErrorLogCheck.read(node, 0).lines().filter((line) -> line.startsWith("muster: " + code.code() +
-            ' ')).count();
+        return ErrorLogCheck.read(node.spec().log(), 0).lines()
+            .filter((line) -> line.startsWith("muster: " + code.code() + ' ')).count();
     }
 
     public boolean isHealthy(final LocalNode node)
@@ -310,18 +350,22 @@ public final class FaultyCluster implements AutoCloseable
         }
     }
 
-    /** The directory of a master's log, snapshots and votes, or of a game node's spool. */
+    /** The directory of a master's log, snapshots and votes, of a game node's spool, or of a server. */
     public Path directory(final LocalNode node)
     {
-        return MasterDisks.directoryOf(plan, node.spec());
+        return server == null ? MasterDisks.directoryOf(plan, node.spec()) : plan.data();
     }
 
     @Override
     public void close()
     {
         // Disks are unmounted after the processes have ended, and before their folders are deleted.
-        cluster.stopAll();
+        if (server != null)
+        {
+            server.stop();
+        }
+        planned.stopAll();
         environment.close();
-        cluster.close();
+        planned.close();
     }
 }

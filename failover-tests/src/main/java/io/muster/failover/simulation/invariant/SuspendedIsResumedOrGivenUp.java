@@ -39,7 +39,7 @@ final class SuspendedIsResumedOrGivenUp implements Invariant
             final boolean isSuspended = node.isUp() && nodes.get(node.id(), "suspended") != 0;
             final long nowSilentMs = model.silentMs(node);
             final Long before = silentMs.put(node.id(), nowSilentMs);
-            final int heard = isSuspended ?
+            final int heard = isSuspended && !node.isStopped() && nowSilentMs < model.settings().leaseMs() ?
                 heardTicks.getOrDefault(node.id(), 0) + (before != null && nowSilentMs < before ? 1 : 0) : 0;
             heardTicks.put(node.id(), heard);
             if (isSuspended && (heard > HEARD_TICKS_MAX ||

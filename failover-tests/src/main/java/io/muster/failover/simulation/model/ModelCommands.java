@@ -7,6 +7,7 @@ import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
+import io.muster.codecs.InstanceMissingDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
@@ -14,6 +15,7 @@ import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
+import io.muster.codecs.MakeDurableDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
@@ -21,11 +23,13 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.RequestTransferDecoder;
+import io.muster.codecs.ResumeInstancesDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.SuspendNodeDecoder;
 import io.muster.codecs.TravelDecoder;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
@@ -35,6 +39,8 @@ import io.muster.codecs.UserRequestDecoder;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Optional;
 
 /** Decodes commands and applies them to the model. */
 final class ModelCommands
@@ -94,6 +100,12 @@ final class ModelCommands
                 model.transfers.on(from, new SeatHandedOverDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->
                 describe(from, describe.wrapAndApplyHeader(buffer, offset, header));
+            case SuspendNodeDecoder.TEMPLATE_ID -> nodes.stop(from);
+            case ResumeInstancesDecoder.TEMPLATE_ID -> nodes.resume(from);
+            case InstanceMissingDecoder.TEMPLATE_ID ->
+                Optional.ofNullable(from.instances.get(buffer.getLong(at))).ifPresent(nodes::lose);
+            case MakeDurableDecoder.TEMPLATE_ID ->
+                Optional.ofNullable(from.instances.get(buffer.getLong(at))).ifPresent((it) -> it.isDurable = true);
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
             case PlaceMatchDecoder.TEMPLATE_ID ->
                 matches.on(new PlaceMatchDecoder().wrapAndApplyHeader(buffer, offset, header));

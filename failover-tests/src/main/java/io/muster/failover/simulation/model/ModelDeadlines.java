@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
@@ -39,7 +40,8 @@ final class ModelDeadlines
         }
         for (final ModelUser user : new ArrayList<>(model.detached))
         {
-            if (model.nowMs - user.detachedMs >= model.settings.graceMs())
+            if (model.nowMs - user.detachedMs >= model.settings.graceMs() &&
+                (model.featureLevel < FeatureLevel.FAIR_PLAY || nodes.sessionNodesUp() > 0))
             {
                 users.remove(user);
             }
@@ -62,6 +64,18 @@ final class ModelDeadlines
             }
         }
         nodes.finish();
+        stopReclaimTimes();
+    }
+
+    /** Saved games wait without a limit while no game node serves. */
+    private void stopReclaimTimes()
+    {
+        if (model.nodes.values().stream().noneMatch((it) -> it.kind == NodeKind.GAME && it.isUp && !it.isSuspended))
+        {
+            model.nodes.values().stream().filter((node) -> node.isSuspended &&
+                (node.isStopped() || node.instances.values().stream().anyMatch((it) -> it.isDurable))).forEach((node) ->
+                node.lastContactMs = Math.max(node.lastContactMs, model.nowMs - model.settings.leaseMs()));
+        }
     }
 
     private void enforce(final ModelNode node)

@@ -23,6 +23,7 @@ public final class ModelInstance
     final Set<Long> tags = new TreeSet<>();
     ModelNode node;
     boolean isRunning;
+    boolean isDurable;
     /** True if only a match may seat players here. */
     boolean isReserved;
     /** Null unless a player has created the instance at the level of rooms. */

@@ -46,6 +46,8 @@ public final class ModelNode
     boolean isUp;
     boolean isSuspended;
     long suspectedMs;
+    /** The incarnation whose saved games the node has yet to resume, or 0. */
+    long savedIncarnation;
     long lastContactMs;
     long commandSeq;
     boolean isGapReported;
@@ -168,6 +170,12 @@ public final class ModelNode
     public boolean isSuspended()
     {
         return isSuspended;
+    }
+
+    /** True while a game node saves or resumes its games. */
+    public boolean isStopped()
+    {
+        return suspectedMs == Long.MAX_VALUE;
     }
 
     public boolean isUp()

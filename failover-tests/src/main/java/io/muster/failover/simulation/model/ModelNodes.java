@@ -32,10 +32,13 @@ final class ModelNodes
     ModelNode register(final int nodeId, final long incarnation, final RegisterNodeDecoder command)
     {
         final ModelNode node = model.nodes.computeIfAbsent(nodeId, ModelNode::new);
+        final long saved = model.featureLevel >= FeatureLevel.FAIR_PLAY ? command.savedIncarnation() : 0;
+        final boolean isResuming = saved > 0 && (saved == node.incarnation || saved == node.savedIncarnation);
         if (node.isUp)
         {
-            markDown(node);
+            markDown(node, isResuming);
         }
+        node.savedIncarnation = isResuming ? saved : 0;
         drains.onRegister(node, incarnation);
         node.kind = command.kind();
         node.featureLevel = command.featureLevel();
@@ -67,6 +70,54 @@ final class ModelNodes
             }
         }
         drains.onRegistered(node, model.timestampMs);
+        if (node.kind == NodeKind.SESSION && model.featureLevel >= FeatureLevel.FAIR_PLAY && sessionNodesUp() == 1)
+        {
+            model.detached.forEach((user) -> user.detachedMs = model.nowMs);
+        }
+        if (node.savedIncarnation != 0)
+        {
+            stop(node);
+        }
+    }
+
+    long sessionNodesUp()
+    {
+        return model.nodes.values().stream().filter((node) -> node.isUp && node.kind == NodeKind.SESSION).count();
+    }
+
+    /** Suspends a game node that saves or resumes its games. */
+    void stop(final ModelNode node)
+    {
+        node.suspectedMs = Long.MAX_VALUE;
+        node.isSuspended = true;
+        new ArrayList<>(node.instances.values()).forEach(users::withdrawOffers);
+    }
+
+    /** The instances that run get a takeover by their own node. */
+    void resume(final ModelNode node)
+    {
+        if (node.savedIncarnation == 0)
+        {
+            return;
+        }
+        node.savedIncarnation = 0;
+        node.suspectedMs = 0;
+        node.isSuspended = false;
+        new ArrayList<>(node.instances.values()).forEach(this::lose);
+    }
+
+    /** Closes an instance whose node lacks it, unless a takeover follows. */
+    void lose(final ModelInstance instance)
+    {
+        model.foreign.catchUp();
+        if (model.foreign.takeovers.stream().anyMatch((takeover) -> takeover.instanceId() == instance.id))
+        {
+            followTakeover();
+        }
+        else
+        {
+            users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
+        }
     }
 
     private void sendNodeUp(final ModelNode receiver, final ModelNode node)
@@ -82,28 +133,22 @@ final class ModelNodes
     void declareDown(final ModelNode node, final RefusalCode code)
     {
         model.foreign.catchUpBeforeDown(node.id);
-        markDown(node);
+        markDown(node, false);
         model.events.sendLast(node, EventFields.of(NodeDownEncoder.TEMPLATE_ID, code.value()));
     }
 
-    private void markDown(final ModelNode node)
+    private void markDown(final ModelNode node, final boolean keepsInstances)
     {
         node.isUp = false;
         node.isSuspended = false;
         node.hasStore = false;
         node.lastContactMs = model.nowMs;
         new ArrayList<>(node.carried).forEach(users::detach);
-        for (final ModelInstance instance : new ArrayList<>(node.instances.values()))
+        node.savedIncarnation = 0;
+        node.suspectedMs = node.isStopped() ? 0 : node.suspectedMs;
+        if (!keepsInstances)
         {
-            model.foreign.catchUp();
-            if (model.foreign.takeovers.stream().anyMatch((takeover) -> takeover.instanceId() == instance.id))
-            {
-                followTakeover();
-            }
-            else
-            {
-                users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
-            }
+            new ArrayList<>(node.instances.values()).forEach(this::lose);
         }
         for (final ModelNode other : model.nodes.values())
         {
@@ -148,7 +193,7 @@ final class ModelNodes
             final ModelNode silent = model.instances.get(model.foreign.takeovers.element().instanceId()).node;
             followTakeover();
             model.foreign.catchUp();
-            silent.suspectedMs = model.nowMs;
+            silent.suspectedMs = silent.isStopped() ? silent.suspectedMs : model.nowMs;
             silent.isSuspended = true;
             new ArrayList<>(silent.instances.values()).forEach(users::withdrawOffers);
         }
@@ -160,6 +205,7 @@ final class ModelNodes
         final ForeignMessages.Takeover takeover = model.foreign.takeovers.remove();
         final ModelInstance instance = model.instances.get(takeover.instanceId());
         instance.node.instances.remove(instance.id);
+        instance.isDurable &= instance.node.id == takeover.nodeId();
         instance.node = model.nodes.get(takeover.nodeId());
         instance.node.instances.put(instance.id, instance);
         model.transfers.onTakenOver(instance);

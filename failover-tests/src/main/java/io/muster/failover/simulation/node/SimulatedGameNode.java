@@ -10,17 +10,22 @@ import io.muster.game.host.GameSettings;
 import io.muster.game.host.HostEnvironment;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
+import io.muster.game.saved.SaveAgent;
+import io.muster.game.saved.SaveChannel;
+import io.muster.game.saved.SavedJars;
 import io.muster.game.store.StoreAgent;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreEnvironment;
 import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerAgent;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GameTypeOffer;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +37,13 @@ public final class SimulatedGameNode extends SimulatedNode
 {
     /** Small, so that segments are reclaimed, and a long outage fills the spool. */
     private static final long SPOOL_BYTES_MAX = 128 * 1024;
+    private static final int SAVES_SEGMENT_BYTES = 16 * 1024;
+    /** The games are on the class path, so this directory is never created. */
+    private static final SavedJars NO_JARS = new SavedJars(Path.of("simulated-jars"));
 
     private final SimulatedSpoolDisk disk = new SimulatedSpoolDisk();
+    private final SimulatedSpoolDisk savesDisk = new SimulatedSpoolDisk();
+    private final Set<String> durableTypes = new HashSet<>();
     /** The last duty cycles of the processes that were killed. */
     private final Set<Long> killedCycles = new HashSet<>();
     private final List<GameType> types;
@@ -43,6 +53,7 @@ public final class SimulatedGameNode extends SimulatedNode
     private GameHost host;
     private StoreChannel channel;
     private StoreAgent spool;
+    private SaveAgent saves;
     private long cycles;
 
     /** @param capacity number of instances that the master may place here. */
@@ -77,6 +88,12 @@ public final class SimulatedGameNode extends SimulatedNode
         counters = new Counters();
         packets = new SimulatedPlayPort(this);
         channel = new StoreChannel();
+        final SaveChannel saveChannel = new SaveChannel(() -> {}, SimulatedGameNode::checkResume, durableTypes);
+        saves = new SaveAgent(saveChannel, savesDisk, NO_JARS, SAVES_SEGMENT_BYTES, schedule()::nowNs, counters);
+        if (saveChannel.hasRecovered())
+        {
+            channel.beginResume();
+        }
         if (types.stream().anyMatch(GameType::usesStore))
         {
             spool = new StoreAgent(channel, new StoreEnvironment(
@@ -84,8 +101,18 @@ public final class SimulatedGameNode extends SimulatedNode
         }
         host = new GameHost(settings, types, schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
+            saveChannel,
                 new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new Random(nodeId() + epochMs()),
                 new GameFailureReports()));
+    }
+
+    /** Every simulated game is deterministic, and can restore its snapshot. */
+    private static void checkResume(final String sentence)
+    {
+        if (sentence.matches(ErrorCode.GAME_NOT_RESUMED.code() + " .*(deterministic|restore|read it|spool).*"))
+        {
+            throw new InvariantViolation("SavedGameResumes", sentence);
+        }
     }
 
     @Override
@@ -97,7 +124,16 @@ public final class SimulatedGameNode extends SimulatedNode
         {
             worked += worker.doWork();
         }
+        // The disk of saved games is sometimes a cycle late, so that a kill can catch steps that are not synced.
+        worked += saves.hasTask() && random().perMille(300) ? 1 : saves.doWork();
         return worked + (spool == null ? 0 : spool.doWork()) + host.agent().doWork();
+    }
+
+    @Override
+    boolean prepareStop()
+    {
+        host.agent().saveGames();
+        return host.agent().areGamesSaved();
     }
 
     @Override
@@ -105,6 +141,7 @@ public final class SimulatedGameNode extends SimulatedNode
     {
         host.agent().onClose();
         host.workers().forEach(WorkerAgent::onClose);
+        saves.onClose();
         if (spool != null)
         {
             spool.onClose();
@@ -116,6 +153,10 @@ public final class SimulatedGameNode extends SimulatedNode
     void onKilled()
     {
         packets.close();
+        if (random().perMille(500))
+        {
+            savesDisk.losePower(random());
+        }
         if (spool != null)
         {
             killedCycles.add(cycles);
@@ -161,6 +202,25 @@ public final class SimulatedGameNode extends SimulatedNode
     public long instancesAlone()
     {
         return counters.value("instances_alone");
+    }
+
+    /** Makes later instances durable, except those of games whose writes no copy can repeat. */
+    public void makeDurable()
+    {
+        types.stream().filter((type) -> !type.usesStore() || type.wantsStandby())
+            .forEach((type) -> durableTypes.add(type.name()));
+    }
+
+    /** Lets the disk of saved games fail, or work again. */
+    public void setSavesFailing(final boolean isFailing)
+    {
+        savesDisk.isFailing = isFailing;
+    }
+
+    /** Returns a counter of the present process. */
+    public long counter(final String name)
+    {
+        return counters.value(name);
     }
 
     /** Number of players with a seat here. */

@@ -29,6 +29,12 @@ final class SimulatedMasterPort implements MasterPort
         return link.send(buffer, offset, length);
     }
 
+    @Override
+    public LinkProtocol protocol()
+    {
+        return link;
+    }
+
     long position()
     {
         return link.position();

@@ -50,6 +50,7 @@ public abstract class SimulatedNode extends NodeEndpoint
     /** The last time at which its member was the leader. */
     private long lastLeaderNs;
     private long clockLagMs;
+    private boolean isStopDue;
     private boolean isStopping;
     private int installedLevel = FeatureLevel.NEWEST;
     private int runningLevel;
@@ -73,6 +74,7 @@ public abstract class SimulatedNode extends NodeEndpoint
             return;
         }
         up(true);
+        isStopDue = false;
         isStopping = false;
         leaderId = SimulatedCluster.NO_MEMBER;
         clockLagMs = newClockLagMs;
@@ -85,6 +87,12 @@ public abstract class SimulatedNode extends NodeEndpoint
 
     /** Runs one duty cycle of each agent; one of them calls {@link #pollLink}. @return work done. */
     abstract int runAgents(long nowNs);
+
+    /** Does what must precede an orderly stop. Returns false while the agents have to go on for that. */
+    boolean prepareStop()
+    {
+        return true;
+    }
 
     /** Closes the agents, as an orderly stop of the process does. */
     abstract void closeAgents();
@@ -113,8 +121,10 @@ public abstract class SimulatedNode extends NodeEndpoint
     /** Stops the process in order: it deregisters, ends, and starts again after a delay. */
     public final void stop()
     {
-        if (isUp() && !isStopping)
+        isStopDue = isUp() && !isStopping;
+        if (isStopDue && prepareStop())
         {
+            isStopDue = false;
             isStopping = true;
             closeAgents();
             link.deregister();
@@ -164,6 +174,10 @@ public abstract class SimulatedNode extends NodeEndpoint
 
     private int run(final long nowNs)
     {
+        if (isStopDue)
+        {
+            stop();
+        }
         if (!isStopping)
         {
             return runAgents(nowNs);
@@ -315,6 +329,12 @@ public abstract class SimulatedNode extends NodeEndpoint
         private ObservedEvents(final LinkListener agent)
         {
             this.agent = agent;
+        }
+
+        @Override
+        public long savedIncarnation()
+        {
+            return agent.savedIncarnation();
         }
 
         @Override

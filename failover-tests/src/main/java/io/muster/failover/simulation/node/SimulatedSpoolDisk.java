@@ -4,12 +4,16 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.game.spool.SpoolDisk;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.TreeMap;
 
 /** The disk of a simulated game node. It survives the process, and a loss of power tears what was not synced. */
 final class SimulatedSpoolDisk implements SpoolDisk
 {
+    /** True if every sync fails. */
+    boolean isFailing;
+
     private final TreeMap<Long, SegmentFile> files = new TreeMap<>();
 
     private static final class SegmentFile
@@ -72,8 +76,12 @@ final class SimulatedSpoolDisk implements SpoolDisk
     }
 
     @Override
-    public void sync(final long base)
+    public void sync(final long base) throws IOException
     {
+        if (isFailing)
+        {
+            throw new IOException("No space left on device");
+        }
         files.get(base).syncedLength = files.get(base).length;
     }
 

@@ -190,6 +190,7 @@ final class TypeSource
         add.accept("boolean requiresAccount", rules.requiresAccount());
         add.accept("boolean playersMayCreate", rules.playersMayCreate());
         add.accept("boolean wantsStandby", rules.wantsStandby());
+        add.accept("boolean isDurable", rules.durable());
         final String spectators = Rules.Spectators.class.getCanonicalName();
         add.accept(spectators + " spectatorsSee", spectators + "." + rules.spectatorsSee());
         add.accept("java.util.List<Class<?>> constantHolders", neighbours().filter(TypeSource::hasConstants)

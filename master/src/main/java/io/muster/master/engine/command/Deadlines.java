@@ -1,5 +1,6 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.master.engine.directory.Directories;
@@ -58,9 +59,32 @@ public final class Deadlines implements Feature
         final long nowMs = clock.nowMs();
         final EngineSettings times = settings.inForce();
         expireLeases(nowMs - times.leaseMs());
-        directories.users().visitDetachedSince(nowMs - times.graceMs(), removeUser);
+        if (!settings.level().hasFairPlay() || hasSessionNodeBeside(null))
+        {
+            directories.users().visitDetachedSince(nowMs - times.graceMs(), removeUser);
+        }
         directories.instances().visitStartingSince(nowMs, abandon);
         nodeCommands.declareOverflowedDown();
+    }
+
+    /** No player could return while no session node was up, so each grace time begins again with the first node. */
+    @Override
+    public void onNodeRegistered(final Node node)
+    {
+        if (node.kind() == NodeKind.SESSION && settings.level().hasFairPlay() && !hasSessionNodeBeside(node))
+        {
+            directories.users().restartGrace(clock.nowMs());
+        }
+    }
+
+    private boolean hasSessionNodeBeside(final Node excluded)
+    {
+        Node node = directories.nodes().first();
+        while (node != null && (node == excluded || node.kind() != NodeKind.SESSION || !node.isUp()))
+        {
+            node = directories.nodes().next(node);
+        }
+        return node != null;
     }
 
     /** Returns the start timeout of the game type on its node, or the general one. */

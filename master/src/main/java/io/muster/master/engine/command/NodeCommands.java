@@ -41,6 +41,8 @@ public final class NodeCommands
     private final UnsafeBuffer build = new UnsafeBuffer(new byte[RegisterNodeDecoder.buildLength()]);
     private final NodeDrains drains;
     private int featureLevel;
+    private long savedIncarnation;
+    private long savedCommandSeq = Long.MAX_VALUE;
 
     public NodeCommands(
         final Directories directories,
@@ -65,6 +67,7 @@ public final class NodeCommands
     public Registration registrationOf(final RegisterNodeDecoder command)
     {
         readBuild(command);
+        savedIncarnation = command.kind() == NodeKind.GAME ? command.savedIncarnation() : 0;
         final NodeKind kind = command.kind();
         final int capacity = command.capacity();
         final int tcpPort = command.tcpPort();
@@ -121,10 +124,14 @@ public final class NodeCommands
         final Node node = known == null ? nodes.open(nodeId, incarnation, registration, clock.nowMs()) : known;
         if (known != null)
         {
+            final boolean isResuming = known.mayResume(savedIncarnation);
+            savedCommandSeq =
+                isResuming && savedIncarnation == known.incarnation() ? known.commandSeq() : Long.MAX_VALUE;
             if (known.isUp())
             {
-                goDown(known);
+                goDown(known, isResuming);
             }
+            known.setSavedIncarnation(isResuming ? savedIncarnation : 0);
             drains.onRegister(known, incarnation);
             nodes.reopen(known, incarnation, registration, clock.nowMs());
         }
@@ -151,6 +158,14 @@ public final class NodeCommands
         features.onNodeRegistered(node);
     }
 
+    /** Returns, once after a registration, the last applied command of the incarnation whose games the node has. */
+    public long takeSavedCommandSeq()
+    {
+        final long commandSeq = savedCommandSeq;
+        savedCommandSeq = Long.MAX_VALUE;
+        return commandSeq;
+    }
+
     /** Changes how many instances a game node accepts. */
     public void on(final Node from, final ChangeCapacityDecoder command)
     {
@@ -169,15 +184,18 @@ public final class NodeCommands
     /** Declares a node down and sends it the reason. The node then registers again. */
     public void declareDown(final Node node, final RefusalCode code)
     {
-        goDown(node);
+        goDown(node, false);
         nodeEvents.nodeDown(node, code);
     }
 
-    private void goDown(final Node node)
+    private void goDown(final Node node, final boolean keepsInstances)
     {
         nodes.takeDown(node);
         node.setLastContact(clock.nowMs());
-        roles.of(node.kind()).onNodeLost(node);
+        if (!keepsInstances)
+        {
+            roles.of(node.kind()).onNodeLost(node);
+        }
         features.onNodeLost(node);
 
         for (Node other = nodes.first(); other != null; other = nodes.next(other))

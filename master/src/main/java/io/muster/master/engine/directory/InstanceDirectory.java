@@ -288,6 +288,18 @@ public final class InstanceDirectory
         return isRunning(instance) && !rooms.isUnlisted(instance) && !rooms.isOver(instance);
     }
 
+    /** Returns the oldest instance on a node, or {@link #NONE}. */
+    public int firstOn(final Node gameNode)
+    {
+        return byNode.first(gameNode.nodeId());
+    }
+
+    /** Returns the next instance on the same node, or {@link #NONE}. */
+    public int nextOnNode(final int instance)
+    {
+        return byNode.next(instance);
+    }
+
     /** Visits the instances on a node, oldest first. The visitor may close the current one. */
     public void visitOnNode(final Node gameNode, final IntConsumer visitor)
     {

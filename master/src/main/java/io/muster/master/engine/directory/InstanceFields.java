@@ -23,7 +23,7 @@ public final class InstanceFields
             .limit(ClusterSetting.INSTANCES_MAX)
             .recordBytes(708)
             // Measured with all attributes in random order: 467 bytes. The earlier bound stays for the released levels.
-            .recordBytes(660, FeatureLevel.FAIR_PLAY)
+            .recordBytes(596, FeatureLevel.FAIR_PLAY)
             .firstLevel(4);
 
     /** The id, which is never reused. */

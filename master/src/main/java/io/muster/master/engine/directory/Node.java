@@ -16,6 +16,10 @@ public final class Node
 {
     /** Maximum number of instances that a node starts at the same time. Beyond it the node counts as full. */
     public static final int STARTING_MAX = 1_024;
+    /** The saved incarnation of a game node after a restore. Its saved games may be ahead of the restored state. */
+    public static final long RESTORED = -1;
+
+    private static final long STOPPED = Long.MAX_VALUE;
 
     private final Table table;
     private final int slot;
@@ -129,10 +133,11 @@ public final class Node
 
     void goDown()
     {
+        setStopped(false);
         put(NodeFields.UP, 0);
         put(NodeFields.SUSPENDED, 0);
         put(NodeFields.HAS_STORE, 0);
-        put(NodeFields.LOCATION, 0);
+        put(NodeFields.LOCATION, kind() == NodeKind.GAME && get(NodeFields.LOCATION) == RESTORED ? RESTORED : 0);
     }
 
     /** Marks a game node that keeps its instances although it is silent, or that is back. */
@@ -187,7 +192,41 @@ public final class Node
     /** Marks a game node that another game node has found silent. */
     public void suspect(final long nowMs)
     {
-        put(NodeFields.SUSPECTED_MS, nowMs);
+        put(NodeFields.SUSPECTED_MS, Math.max(nowMs, isStopped() ? STOPPED : 0));
+    }
+
+    /** Marks a game node that saves or resumes its games. It stays suspended although it sends batches. */
+    public void setStopped(final boolean isStopped)
+    {
+        if (isStopped != isStopped())
+        {
+            put(NodeFields.SUSPECTED_MS, isStopped ? STOPPED : 0);
+        }
+    }
+
+    /** True from the planned stop of a game node, or from its registration with saved games, until they resume. */
+    public boolean isStopped()
+    {
+        return get(NodeFields.SUSPECTED_MS) == STOPPED;
+    }
+
+    /** Sets the incarnation whose saved games a game node has yet to resume: 0 for none, or {@link #RESTORED}. */
+    public void setSavedIncarnation(final long incarnation)
+    {
+        put(NodeFields.LOCATION, incarnation);
+    }
+
+    /** True while a game node has yet to resume its saved games. */
+    public boolean isResuming()
+    {
+        return kind() == NodeKind.GAME && get(NodeFields.LOCATION) > 0;
+    }
+
+    /** True if no later incarnation of this game node than the given one has run a game. */
+    public boolean mayResume(final long savedIncarnation)
+    {
+        return kind() == NodeKind.GAME && savedIncarnation > 0 && get(NodeFields.LOCATION) != RESTORED &&
+            (savedIncarnation == incarnation() || savedIncarnation == get(NodeFields.LOCATION));
     }
 
     /** True if the node has sent no batch after {@link #suspect}. */

@@ -315,6 +315,15 @@ public final class UserDirectory
         }
     }
 
+    /** Makes a time the time of detachment of all detached users. Their order stays. */
+    public void restartGrace(final long nowMs)
+    {
+        for (int user = byNode.first(DETACHED); user != NONE; user = byNode.next(user))
+        {
+            slab.put(user, UserFields.DETACHED_MS, nowMs);
+        }
+    }
+
     /** Visits the users that were detached up to a time, in the order of detachment. The visitor may remove them. */
     public void visitDetachedSince(final long detachedMs, final IntConsumer visitor)
     {

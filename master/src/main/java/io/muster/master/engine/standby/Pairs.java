@@ -43,6 +43,7 @@ final class Pairs
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final StandbyDirectory standbys;
+    private final DurableDirectory durables;
     private final StandbyEvents events;
     private final SeatAssigner seats;
     private final OperationDirectory operations;
@@ -51,6 +52,7 @@ final class Pairs
     Pairs(
         final Directories directories,
         final StandbyDirectory standbys,
+        final DurableDirectory durables,
         final StandbyEvents events,
         final SeatAssigner seats,
         final OperationDirectory operations,
@@ -59,6 +61,7 @@ final class Pairs
         nodes = directories.nodes();
         instances = directories.instances();
         this.standbys = standbys;
+        this.durables = durables;
         this.events = events;
         this.seats = seats;
         this.operations = operations;
@@ -111,6 +114,7 @@ final class Pairs
         final Node former = primaryOf(record);
         final Node standby = standbyOf(record);
         operations.endMove(standbys.get(record, MOVE), RefusalCode.NONE, clock);
+        durables.remove(instance);
         instances.move(instance, standby);
         standbys.put(record, FORMER, former.isUp() ? former.nodeId() : standbys.get(record, FORMER));
         standbys.put(record, MOVE, 0);

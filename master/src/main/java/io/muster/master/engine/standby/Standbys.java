@@ -24,6 +24,8 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.suspension.Suspensions;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.IntConsumer;
+
 import static io.muster.master.engine.standby.StandbyDirectory.ALONE;
 import static io.muster.master.engine.standby.StandbyDirectory.ATTEMPTS;
 import static io.muster.master.engine.standby.StandbyDirectory.CODE;
@@ -61,6 +63,8 @@ public final class Standbys implements Feature
     private final StandbyPlacement placement;
     private final Pairs pairs;
     private final Moves moves;
+    private final SavedGames savedGames;
+    private final IntConsumer endPair = this::endPair;
     private final SeatAssigner seats;
     private final Suspensions suspensions;
     private final FeatureLevel level;
@@ -84,7 +88,10 @@ public final class Standbys implements Feature
         standbys = new StandbyDirectory(directories.tables());
         events = new StandbyEvents(directories, allEvents.outboxes());
         placement = new StandbyPlacement(directories, standbys, clock);
-        pairs = new Pairs(directories, standbys, events, seats, operations, clock);
+        final DurableDirectory durables = new DurableDirectory(directories.tables());
+        savedGames = new SavedGames(directories, durables, new SavedGameEvents(instances, allEvents.outboxes()), this,
+            seats, suspensions, clock);
+        pairs = new Pairs(directories, standbys, durables, events, seats, operations, clock);
         moves = new Moves(directories, standbys, placement, pairs, events, seats, operations, clock);
     }
 
@@ -92,6 +99,12 @@ public final class Standbys implements Feature
     public Moves moves()
     {
         return moves;
+    }
+
+    /** Returns the part that lets the disk of a node act as a standby. */
+    public SavedGames savedGames()
+    {
+        return savedGames;
     }
 
     public void on(final Node from, final LocateNodeDecoder command)
@@ -226,6 +239,41 @@ public final class Standbys implements Feature
         }
     }
 
+    /** Ends all pairs of a node that stops. A standby elsewhere takes over if it can, since its node keeps running. */
+    void endPairsOf(final Node node)
+    {
+        while (standbys.byNode.count(node.nodeId()) > 0)
+        {
+            fail(standbys.byNode.first(node.nodeId()), RefusalCode.NODE_DRAINING);
+        }
+        instances.visitOnNode(node, endPair);
+    }
+
+    private void endPair(final int instance)
+    {
+        final int record = standbys.table.find(instances.id(instance));
+        if (record != NONE && pairs.mayTakeOver(record) && !pairs.standbyOf(record).isSuspended())
+        {
+            pairs.takeOver(record);
+        }
+        else if (record != NONE)
+        {
+            pairs.unpair(record, Pairs.RETRY_MS);
+        }
+    }
+
+    /** Continues an instance from the disk of its own node. A standby from before the restart is out of date then. */
+    void resume(final int instance, final long commandCount)
+    {
+        final int record = standbys.table.find(instances.id(instance));
+        if (record != NONE)
+        {
+            pairs.unpair(record, Pairs.RETRY_MS);
+        }
+        events.takeOver(nodes.byId(instances.nodeId(instance)), instances.id(instance), commandCount);
+        seats.onTakenOver(instance);
+    }
+
     /** Game nodes learn of each other only in pairs, but each must close its connection to a lost node. */
     @Override
     public void onNodeLost(final Node lost)
@@ -268,6 +316,7 @@ public final class Standbys implements Feature
         {
             pairs.close(record);
         }
+        savedGames.onInstanceClosed(instance);
     }
 
     @Override
@@ -277,6 +326,7 @@ public final class Standbys implements Feature
         {
             return;
         }
+        savedGames.tick();
         moves.tick();
         for (int i = 0; i < DUE_PER_TICK_MAX && standbys.firstDue(clock.nowMs()) != NONE; i++)
         {

@@ -69,6 +69,20 @@ public final class Suspensions implements Feature
         suspend(node);
     }
 
+    /** Suspends a node that saves or resumes its games, or ends that suspension. */
+    public void setStopped(final Node node, final boolean isStopped)
+    {
+        node.setStopped(isStopped);
+        if (isStopped)
+        {
+            suspend(node);
+        }
+        else
+        {
+            resume(node);
+        }
+    }
+
     private void suspend(final Node node)
     {
         if (!node.isSuspended())

@@ -1,0 +1,18 @@
+package io.muster.game.standby;
+
+/** A reason for which a game cannot be saved. */
+enum SeedObstacle
+{
+    SNAPSHOT_MISSING("the game has no snapshot"),
+    SNAPSHOT_TOO_LARGE("the snapshot has more than 4 MiB"),
+    WRITES("too many writes wait for the store"),
+    DISK("the disk has not taken the saved game");
+
+    /** The end of a sentence for an operator. */
+    final String cause;
+
+    SeedObstacle(final String cause)
+    {
+        this.cause = cause;
+    }
+}
