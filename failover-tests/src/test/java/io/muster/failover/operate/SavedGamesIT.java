@@ -2,15 +2,15 @@ package io.muster.failover.operate;
 
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
-import io.muster.client.InstanceOptions;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
+import io.muster.client.request.InstanceOptions;
 import io.muster.console.local.PortBlock;
-import io.muster.failover.rule.Await;
+import io.muster.node.Await;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
