@@ -106,10 +106,10 @@ public final class SimulatedGameNode extends SimulatedNode
                 new GameFailureReports()));
     }
 
-    /** Every simulated game is deterministic, and can restore its snapshot. */
+    /** Every simulated game is deterministic. A restore may fail, since it calls an init that throws on purpose. */
     private static void checkResume(final String sentence)
     {
-        if (sentence.matches(ErrorCode.GAME_NOT_RESUMED.code() + " .*(deterministic|restore|read it|spool).*"))
+        if (sentence.matches(ErrorCode.GAME_NOT_RESUMED.code() + " .*(deterministic|read it|spool).*"))
         {
             throw new InvariantViolation("SavedGameResumes", sentence);
         }
