@@ -76,6 +76,7 @@ class ServeIT
         operator.expectError(3, "M1201", "up " + options);
         server.start(options).awaitReady();
         hero.earnACoin();
+        assertTrue(server.log().matches("(?s).*M0142 master.grace is 17s[^;]*; the values of the log.*"), server::log);
         server.kill();
         server.start(options).awaitReady();
 
@@ -89,7 +90,7 @@ class ServeIT
         Stream.of("status --json", "top --once", "nodes", "users", "instances", "find instances", "crashes", "events",
             "operations", "audit", "snapshot", "upgrade status", "token list", "store status", "queue list",
             "match status", "area", "leaderboard list", "asset list", "reports", "backup run --to backups",
-            "settings set master.grace 18s --yes").forEach(operator::run);
+            "settings set master.grace 18s --yes", "settings set master.guildsMax 9000 --yes").forEach(operator::run);
         assertTrue(operator.runRemote("nodes").contains("world"));
         Stream.of("restart game-1 --yes", "stop game-1 --yes", "start game-1", "roll --all --yes")
             .forEach((command) -> operator.expectError(4, "M1203", command));

@@ -165,7 +165,7 @@ public final class EngineSettingsParser
         final Map<String, String> given = valuesOf(configured);
         final Map<String, String> ofLog = valuesOf(inForce);
         return own.describe().stream()
-            .filter((it) -> !it.source().equals("default") && given.containsKey(it.name()))
+            .filter((it) -> it.wasGiven() && given.containsKey(it.name()))
             .filter((it) -> !given.get(it.name()).equals(ofLog.get(it.name())))
             .map((it) -> it.name() + " is " + it.value() + " (" + it.source() + "), but " + ofLog.get(it.name()) +
                 " in the cluster's log").toList();

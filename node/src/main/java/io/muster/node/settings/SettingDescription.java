@@ -10,4 +10,12 @@ package io.muster.node.settings;
  */
 public record SettingDescription(String name, String value, String range, String sentence, String source)
 {
+    /** The source of a value that a server gives its nodes unless the operator gives another. */
+    static final String SERVER_DEFAULT = "the server's default";
+
+    /** True if the operator has given the value. */
+    public boolean wasGiven()
+    {
+        return !source.equals("default") && !source.equals(SERVER_DEFAULT);
+    }
 }

@@ -115,7 +115,7 @@ public final class Settings
     public Settings part(final Map<String, String> fixed, final Map<String, String> defaults)
     {
         final Settings part = new Settings(ConfigFactory.parseMap(fixed, "the server").withFallback(config)
-            .withFallback(ConfigFactory.parseMap(defaults, "the server's default")), source);
+            .withFallback(ConfigFactory.parseMap(defaults, SettingDescription.SERVER_DEFAULT)), source);
         part.missing = missing;
         part.onDeclared = (name, setting) ->
         {

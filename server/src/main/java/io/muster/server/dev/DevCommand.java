@@ -52,12 +52,10 @@ public final class DevCommand implements MusterCommand
         final Path work = root.toAbsolutePath().normalize().resolve("target/dev");
         final ProjectBuild build = new ProjectBuild(root, work);
         final PortBlock ports = PortBlock.at(firstPort);
-        // The script of the page has the port that the admin API has on other servers. A saved game would keep its old
-        // code, and a developer wants to see each change.
+        // The script of the page has the port that the admin API has on other servers.
         final ServerOptions options = new ServerOptions(root.resolve(".muster"), firstPort,
             Project.of(root, work, false), Map.of("master.strict", "false", "server.backupInterval", "0s",
-            "game.workers", "1", "game.savedGames", "false", "admin.port", String.valueOf(ports.adminPort() + 1)),
-            System.out);
+            "game.workers", "1", "admin.port", String.valueOf(ports.adminPort() + 1)), System.out);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
             given, options, build,
             new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder)));
