@@ -80,7 +80,7 @@ class DevIT
         MusterProcess.assumeInstalled("npm");
         succeed(MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
         final String url = "http://127.0.0.1:" + ports.port(34) + "/";
-        try (ServerProcess server = new ServerProcess(folder); Chromium browser = new Chromium())
+        try (OperatedServer server = new OperatedServer(folder); Chromium browser = new Chromium())
         {
             server.start("--first-port " + ports.port(0) + " my-game").awaitReady();
             try (ConsoleTab ann = browser.open(url); ConsoleTab bob = browser.open(url))
@@ -99,7 +99,7 @@ class DevIT
     }
 
     /** The second version announces a player with another name. */
-    private void shouldPlayOnInTheOldVersion(final ServerProcess server, final ConsoleTab ann, final ConsoleTab bob)
+    private void shouldPlayOnInTheOldVersion(final OperatedServer server, final ConsoleTab ann, final ConsoleTab bob)
         throws IOException
     {
         bob.click("#leave").expect("#rooms", "1 of 8 players");

@@ -43,13 +43,13 @@ class ServeIT
 
     @TempDir
     private Path folder;
-    private ServerProcess server;
+    private OperatedServer server;
     private Operator operator;
 
     @BeforeEach
     void prepare() throws IOException
     {
-        server = new ServerProcess(folder);
+        server = new OperatedServer(folder);
         operator = server.operator;
     }
 
@@ -114,7 +114,7 @@ class ServeIT
     private void expectRefusals() throws IOException
     {
         final String before = Files.readString(operator.data().resolve("cluster.json"));
-        try (ServerProcess second = new ServerProcess(folder))
+        try (OperatedServer second = new OperatedServer(folder))
         {
             assertEquals(3, second.start(options).awaitEnd());
             assertTrue(second.log().contains("M0112"), second::log);

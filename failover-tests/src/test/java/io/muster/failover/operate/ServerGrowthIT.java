@@ -39,7 +39,7 @@ class ServerGrowthIT
 {
     private final PortBlock ports = PortBlock.claim();
     private final NodeResources resources = new NodeResources();
-    private final List<ServerProcess> three = new ArrayList<>();
+    private final List<OperatedServer> three = new ArrayList<>();
     private final Credential ann = Credential.device(Credential.newDeviceSecret());
     private final String members = IntStream.range(0, 3).mapToObj((id) -> id + "=" + hostOf(id) + ":" + ports.port(0))
         .collect(Collectors.joining(","));
@@ -62,12 +62,12 @@ class ServerGrowthIT
     {
         Assumptions.assumeTrue(LocalPostgres.isInstalled(), "PostgreSQL is not installed");
         final LocalPostgres postgres = resources.add(new LocalPostgres());
-        final ServerProcess one = resources.add(new ServerProcess(folder));
+        final OperatedServer one = resources.add(new OperatedServer(folder));
         fill(one.start("--first-port " + ports.port(0)).awaitReady().operator);
 
         grow(one, postgres.createDatabase("muster").toString(), postgres.passwordFile());
         three.forEach((server) -> server.start("--config muster.conf"));
-        three.forEach(ServerProcess::awaitReady);
+        three.forEach(OperatedServer::awaitReady);
 
         final Operator operator = three.get(1).operator;
         expectAllData(operator, 500);
@@ -102,7 +102,7 @@ class ServerGrowthIT
         operator.run("leaderboard score wins " + annId + " 1234");
     }
 
-    private void grow(final ServerProcess one, final String url, final Path passwordFile) throws IOException
+    private void grow(final OperatedServer one, final String url, final Path passwordFile) throws IOException
     {
         final String backup =
             one.operator.run("backup run --to moving").lines().findFirst().orElseThrow().split(" ")[1];
@@ -111,7 +111,7 @@ class ServerGrowthIT
         one.operator.run("restore " + backup + " --into restored --without-store --members " + members);
         for (int id = 0; id < 3; id++)
         {
-            three.add(resources.add(new ServerProcess(folder.resolve("machine-" + id))));
+            three.add(resources.add(new OperatedServer(folder.resolve("machine-" + id))));
             final Path data = three.get(id).operator.data();
             Files.createDirectories(data.resolve("ratings"));
             Files.move(folder.resolve("restored/master-" + id), data.resolve("master-" + id));

@@ -11,25 +11,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A process of {@code muster serve} in the folder of an operator, with its data in {@code data}. */
-final class ServerProcess implements AutoCloseable
+final class OperatedServer implements AutoCloseable
 {
     final Operator operator;
 
     private MusterProcess process;
 
-    ServerProcess(final Path folder) throws IOException
+    OperatedServer(final Path folder) throws IOException
     {
         operator = new Operator(Files.createDirectories(folder));
     }
 
     /** Starts the server with patient timeouts, and does not wait for it. */
-    ServerProcess start(final String options)
+    OperatedServer start(final String options)
     {
         process = operator.start("serve --set " + String.join(" --set ", Operator.PATIENT) + " " + options);
         return this;
     }
 
-    ServerProcess awaitReady()
+    OperatedServer awaitReady()
     {
         Await.until(Operator.COMMAND_S, this::log,
             () -> log().contains("ready server ") || !process.process().isAlive());
