@@ -73,7 +73,9 @@ class SavedGamesIT implements PlayerListener
             train(player);
 
             whilePolling(() -> operator.run("stop game-2 --yes"));
-            whilePolling(() -> operator.run("stop game-1 --yes"));
+            assertTrue(whilePolling(() -> operator.run("leave --self --config data/conf/game-1.conf --grace 1h"))
+                .contains("loses no game"));
+            whilePolling(() -> operator.run("stop game-1 --now --yes"));
             whilePolling(() -> operator.run("start game-1"));
             train(player);
 

@@ -174,7 +174,9 @@ final class ObjectWriter
                 .orElseGet(() -> EnumSet.complementOf((EnumSet<?>)value).iterator().next()).getDeclaringClass());
             default ->
             {
-                if (value != null && ObjectKind.isView(value))
+                // The values of the API, such as a Player, are immutable.
+                if (value != null && ObjectKind.isView(value) &&
+                    !field.getDeclaringClass().getPackageName().equals(Player.class.getPackageName()))
                 {
                     Warnings.add(ObjectFields.nameOf(field), "has a view of another collection, which is a separate" +
                         " copy after a move or a takeover");

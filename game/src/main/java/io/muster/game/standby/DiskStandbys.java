@@ -6,12 +6,16 @@ import io.muster.game.instance.Replica;
 import io.muster.game.journal.CopiedState;
 import io.muster.game.saved.SaveClient;
 import io.muster.game.saved.SavedPart;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** The instances of one worker whose output waits for the disk. */
@@ -23,6 +27,8 @@ final class DiskStandbys
     long nowNs;
 
     private final Long2ObjectHashMap<DiskStandby> byId = new Long2ObjectHashMap<>();
+    /** The game types whose failed snapshot has been logged with its trace. */
+    private final Set<String> failedTypes = new HashSet<>();
     private final StandbyContext context;
     /** The instance that was called last. Its output may still be in {@link #held}. */
     private DiskStandby current;
@@ -161,6 +167,15 @@ final class DiskStandbys
         final Primary primary = context.primaries.get(replica.instance.id());
         unapplied.addAll(primary == null ? List.of() : primary.heldCommands());
         final DirectBuffer snapshot = replica.snapshot();
+        if (replica.runner().snapshotFailure() != null)
+        {
+            if (failedTypes.add(replica.instance.type().name()))
+            {
+                saves.channel.log(NodeLog.withTrace(ErrorCode.GAME_NOT_SAVED.code() + " the snapshot of instance " +
+                    replica.instance.id() + " has failed", replica.runner().snapshotFailure()));
+            }
+            return SeedObstacle.SNAPSHOT_FAILED;
+        }
         if (snapshot == null || snapshot.capacity() > CopiedState.SNAPSHOT_BYTES_MAX)
         {
             return snapshot == null ? SeedObstacle.SNAPSHOT_MISSING : SeedObstacle.SNAPSHOT_TOO_LARGE;

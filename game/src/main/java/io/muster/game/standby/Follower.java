@@ -263,6 +263,12 @@ final class Follower
         return RefusalCode.STANDBY_DIVERGED;
     }
 
+    /** Returns the exception with which the game has failed to load or to restore, or null. */
+    Throwable failure()
+    {
+        return replica != null ? replica.runner().failure() : prepared == null ? null : prepared.failure();
+    }
+
     /** Frees the copy, and cancels its load. */
     void drop()
     {

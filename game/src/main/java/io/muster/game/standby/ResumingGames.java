@@ -5,6 +5,7 @@ import io.muster.game.instance.Instance;
 import io.muster.game.saved.SaveClient;
 import io.muster.game.saved.SavedGame;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.LinkedHashMap;
@@ -155,7 +156,7 @@ final class ResumingGames
         final Instance instance = game.copy.takeOver(nowNs);
         if (instance.isRunning())
         {
-            report(instance.id(), "its players have left, or the node was away for longer than master.reclaim");
+            report(game, "its players have left, or the node was away for longer than master.reclaim");
         }
         instance.stop(nowNs);
         context.instances.remove(instance);
@@ -169,7 +170,7 @@ final class ResumingGames
         final WaitingGame game = waiting.get(instanceId);
         if (game != null)
         {
-            report(instanceId, cause);
+            report(game, cause);
             game.copy.follower.drop();
             context.disks.remove(instanceId);
             context.host.master().instanceRemoved(instanceId);
@@ -205,10 +206,12 @@ final class ResumingGames
         game.saved.restore = SavedGame.Restore.SETTLED;
     }
 
-    private void report(final long instanceId, final String cause)
+    private void report(final WaitingGame game, final String cause)
     {
+        final Follower follower = game.copy.follower;
+        final String sentence = ErrorCode.GAME_NOT_RESUMED.code() + " instance " + game.saved.instanceId +
+            (follower.wheel == null ? "" : " of " + follower.wheel.type().name()) + " does not resume, since " + cause;
         context.host.counters().instancesNotResumed.increment();
-        saves.channel.log(
-            ErrorCode.GAME_NOT_RESUMED.code() + " instance " + instanceId + " does not resume, since " + cause);
+        saves.channel.log(follower.failure() == null ? sentence : NodeLog.withTrace(sentence, follower.failure()));
     }
 }

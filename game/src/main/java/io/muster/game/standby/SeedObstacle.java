@@ -4,6 +4,7 @@ package io.muster.game.standby;
 enum SeedObstacle
 {
     SNAPSHOT_MISSING("the game has no snapshot"),
+    SNAPSHOT_FAILED("the snapshot of the game has thrown an exception"),
     SNAPSHOT_TOO_LARGE("the snapshot has more than 4 MiB"),
     WRITES("too many writes wait for the store"),
     DISK("the disk has not taken the saved game");

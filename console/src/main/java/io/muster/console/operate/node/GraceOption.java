@@ -18,7 +18,7 @@ final class GraceOption
 
     @Option(names = "--grace", paramLabel = "TIME", defaultValue = "30s", converter = DurationConverter.class,
         description = "all nodes but masters are drained first, for at most this time; then the rest of their" +
-            " players is disconnected, and their instances end (default: ${DEFAULT-VALUE})")
+            " players is disconnected, and their instances are saved or end (default: ${DEFAULT-VALUE})")
     private long graceNs;
 
     Duration grace()

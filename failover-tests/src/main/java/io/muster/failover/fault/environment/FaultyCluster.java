@@ -32,7 +32,7 @@ public final class FaultyCluster implements AutoCloseable
     /** Owns the temporary directory and the ports. */
     private final LocalCluster planned;
     /** Null unless all nodes run in one process. */
-    private final ServerProcess server;
+    private final FaultyServer server;
     private final ClusterPlan plan;
     private final FaultEnvironment environment;
     private final Runnable onFault;
@@ -56,7 +56,7 @@ public final class FaultyCluster implements AutoCloseable
         this.plan = plan;
         this.onFault = onFault;
         planned = new LocalCluster(plan, true);
-        server = isServer ? new ServerProcess(plan) : null;
+        server = isServer ? new FaultyServer(plan) : null;
         cluster = isServer ? server.cluster() : planned;
     }
 

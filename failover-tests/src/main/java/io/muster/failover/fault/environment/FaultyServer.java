@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The process of {@code muster serve} with the sample games. */
-final class ServerProcess
+final class FaultyServer
 {
     private static final long STOP_MS = (ServerPlan.STOP_S + 5) * 1_000L;
 
@@ -27,7 +27,7 @@ final class ServerProcess
     private volatile Process process;
 
     /** @param plan has the directories, the ports and the settings. */
-    ServerProcess(final ClusterPlan plan)
+    FaultyServer(final ClusterPlan plan)
     {
         final int firstPort = plan.ports().port(0);
         command.addAll(List.of("serve", "--data", plan.data().toString(), "--first-port", String.valueOf(firstPort)));
