@@ -6,6 +6,7 @@ import io.muster.admin.access.TokenFile;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.web.ConsoleFiles;
 import io.muster.console.local.LocalCluster;
+import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.tls.CertificateWatcher;
@@ -24,6 +25,7 @@ import io.vertx.openapi.mediatype.impl.DefaultMediaTypeRegistration;
 import org.agrona.concurrent.NanoClock;
 
 import java.io.PrintStream;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -95,7 +97,9 @@ final class AdminServer implements AutoCloseable
                     router.handle(request);
                 }
             });
-            await(server.listen(settings.port(), settings.host()));
+            await(server.listen(settings.port(), settings.host()).recover((failure) -> Future.failedFuture(
+                failure instanceof BindException ?
+                Preflight.notBound("TCP", settings.host(), settings.port(), failure) : failure)));
             certificate.start((renewed) -> server.updateSSLOptions(options(renewed).getSslOptions(), true)
                 .onFailure((failure) -> warn(CodedException.of(failure).getMessage())));
             return new AdminServer(vertx, server, monitor, certificate, metrics);

@@ -209,8 +209,8 @@ public final class Preflight
         return new InetSocketAddress(address, port);
     }
 
-    private static CodedException notBound(
-        final String protocol, final String host, final int port, final IOException ex)
+    /** Returns the error for a port that could not be bound, with its number. */
+    public static CodedException notBound(final String protocol, final String host, final int port, final Throwable ex)
     {
         final String message = String.valueOf(ex.getMessage());
         if (message.contains("assign"))

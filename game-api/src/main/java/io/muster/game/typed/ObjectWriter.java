@@ -50,6 +50,8 @@ final class ObjectWriter
     private final Constants constants;
     private final boolean isFormat2;
     private int count;
+    /** True while a field of a value such as a Player is written. Nobody can change the collection behind its view. */
+    private boolean isInApiValue;
     private int endMax;
 
     ObjectWriter(final RunWriter out, final TypedGame<?> game)
@@ -174,9 +176,7 @@ final class ObjectWriter
                 .orElseGet(() -> EnumSet.complementOf((EnumSet<?>)value).iterator().next()).getDeclaringClass());
             default ->
             {
-                // The values of the API, such as a Player, are immutable.
-                if (value != null && ObjectKind.isView(value) &&
-                    !field.getDeclaringClass().getPackageName().equals(Player.class.getPackageName()))
+                if (value != null && !isInApiValue && ObjectKind.isView(value))
                 {
                     Warnings.add(ObjectFields.nameOf(field), "has a view of another collection, which is a separate" +
                         " copy after a move or a takeover");
@@ -277,7 +277,9 @@ final class ObjectWriter
                 }
                 else
                 {
+                    isInApiValue = isOfApi;
                     write(field.get(owner), isOfApi ? outer : field);
+                    isInApiValue = false;
                 }
             }
             catch (final IllegalAccessException ex)

@@ -185,6 +185,11 @@ final class NodeResume
                     .instanceId(instanceId);
             }
         });
+        final long unsaved = kept.stream().filter((instanceId) -> !games.containsKey(instanceId)).count();
+        if (unsaved > 0)
+        {
+            saves.log("instances from before the restart that were not saved: " + unsaved);
+        }
         new ResumeInstancesEncoder().wrapAndApplyHeader(add(ResumeInstancesEncoder.BLOCK_LENGTH), 0, header);
         open = -1;
     }

@@ -381,9 +381,12 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Marks the players of a lost session node as disconnected, until their next packet arrives. */
     void onNodeGone(final int nodeId, final long nowNs)
     {
-        step(StepKind.NODE_GONE, nodeId, 0, "", nowNs);
-        traffic.onNodeGone(nodeId);
-        applyEffects(nowNs);
+        if (!diskSteps.awaitsPlayers())
+        {
+            step(StepKind.NODE_GONE, nodeId, 0, "", nowNs);
+            traffic.onNodeGone(nodeId);
+            applyEffects(nowNs);
+        }
     }
 
     /** Notifies the game that this node shall stop. Its actions take effect at the next tick. */

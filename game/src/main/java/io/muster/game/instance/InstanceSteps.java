@@ -57,6 +57,12 @@ public interface InstanceSteps
     {
     }
 
+    /** True while a resumed game waits for its players, and must not be told that their session node is gone. */
+    default boolean awaitsPlayers()
+    {
+        return false;
+    }
+
     /** True if the time of the game stands still, so that the tick that is due neither runs nor counts. */
     default boolean isPaused(final long nowNs)
     {

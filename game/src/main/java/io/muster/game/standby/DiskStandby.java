@@ -127,6 +127,12 @@ final class DiskStandby implements StepRecorder, Executor
     }
 
     @Override
+    public boolean awaitsPlayers()
+    {
+        return returning != null;
+    }
+
+    @Override
     public boolean isPaused(final long nowNs)
     {
         if (returning != null && !returning.isWaiting(nowNs))

@@ -51,7 +51,7 @@ final class HttpListener implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            throw CodedException.of(ex);
+            throw Preflight.notBound("TCP", host, port, ex);
         }
     }
 

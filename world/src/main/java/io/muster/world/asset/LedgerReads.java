@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /** Serves the game nodes that follow the ledgers of seated players. A read that fails gets no reply. */
 public record LedgerReads(Store store, Outbox outbox)
 {
-    private static final int PAGE_ENTRIES = 64;
+    private static final int PAGE_ENTRIES = LedgerReadEncoder.EntriesEncoder.countMaxValue();
 
     /** Most requests find one new entry or none, so the last entry is read first. */
     public void on(final ReadLedgerDecoder packet)

@@ -65,7 +65,7 @@ public final class ReadApiServer implements AutoCloseable
         if (!bound.isSuccess())
         {
             close();
-            throw CodedException.of(bound.cause());
+            throw Preflight.notBound("TCP", settings.host, settings.port, bound.cause());
         }
     }
 

@@ -25,6 +25,7 @@ public final class ErrorLogCheck
     private static final List<String> ALWAYS_EXPECTED = List.of(
         "ready .*",
         "muster: (games saved for the next start|saved games that have resumed): .*",
+        "muster: instances from before the restart that were not saved: .*",
         // Belongs to the line with an error code before it, which is checked.
         "hint: .*",
         "WARNING: existing errors saved to: .*",

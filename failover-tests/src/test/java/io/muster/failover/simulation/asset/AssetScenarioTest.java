@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -73,6 +74,21 @@ final class AssetScenarioTest
         world.nodes().stream().filter(SimulatedWorldNode.class::isInstance).findFirst().orElseThrow().kill();
 
         awaitTold(105L);
+    }
+
+    @Test
+    void shouldTellAGameOfMoreChangesThanOnePageOfTheLedgerHas()
+    {
+        sit(MarketGame.NAME);
+
+        for (int number = 1; number <= 70; number++)
+        {
+            store.rows().write(
+                new Write(adaId, Writers.ofOperator(1), number, 0, 0, false, List.of(Change.add(SWORD, 1, ""))));
+        }
+        assertEquals(RefusalCode.NONE, move(ada, GuildAction.DEPOSIT, SWORD, 1));
+
+        awaitTold(LongStream.concat(LongStream.rangeClosed(101, 170), LongStream.of(169)).boxed().toArray(Long[]::new));
     }
 
     @Test
