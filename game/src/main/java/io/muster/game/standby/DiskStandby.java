@@ -3,6 +3,7 @@ package io.muster.game.standby;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DurableCountedDecoder;
 import io.muster.codecs.StepKind;
+import io.muster.game.WriteOutcome;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.InstanceSteps;
 import io.muster.game.instance.Replica;
@@ -74,6 +75,7 @@ final class DiskStandby implements StepRecorder, Executor
         if (replica.accounts != null)
         {
             replica.accounts.gate(this);
+            replica.accounts.keepOutcomes(true);
         }
     }
 
@@ -111,6 +113,14 @@ final class DiskStandby implements StepRecorder, Executor
         {
             returning.onPacket(packet, offset, disks.nowNs);
         }
+    }
+
+    /** The spool keeps an outcome only for a while. */
+    @Override
+    public void onOutcome(final long fence, final WriteOutcome outcome)
+    {
+        StepRecorder.super.onOutcome(fence, outcome);
+        isPartDue = true;
     }
 
     @Override
@@ -304,6 +314,10 @@ final class DiskStandby implements StepRecorder, Executor
     {
         held.releaseUpTo(Long.MAX_VALUE, context.host.ports(), Runnable::run);
         discard();
+        if (replica.accounts != null)
+        {
+            replica.accounts.keepOutcomes(false);
+        }
         if (replica.ports() == disks.held().ports)
         {
             replica.connect(context.host.ports());

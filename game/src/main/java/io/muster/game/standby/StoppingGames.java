@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 final class StoppingGames
 {
     private static final int INSTANCES_PER_CYCLE_MAX = 64;
-    /** A write whose outcome the game misses is repeated after the start, and may then have lost its result. */
+    /** The players get the results of their last writes before the stop, unless the store is slow. */
     private static final long OUTCOMES_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long DISK_WAIT_NS = TimeUnit.SECONDS.toNanos(12);
     private static final int NAMED_MAX = 100;
@@ -87,11 +87,20 @@ final class StoppingGames
             }
             else if (replica.instance.isRunning())
             {
+                keepOutcomes(replica);
                 replica.tickNow(nowNs);
             }
         }
         return !remaining.isEmpty() ? count : phase == StopPhase.TICKING ?
             become(StopPhase.AWAITING_OUTCOMES, nowNs + OUTCOMES_WAIT_NS) : become(StopPhase.AWAITING_DISK, deadlineNs);
+    }
+
+    private static void keepOutcomes(final Replica replica)
+    {
+        if (replica.accounts != null)
+        {
+            replica.accounts.keepOutcomes(true);
+        }
     }
 
     private int become(final StopPhase next, final long newDeadlineNs)
@@ -119,6 +128,7 @@ final class StoppingGames
         {
             disk.end();
         }
+        keepOutcomes(replica);
         final StepWriter writer = new StepWriter(new StepBuffer());
         final SeedObstacle obstacle = isLate || !instance.isRunning() ?
             SeedObstacle.DISK : context.disks.seed(replica, writer, 0, List.of());

@@ -33,6 +33,8 @@ final class Holding
     long storeId;
     /** True if a standby would continue to write for the seat, so that the end of the process must not release it. */
     boolean isShared;
+    /** True if the seat's game may resume from the disk, and so needs {@link KeptOutcomes}. */
+    boolean keepsOutcomes;
 
     /** Releases the documents if the process ends before the seat does; null before the load and after the release. */
     SpoolEntry deferredRelease;

@@ -39,6 +39,7 @@ public final class InstanceAccounts
 
     /** True while a standby may continue the seats. */
     boolean isShared;
+    boolean keepsOutcomes;
     boolean hasHoldings;
     /** Delays a load until a standby knows of it. */
     Executor loadGate = Runnable::run;
@@ -114,6 +115,7 @@ public final class InstanceAccounts
     {
         final Holding holding = new Holding(client, instanceId, accountId, fence);
         holding.isShared = isShared;
+        holding.keepsOutcomes = keepsOutcomes;
         hasHoldings = true;
         return holding;
     }

@@ -34,6 +34,7 @@ final class OwnerWrites
     /** Owners in one list; the gauge counts them all. */
     static final int LISTED_MAX = 1_000;
 
+    final KeptOutcomes outcomes;
     private final Spool spool;
     private final WorldRoutes routes;
     private final StoreCounters counters;
@@ -55,6 +56,7 @@ final class OwnerWrites
         this.counters = counters;
         this.environment = environment;
         this.watches = watches;
+        outcomes = new KeptOutcomes(spool, environment);
         window = new WriteWindow(environment.clock().nanoTime());
     }
 
@@ -156,14 +158,40 @@ final class OwnerWrites
             park(lane, reply.code());
             return;
         }
+        counters.count(reply.result());
+        final SpooledWrite write = lane.writes.element();
+        final boolean isKept = write.holding != null && write.holding.keepsOutcomes;
+        if (isKept)
+        {
+            outcomes.add(reply, routes.storeId);
+        }
+        if (write.holding != null)
+        {
+            deliver(write.holding, write.gameNumber, reply);
+        }
+        finish(lane, isKept);
+    }
+
+    /** Passes the store's reply to the instance of a seat. */
+    void deliver(final Holding holding, final long gameNumber, final OwnerWrittenDecoder reply)
+    {
         final Map<String, Long> balances = new HashMap<>();
         for (final OwnerWrittenDecoder.BalancesDecoder balance : reply.balances())
         {
             balances.put(balance.asset(), balance.amount());
         }
-        counters.count(reply.result());
-        finish(lane, reply.version() == StoreLimits.VERSION_FORGOTTEN ? RefusalCode.OUTCOME_LOST : reply.code(),
-            Math.max(0, reply.version()), balances, Math.max(0, reply.lastEntry()), reply.newEntries());
+        final RefusalCode code =
+            reply.version() == StoreLimits.VERSION_FORGOTTEN ? RefusalCode.OUTCOME_LOST : reply.code();
+        watches.deliver(Math.max(0, reply.lastEntry()), reply.newEntries(),
+            outcomeOf(holding, gameNumber, code, Math.max(0, reply.version()), balances));
+    }
+
+    private static StoreReply outcomeOf(
+        final Holding holding, final long gameNumber, final RefusalCode code, final long version,
+        final Map<String, Long> balances)
+    {
+        return new StoreReply(holding, code, null,
+            new WriteOutcome(gameNumber, holding.owner, MessageConverter.cause(code), version, balances));
     }
 
     private void repeat(final OwnerLane lane, final long nowNs)
@@ -172,9 +200,8 @@ final class OwnerWrites
         window.onFailure(lane, nowNs);
     }
 
-    private void finish(
-        final OwnerLane lane, final RefusalCode code, final long version, final Map<String, Long> balances,
-        final long lastEntry, final int newEntries)
+    /** @param isOutcomeKept true if the next write, with which the store forgets the outcome, must wait for a sync. */
+    private void finish(final OwnerLane lane, final boolean isOutcomeKept)
     {
         final SpooledWrite write = lane.writes.remove();
         lane.attempt = null;
@@ -182,14 +209,13 @@ final class OwnerWrites
         count--;
         bytes -= Math.max(COUNTED_BYTES_MIN, write.entry.length());
         spool.remove(write.entry);
-        if (write.holding != null)
-        {
-            watches.deliver(lastEntry, newEntries, new StoreReply(write.holding, code, null,
-                new WriteOutcome(write.gameNumber, lane.owner, MessageConverter.cause(code), version, balances)));
-        }
         if (lane.writes.isEmpty())
         {
             lanes.remove(lane.owner);
+        }
+        else if (isOutcomeKept)
+        {
+            awaitingSync.add(lane);
         }
         else
         {
@@ -241,7 +267,13 @@ final class OwnerWrites
         {
             environment.log().accept("an operator has skipped a write: " + describe(lane));
             counters.skipped.incrementRelease();
-            finish(lane, RefusalCode.STORE_REJECTED, 0, Map.of(), 0, 0);
+            final SpooledWrite write = lane.writes.element();
+            if (write.holding != null)
+            {
+                watches.deliver(
+                    0, 0, outcomeOf(write.holding, write.gameNumber, RefusalCode.STORE_REJECTED, 0, Map.of()));
+            }
+            finish(lane, false);
         });
     }
 

@@ -45,7 +45,7 @@ public final class SharedAccounts
     /** Sets if a standby may continue the seats. If so, the end of this process does not release their documents. */
     public void share(final boolean isShared)
     {
-        final List<Holding> holdings = Stream.concat(holdings().keySet().stream(), accounts.loadingHoldings()).toList();
+        final List<Holding> holdings = withLoads();
         final AtomicBoolean done = new AtomicBoolean();
         isSynced = done;
         accounts.isShared = isShared;
@@ -54,6 +54,19 @@ public final class SharedAccounts
             holdings.forEach((holding) -> agent.share(holding, isShared));
             agent.afterSync(() -> done.set(true));
         });
+    }
+
+    /** Sets if the game may resume from the disk. If so, the spool keeps the outcomes that the disk may lack. */
+    public void keepOutcomes(final boolean isKeeping)
+    {
+        final List<Holding> holdings = withLoads();
+        accounts.keepsOutcomes = isKeeping;
+        channel.submit((agent) -> holdings.forEach((holding) -> holding.keepsOutcomes = isKeeping));
+    }
+
+    private List<Holding> withLoads()
+    {
+        return Stream.concat(holdings().keySet().stream(), accounts.loadingHoldings()).toList();
     }
 
     /** True once the last {@link #share} is on the disk. */
@@ -132,10 +145,11 @@ public final class SharedAccounts
             WriteMessages.writeOf(message));
     }
 
-    /** True if a write has no outcome yet, and the store is expected to answer soon. */
+    /** True if a write has no outcome yet, and an outcome is on its way or is expected soon. */
     public boolean awaitsOutcomes()
     {
-        return !writes.unresolved.isEmpty() && channel.hasWorldNodes && !accounts.isStoreBehind();
+        return !writes.unresolved.isEmpty() && (channel.hasWorldNodes && !accounts.isStoreBehind() ||
+            !channel.tasks.isEmpty() || !accounts.client.replies.isEmpty());
     }
 
     /** Runs a task on any thread, when the writes so far are on the disk of this node. */

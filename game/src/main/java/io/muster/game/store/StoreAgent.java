@@ -104,9 +104,9 @@ public final class StoreAgent implements DiskAgent
         {
             earlier.releaseAll();
         }
-        if (!recovered.isEmpty())
+        if (earlier.writeCount > 0)
         {
-            environment.log().accept("writes in the spool from before the restart: " + recovered.size());
+            environment.log().accept("writes in the spool from before the restart: " + earlier.writeCount);
         }
     }
 
@@ -127,7 +127,8 @@ public final class StoreAgent implements DiskAgent
         {
             return BUSY_TIMER_NS;
         }
-        return spool.isDirty() || isDiskFailing || !watches.isEmpty() ? INTERVAL_NS : Long.MAX_VALUE;
+        return spool.isDirty() || isDiskFailing || !watches.isEmpty() || !writes.outcomes.isEmpty() ?
+            INTERVAL_NS : Long.MAX_VALUE;
     }
 
     /** Begins with the disk, so that the threads that this cycle wakes do not wait for a sync. */
@@ -143,7 +144,8 @@ public final class StoreAgent implements DiskAgent
         }
         if (spool != null)
         {
-            work += loads.poll(nowNs) + (channel.isResuming ? 0 : writes.send(nowNs)) + watches.poll(nowNs);
+            work += loads.poll(nowNs) + (channel.isResuming ? 0 : writes.send(nowNs) + watches.poll(nowNs));
+            writes.outcomes.expire(nowNs);
             publish();
         }
         return work;
