@@ -382,6 +382,14 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
+      - {series: 'muster_game_saved_disk_failing{cluster="good"}', values: 0x60}
+      - {series: 'muster_game_saved_disk_failing{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterGamesUnsaved",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
       - {series: 'muster_game_spool_parked_owners{cluster="good"}', values: 0x60}
       - {series: 'muster_game_spool_parked_owners{cluster="bad"}', values: 2x60}
     promql_expr_test:

@@ -282,6 +282,12 @@ groups:
         annotations:
           summary: The store has refused a write for good, and later writes of that player wait
           runbook: docs/operating/monitoring.md#musterownersparked
+      - alert: MusterGamesUnsaved
+        expr: muster_game_saved_disk_failing > 0
+        labels: {severity: page}
+        annotations:
+          summary: A game node cannot write its saved games, so its durable games stand still
+          runbook: docs/operating/monitoring.md#mustergamesunsaved
       - alert: MusterDrainStuck
         expr: >-
           muster_draining == 1 and (muster_game_instances > 0 or muster_session_users > 0)

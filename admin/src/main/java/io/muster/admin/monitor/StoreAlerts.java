@@ -64,5 +64,10 @@ final class StoreAlerts
             alerts.add(new ClusterAlert(name, false, name + " has parked owners",
                 "The store has refused their writes for good. See ./muster store parked, then retry or skip."));
         }
+        if (node.number("saved_disk_failing") > 0)
+        {
+            alerts.add(new ClusterAlert(name, true, name + " cannot save its games",
+                "Durable games stand still, and a stop would end the others. Free or repair its disk."));
+        }
     }
 }

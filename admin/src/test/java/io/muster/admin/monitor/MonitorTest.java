@@ -147,11 +147,12 @@ class MonitorTest
     {
         assertEquals(List.of("The store is away", "The database of accounts is away",
             "The spool of game-2 is filling up", "The spool of game-2 is more than a minute behind",
-            "game-2 has parked owners"), alerts(atLevel(5,
+            "game-2 has parked owners", "game-4 cannot save its games"), alerts(atLevel(5,
             node("world-1", true, Map.of("store_away", 1, "accounts_away", 1)),
             node("world-2", true, Map.of("store_away", 1)),
             node("game-2", true, Map.of(
                 "spool_bytes", 41, "spool_limit_bytes", 100, "spool_oldest_ms", 60_001, "spool_parked_owners", 1)),
+            node("game-4", true, Map.of("saved_disk_failing", 1)),
             node("game-3", true, Map.of("spool_bytes", 39, "spool_limit_bytes", 100, "spool_oldest_ms", 59_000)))));
     }
 
