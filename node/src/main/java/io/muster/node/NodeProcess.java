@@ -135,7 +135,11 @@ public final class NodeProcess
         }
         catch (final Throwable thrown)
         {
-            onFailure(thrown);
+            // After a signal during the start, a library cannot add its shutdown hook.
+            if (!(thrown instanceof IllegalStateException && "Shutdown in progress".equals(thrown.getMessage())))
+            {
+                onFailure(thrown);
+            }
         }
 
         startDaemon(this::haltIfNotClosed, "close-limit");
