@@ -91,6 +91,8 @@ public final class JournalCursor
     /** Takes the tick and the users of a game whose earlier steps this cursor has not followed. */
     void continueWith(final GameRunner runner)
     {
+        // A reader finds the beginning of this part by its first step.
+        step = 0;
         tick = runner.stage().tick();
         for (int place = 0; place < names.length; place++)
         {

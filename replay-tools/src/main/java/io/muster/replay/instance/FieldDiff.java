@@ -11,6 +11,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +177,7 @@ final class FieldDiff
         }
         a.forEach((key, value) ->
         {
-            if (hasValue(key))
+            if (hasValue(key) && !(a instanceof IdentityHashMap))
             {
                 compare(path + "[" + key + "]", value, b.get(key));
             }

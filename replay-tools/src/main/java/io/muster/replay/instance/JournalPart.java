@@ -80,7 +80,7 @@ record JournalPart(Path capture, int index, long firstTick, JournalTicks ticks)
             header.blockLength(), header.version());
     }
 
-    /** A standby counts steps that it does not capture. So after a takeover, the first number may be above 1. */
+    /** In a capture of release 0.3, the first number after a takeover may be above 1. */
     private static final class PartStarts
     {
         private long lastStep = Long.MAX_VALUE;

@@ -139,7 +139,8 @@ public final class RestoreCommand implements MusterCommand
                 RatingFiles.in(backup).restoreInto(into, out);
             }
             out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
-            out.println("Next: make each directory master.dir of its master, and start all masters.");
+            out.println("Next: make each directory master.dir of its master, and start all masters. " +
+                "In the directory of a server, start muster serve.");
         }
         return 0;
     }
