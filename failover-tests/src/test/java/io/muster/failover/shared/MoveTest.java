@@ -1,5 +1,6 @@
 package io.muster.failover.shared;
 
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
@@ -35,6 +36,8 @@ class MoveTest
         assertTrue(named.get(1).hasError(ErrorCode.MOVE_REFUSED), named::toString);
         assertTrue(named.get(1).err().contains("ALREADY_THERE"), named::toString);
         assertEquals(instanceId, mia.player().instanceId());
+        assertTrue(operator.cluster().nodes(ProcessKind.GAME).stream().anyMatch((node) ->
+            operator.cluster().status(node).orElseThrow().number("saved_games") > 0), "the lobby is durable");
 
         final String replay = "replay instance data/game-1 --also data/game-2 --instance " + instanceId;
         Await.until(60, () -> "an identical replay: " + operator.execute(replay),
