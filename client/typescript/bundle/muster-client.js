@@ -1,5 +1,5 @@
 // Generated from client/typescript by: npm run bundle
-var Oe={1:"KEYWORD",2:"INTEGER"},Ve={1:"TEXT",2:"REMOVED",3:"REMOVAL"},V={1:"NAMED",2:"GUILD",3:"PAR\
+var Oe={1:"KEYWORD",2:"INTEGER"},Ye={1:"TEXT",2:"REMOVED",3:"REMOVAL"},V={1:"NAMED",2:"GUILD",3:"PAR\
 TY",4:"INSTANCE",5:"INBOX",6:"SENT",7:"NOTIFICATIONS",8:"ANNOUNCEMENTS"},Y={1:"EQUAL",2:"RANGE",3:"T\
 AGGED",4:"TEXT"},H={1:"DEVICE",2:"EMAIL",3:"NAME",4:"JWT",5:"STEAM",6:"TOKEN"},gt={1:"REQUEST",2:"AC\
 CEPT",3:"DECLINE",4:"REMOVE",5:"BLOCK",6:"UNBLOCK"},bt={0:"NONE",1:"FRIEND",2:"INCOMING",3:"OUTGOING",
@@ -7,13 +7,13 @@ CEPT",3:"DECLINE",4:"REMOVE",5:"BLOCK",6:"UNBLOCK"},bt={0:"NONE",1:"FRIEND",2:"I
 HDRAW_INVITATION",8:"ACCEPT_INVITATION",9:"DECLINE_INVITATION",10:"APPLY",11:"WITHDRAW_APPLICATION",
 12:"ACCEPT_APPLICATION",13:"REJECT_APPLICATION",14:"JOIN",15:"LEAVE",16:"KICK",17:"SET_RANK",18:"PAS\
 S_LEAD",19:"DISBAND",20:"DEPOSIT",21:"WITHDRAW",22:"WRITE_DOCUMENT",23:"DELETE_DOCUMENT",24:"ERASE"},
-$={0:"BY_APPLICATION",1:"OPEN",2:"BY_INVITATION"},Ye={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",4:"\
+$={0:"BY_APPLICATION",1:"OPEN",2:"BY_INVITATION"},He={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",4:"\
 DISCONNECTED"},It={0:"INVITE",1:"ACCEPT",2:"KICK",3:"SET_RANK",4:"DESCRIBE",5:"CHAT",6:"DEPOSIT",7:"\
 WITHDRAW",8:"WRITE_DOCUMENTS",9:"READ_AUDIT"},Et={1:"TOP",2:"AROUND",3:"FRIENDS",4:"GUILD"},St={1:"L\
 EAVE",2:"READY",3:"NOT_READY",4:"CANCEL_TICKET",5:"KICK",6:"PROMOTE",7:"WITHDRAW",8:"OPEN",9:"CLOSE"},
 yt={0:"NONE",1:"CREATED",2:"JOINED",3:"LEFT",4:"KICKED",5:"GONE",6:"PROMOTED",7:"READY",8:"AWAY",9:"\
 BACK",10:"SHARED",11:"CODE",12:"INVITED",13:"DECLINED",14:"WITHDRAWN",15:"QUEUED",16:"TICKET_ENDED",
-17:"SEATED",18:"SEATS_REFUSED"},He={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",4:"INVISIBLE"},O={0:"\
+17:"SEATED",18:"SEATS_REFUSED"},$e={0:"OFFLINE",1:"ONLINE",2:"AWAY",3:"IN_GAME",4:"INVISIBLE"},O={0:"\
 NONE",1:"FRAME_MALFORMED",2:"FRAME_TOO_LARGE",3:"FRAME_TRUNCATED",4:"TEMPLATE_UNKNOWN",5:"SCHEMA_FOR\
 EIGN",6:"NOT_LOGGED_IN",7:"ALREADY_LOGGED_IN",8:"KEY_EXPIRED",9:"KEY_FORGED",10:"NAME_EMPTY",11:"NAM\
 E_TOO_LONG",12:"NAME_MALFORMED",13:"NAME_TAKEN",14:"USER_UNKNOWN",15:"USERS_FULL",16:"NAME_TOO_SHORT",
@@ -193,7 +193,7 @@ e",32,1]]]],GuildTransferEnded:[537,[26,[["eventSeq",0,8,"int"],["guildId",8,8,"
 ["timeMs",16,8,"int"],["position",24,8,"int"],["actorId",32,8,"id"],["accountId",40,8,"id"],["amount",
 48,8,"int"],["permissions",56,2,"uint"],["action",58,1,x],["rank",59,1,"uint"],["isStrict",60,1,"boo\
 l"],["isSeated",61,1,"bool"]],[],[["text",128,1]]]],GuildStatesChanged:[540,[8,[["guildId",0,8,"id"]],
-[["members",65534,[9,[["accountId",0,8,"id"],["state",8,1,Ye]],[],[]]]],[]]],GuildMembership:[542,[11,
+[["members",65534,[9,[["accountId",0,8,"id"],["state",8,1,He]],[],[]]]],[]]],GuildMembership:[542,[11,
 [["guildId",0,8,"id"],["permissions",8,2,"uint"],["rank",10,1,"uint"]],[],[]]],FindGuilds:[543,[45,[
 ["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["afterKey",
 28,8,"id"],["afterGuildId",36,8,"id"],["guildsMax",44,1,"uint"]],[],[["prefix",32,1]]]],GuildsFound:[
@@ -206,7 +206,7 @@ uildId",28,8,"id"],["accountId",36,8,"id"],["afterNumber",44,8,"int"],["membersM
 "leaderId",24,8,"id"],["createdMs",32,8,"int"],["revision",40,8,"int"],["afterNumber",48,8,"int"],["\
 memberCount",56,2,"uint"],["admission",58,1,$]],[["ranks",65534,[2,[["permissions",0,2,"uint"]],[],[
 ["name",32,1]]]],["members",65534,[26,[["accountId",0,8,"id"],["joinedMs",8,8,"int"],["seenMs",16,8,
-"int"],["rank",24,1,"uint"],["state",25,1,Ye]],[],[]]]],[["name",32,1],["description",128,1]]]],FindGuildOffers:[
+"int"],["rank",24,1,"uint"],["state",25,1,He]],[],[]]]],[["name",32,1],["description",128,1]]]],FindGuildOffers:[
 547,[37,[["queryId",0,8,"int"],["position",8,8,"int"],["userId",16,8,"id"],["nodeId",24,4,"int"],["g\
 uildId",28,8,"id"],["kind",36,1,x]],[],[]]],GuildOffersFound:[548,[16,[["queryId",0,8,"int"],["posit\
 ion",8,8,"int"]],[["offers",65534,[32,[["guildId",0,8,"id"],["accountId",8,8,"id"],["senderId",16,8,
@@ -223,8 +223,8 @@ ber",8,8,"int"]],[["entries",65534,[8,[["storedMs",0,8,"int"]],[],[["change",655
 ountId",25,8,"id"],["action",33,1,gt]],[],[]]],ListFriends:[581,[9,[["callId",0,8,"int"],["attempt",
 8,1,"uint"]],[],[]]],FriendsListed:[582,[8,[["callId",0,8,"int"]],[["relations",65534,[9,[["accountI\
 d",0,8,"id"],["relation",8,1,bt]],[],[]]]],[]]],PresenceChanged:[583,[33,[["accountId",0,8,"id"],["i\
-nstanceId",8,8,"id"],["gameType",16,16,"chars"],["state",32,1,He]],[],[]]],SetStatus:[584,[9,[["requ\
-estSeq",0,8,"int"],["status",8,1,He]],[],[]]],StatusSet:[585,[16,[["requestSeq",0,8,"int"],["eventSe\
+nstanceId",8,8,"id"],["gameType",16,16,"chars"],["state",32,1,$e]],[],[]]],SetStatus:[584,[9,[["requ\
+estSeq",0,8,"int"],["status",8,1,$e]],[],[]]],StatusSet:[585,[16,[["requestSeq",0,8,"int"],["eventSe\
 q",8,8,"int"]],[],[]]],FollowChat:[610,[18,[["callId",0,8,"int"],["attempt",8,1,"uint"],["key",9,8,"\
 id"],["kind",17,1,V]],[],[["name",256,1]]]],UnfollowChat:[611,[17,[["callId",0,8,"int"],["attempt",8,
 1,"uint"],["channelId",9,8,"id"]],[],[]]],ChatFollowed:[612,[16,[["callId",0,8,"int"],["channelId",8,
@@ -236,9 +236,9 @@ ng",26,1,"bool"],["messagesMax",27,1,"uint"]],[],[["name",256,1]]]],MarkChatRead
 [["callId",0,8,"int"],["number",8,8,"int"]],[],[]]],ChatRead:[617,[49,[["callId",0,8,"int"],["channe\
 lId",8,8,"id"],["last",16,8,"int"],["seen",24,8,"int"],["reached",32,8,"int"],["missed",40,8,"int"],
 ["hasMore",48,1,"bool"]],[["entries",65534,[41,[["number",0,8,"int"],["timeMs",8,8,"int"],["accountI\
-d",16,8,"id"],["userId",24,8,"id"],["subject",32,8,"id"],["kind",40,1,Ve]],[],[["text",2e3,1]]]]],[]]],
+d",16,8,"id"],["userId",24,8,"id"],["subject",32,8,"id"],["kind",40,1,Ye]],[],[["text",2e3,1]]]]],[]]],
 ChatPosted:[618,[49,[["channelId",0,8,"id"],["number",8,8,"int"],["timeMs",16,8,"int"],["accountId",
-24,8,"id"],["userId",32,8,"id"],["subject",40,8,"id"],["kind",48,1,Ve]],[],[["text",2e3,1]]]],ChatAdvanced:[
+24,8,"id"],["userId",32,8,"id"],["subject",40,8,"id"],["kind",48,1,Ye]],[],[["text",2e3,1]]]],ChatAdvanced:[
 619,[17,[["channelId",0,8,"id"],["number",8,8,"int"],["isHidden",16,1,"bool"]],[],[]]],ChatEnded:[620,
 [10,[["channelId",0,8,"id"],["code",8,2,O]],[],[]]],ListLeaderboards:[662,[9,[["callId",0,8,"int"],[
 "attempt",8,1,"uint"]],[],[]]],LeaderboardsListed:[663,[8,[["callId",0,8,"int"]],[["boards",65534,[32,
@@ -266,10 +266,10 @@ test(i))throw new RangeError(`a name is 1 to 12 of a-z 0-9 - _ . and not '${i}'`
 Me)e=Ce[Number(t%Me)]+e;return e}var Mt=8,Ct=new Map(Object.entries(J).map(([i,[e]])=>[e,i])),_t=new TextEncoder,vt=new TextDecoder("\
 utf-8",{ignoreBOM:!0});function S(i){return typeof i=="string"?_t.encode(i):i}function I(i){return vt.
 decode(i)}function Le(i){let e=new Uint8Array(i.reduce((t,n)=>t+n.length,0));return i.reduce((t,n)=>(e.
-set(n,t),t+n.length),0),e}function E(i,e){let[t,n]=J[i],s=[_e(n[0],t,901,6)];return $e(n,e,s),Le(s)}
-function _e(...i){return Uint8Array.from(i.flatMap(e=>[e&255,e>>8]))}function $e([i,e,t,n],s,r){let o=new Uint8Array(
+set(n,t),t+n.length),0),e}function E(i,e){let[t,n]=J[i],s=[_e(n[0],t,901,6)];return Je(n,e,s),Le(s)}
+function _e(...i){return Uint8Array.from(i.flatMap(e=>[e&255,e>>8]))}function Je([i,e,t,n],s,r){let o=new Uint8Array(
 i);for(let[a,d,u,c]of e)s[a]!==void 0&&Lt(o.subarray(d,d+u),c,s[a],a);r.push(o);for(let[a,d,u]of t){
-let c=s[a]??[];r.push(_e(u[0],Q(c.length,d,a))),c.forEach(l=>$e(u,l,r))}for(let[a,d]of n){let u=S(s[a]??
+let c=s[a]??[];r.push(_e(u[0],Q(c.length,d,a))),c.forEach(l=>Je(u,l,r))}for(let[a,d]of n){let u=S(s[a]??
 "");r.push(_e(Q(u.length,d,a)),u)}}function Q(i,e,t){if(!(i>=0&&i<=e))throw new RangeError(`${t} is \
 limited to ${e}, not ${i}`);return i}function Lt(i,e,t,n){if(e==="chars")Q(S(t).length,i.length,n),i.
 set(S(t));else if(e==="double")new DataView(i.buffer,i.byteOffset).setFloat64(0,t,!0);else{let s=e===
@@ -328,7 +328,7 @@ await this.#t(t,n).catch(s=>{if(s.code!==e)throw s})}},te=class{constructor(e){t
 let t=e.map(s=>({accountId:s})),n=[];for(;t.length>0;){let s=t.splice(0,xt);n.push(...(await this.session.
 call("ReadProfiles",{accounts:s},"ProfilesRead")).profiles)}return n}async find(e){return(await this.
 session.call("FindProfile",{name:e},"ProfilesRead")).profiles[0]}};var p=class{#e=new Map;on(e,t){let n=this.#e.get(e)??new Set;return this.#e.set(e,n.add(t)),()=>n.delete(
-t)}emit(e,...t){for(let n of[...this.#e.get(e)??[]])try{n(...t)}catch(s){setTimeout(()=>{throw s})}}};var Xe=50,qt=Number.MAX_SAFE_INTEGER,Gt=256,Je=1e3,Ft=["STORE_AWAY","NO_WORLD_NODE","CALL_TIMED_OUT",
+t)}emit(e,...t){for(let n of[...this.#e.get(e)??[]])try{n(...t)}catch(s){setTimeout(()=>{throw s})}}};var Qe=50,qt=Number.MAX_SAFE_INTEGER,Gt=256,Xe=1e3,Ft=["STORE_AWAY","NO_WORLD_NODE","CALL_TIMED_OUT",
 "CALLS_TOO_MANY"];function ne(i){return typeof i=="string"?{kind:i}:"name"in i?{kind:"NAMED",name:i.
 name}:"guild"in i?{kind:"GUILD",key:i.guild}:"party"in i?{kind:"PARTY",key:i.party}:{kind:"INSTANCE",
 key:i.room}}var ke=class extends p{constructor(t,n,s){super();this.session=t;this.channel=n;let r=o=>a=>a.
@@ -340,10 +340,10 @@ return this.#n=this.channel==="INBOX"||this.channel==="NOTIFICATIONS"?n:t,this.#
 this.#r=!1,this.#d(0),this}#a(){this.#i=!1,this.#u()}#c(t,n,s){this.#s=Math.max(this.#s,t),s&&this.#e.
 size<Gt&&this.#e.set(t,n),this.#u()}async#u(){if(!(this.#o||this.#t.length===0)&&([...this.#e.keys()].
 sort((t,n)=>t-n).forEach(t=>{t<=this.#n+1&&(this.#h(t,this.#e.get(t)),this.#e.delete(t))}),!this.#i||
-this.#r||this.#s>this.#n)){this.#o=!0;try{this.#d(await(this.#i?this.#p():this.#m())?0:Je)}catch(t){
-Ft.includes(t.code)?this.#d(Je):this.#f(t)}}}#d(t){setTimeout(()=>{this.#o=!1,this.#u()},t)}async#m(){
+this.#r||this.#s>this.#n)){this.#o=!0;try{this.#d(await(this.#i?this.#p():this.#m())?0:Xe)}catch(t){
+Ft.includes(t.code)?this.#d(Xe):this.#f(t)}}}#d(t){setTimeout(()=>{this.#o=!1,this.#u()},t)}async#m(){
 return this.channelId=(await this.session.call("FollowChat",ne(this.channel),"ChatFollowed")).channelId,
-this.#i=this.#r=!0}async#p(){let t=this.#s,{last:n,missed:s,entries:r,reached:o}=await this.#l(Xe);return this.#r=
+this.#i=this.#r=!0}async#p(){let t=this.#s,{last:n,missed:s,entries:r,reached:o}=await this.#l(Qe);return this.#r=
 !1,this.#s=Math.max(this.#s,n),s>0&&this.emit("missed",s),r.forEach(a=>this.#h(a.number,a)),this.#n=
 Math.max(this.#n,o),n>=t}#l(t){let n={...ne(this.channel),number:this.#n,isAscending:!0,messagesMax:t};
 return this.session.call("ReadChat",n,"ChatRead")}#h(t,n){t>this.#n&&this.#t.length>0&&(this.#n=t,n?.
@@ -353,7 +353,7 @@ session=e}session;#e=new Set;#t=BigInt(L());#n=Promise.resolve();#s=Promise.reso
 then(()=>{let n=new ke(this.session,e,()=>this.#i(n));return this.#e.add(n),n.start().catch(s=>{throw n.
 leave(),s})});return this.#s=t.catch(()=>{}),t}send(e,t){let s={..."account"in e?{kind:"INBOX",key:e.
 account}:ne(e),text:t,messageId:String(++this.#t)},r=this.#n.then(()=>this.session.call("SendChat",s,
-"ChatStored"));return this.#n=r.catch(()=>{}),r.then(({number:o})=>o)}async history(e,t=qt,n=Xe){let{
+"ChatStored"));return this.#n=r.catch(()=>{}),r.then(({number:o})=>o)}async history(e,t=qt,n=Qe){let{
 entries:s,channelId:r,reached:o,hasMore:a,last:d,seen:u}=await this.session.call("ReadChat",{...ne(e),
 number:t,messagesMax:n},"ChatRead");return{messages:s.filter(({kind:l})=>l!=="REMOVAL").map(l=>({...l,
 channelId:r})),reached:o,hasMore:a,last:d,seen:u}}async markRead(e,t){await this.session.call("MarkC\
@@ -376,7 +376,7 @@ this.#e.forEach(e=>e.dueMs=0)}onClosed(e){this.#e.splice(0).forEach(({attempts:t
 t>0?T(e):e))}#n(e){return this.#e=this.#e.filter(t=>t!==e),e.reply}};var Ht=100;function w(i){return typeof i=="string"?i:i.name}function Pe({attributes:i={},tags:e=[]}){
 return[...Object.entries(i).map(([t,n])=>{let[s,r]=Array.isArray(n)?n.map(String):[String(n),String(
 n)];return typeof n=="string"?{field:t,test:"EQUAL",low:String(C(n))}:{field:t,test:"RANGE",low:s,high:r}}),
-...e.map(t=>({field:t,test:"TAGGED"}))]}function Qe({room:i}){let e=_(i),{seatsTaken:t,seatsMax:n,spectators:s,
+...e.map(t=>({field:t,test:"TAGGED"}))]}function ze({room:i}){let e=_(i),{seatsTaken:t,seatsMax:n,spectators:s,
 spectatorsMax:r,isLocked:o,isMatched:a}=e;return{id:e.instanceId,seatsTaken:t,seatsMax:n,spectators:s,
 spectatorsMax:r,isLocked:o,isMatched:a,attributes:Object.fromEntries(e.attributes.map(({name:d,value:u,
 kind:c})=>[d,c==="KEYWORD"?X(BigInt(u)):Number(u)])),tags:e.tags.map(({name:d})=>d),label:I(e.label),
@@ -385,23 +385,23 @@ nextId(),s=()=>{this.#n=!1,e.send("WatchRooms",{...t,queryId:n})};s(),this.#t=[e
 "second",()=>this.#n||s()),e.on("RoomsChanged",r=>r.queryId===n&&this.#s(r)),e.on("Refused",r=>r.queryId===
 n&&this.#i(r)),()=>e.send("UnwatchRooms",{queryId:n})]}close(){this.#t.splice(0).forEach(e=>e())}#s({
 isReset:e,hasMore:t,removed:n,rooms:s}){this.#n=!0,e&&this.#e.clear(),n.forEach(({instanceId:r})=>this.#e.
-delete(r)),s.map(Qe).forEach(r=>this.#e.set(r.id,r)),t||(this.rooms=[...this.#e.values()].sort((r,o)=>Number(
+delete(r)),s.map(ze).forEach(r=>this.#e.set(r.id,r)),t||(this.rooms=[...this.#e.values()].sort((r,o)=>Number(
 BigInt(r.id)-BigInt(o.id))),this.emit("change",this.rooms))}#i(e){this.#n=!1,q(e)||(this.close(),this.
 emit("error",new m(e.code,e.sentence)))}},re=class{constructor(e,t){this.session=e;this.gameType=t}session;gameType;async find(e={}){
 let t=this.#e(e),n=[];for(let s=!0;s&&n.length<t.roomsMax;){let r={roomsMax:t.roomsMax-n.length,afterInstanceId:n.
-at(-1)?.id},o=await this.session.call("FindRooms",{...t,...r},"RoomsFound");n.push(...o.rooms.map(Qe)),
+at(-1)?.id},o=await this.session.call("FindRooms",{...t,...r},"RoomsFound");n.push(...o.rooms.map(ze)),
 s=o.hasMore&&o.rooms.length>0}return n}watch(e={}){return new De(this.session,this.#e(e))}#e(e){let{
 includesFull:t,roomsMax:n=Ht}=e;return{gameType:this.gameType,includesFull:t,roomsMax:n,conditions:Pe(
 e)}}};var $t=4,Jt=["INSTANCE_LOCKED","INSTANCE_ENDED","INSTANCE_FULL"];function Ue(i){let e=i.replace(/[\s-]/g,
 "").toLowerCase();if(!/^[a-z0-9]{6}$/.test(e))throw new m("CODE_UNKNOWN","A code has six letters and\
  digits");return e}var G=class{constructor(e,t){this.ask=e;this.isForParty=t}ask;isForParty;joinOrCreate(e,t={}){
-return ze(()=>this.ask(e,"CreateRoom",{...this.#e(e,t),joinsExisting:!0}))}async create(e,t={}){return this.
+return Ze(()=>this.ask(e,"CreateRoom",{...this.#e(e,t),joinsExisting:!0}))}async create(e,t={}){return this.
 ask(e,"CreateRoom",this.#e(e,t))}async join(e,t){return this.ask(e,"JoinRoom",{...xe(t),isForParty:this.
 isForParty})}#e(e,t){let n=Object.entries(t.attributes??{}).map(([s,r])=>typeof r=="string"?{name:s,
 kind:"KEYWORD",value:String(C(r))}:{name:s,kind:"INTEGER",value:String(r)});return{...t,gameType:w(e),
-attributes:n,isForParty:this.isForParty}}},oe=class extends G{joinAny(e,t={}){return ze(()=>this.ask(
+attributes:n,isForParty:this.isForParty}}},oe=class extends G{joinAny(e,t={}){return Ze(()=>this.ask(
 e,"JoinRoomByFilter",{gameType:w(e),conditions:Pe(t),joinData:t.joinData}))}};function xe(i){return{
-..."id"in i?{instanceId:i.id}:{code:Ue(i.code)},joinData:i.joinData}}async function ze(i){for(let e=$t-
+..."id"in i?{instanceId:i.id}:{code:Ue(i.code)},joinData:i.joinData}}async function Ze(i){for(let e=$t-
 1;;e--)try{return await i()}catch(t){if(e===0||!Jt.includes(t.code))throw t}}function qe({relations:i}){let e=t=>i.filter(n=>n.relation===t).map(({accountId:n})=>n);return{friends:e(
 "FRIEND"),incoming:e("INCOMING"),outgoing:e("OUTGOING"),blocked:e("BLOCKED")}}var ae=class extends p{presences=new Map;#e;#t;constructor(e){
 super(),this.#e=e,e.on("Welcome",()=>this.#t&&this.list().catch(()=>{})),e.on("FriendsListed",t=>this.#s(
@@ -428,11 +428,11 @@ let r=S(n),o=Array.from({length:Math.max(1,Math.ceil(r.length/de))},(a,d)=>({col
 totalBytes:r.length,start:d*de,part:r.slice(d*de,(d+1)*de)}));return(await this.session.write("Write\
 Document",o,"DocumentWritten")).version}async delete(e,t,n=k){await this.session.write("DeleteDocume\
 nt",[{collection:e,name:t,expectedVersion:n}],"DocumentWritten")}async rating(e,t){let n=await this.
-read("ratings",e,t);return n&&JSON.parse(n.text)}};var Ze=50,zt=32,Zt=6e4,en=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
-"WRITE_DOCUMENTS","READ_AUDIT"],et=i=>en.filter((e,t)=>i>>t&1);function tn(i){return[...i.replace(/[\u200C\u200D]/g,
+read("ratings",e,t);return n&&JSON.parse(n.text)}};var et=50,zt=32,Zt=6e4,en=["INVITE","ACCEPT","KICK","SET_RANK","DESCRIBE","CHAT","DEPOSIT","WITHDRAW",
+"WRITE_DOCUMENTS","READ_AUDIT"],tt=i=>en.filter((e,t)=>i>>t&1);function tn(i){return[...i.replace(/[\u200C\u200D]/g,
 "")].map(e=>e==="\u0131"?e:e.toLowerCase().toUpperCase().toLowerCase()).join("").normalize("NFKC")}var ce=class extends p{membership;#e;#t=new Map;constructor(e){
 super(),this.#e=e,e.on("GuildMembership",({guildId:t,rank:n,permissions:s})=>this.emit("membership",
-this.membership=t==="0"?void 0:{guildId:t,rank:n,permissions:et(s)})),e.on("GuildChanged",t=>this.emit(
+this.membership=t==="0"?void 0:{guildId:t,rank:n,permissions:tt(s)})),e.on("GuildChanged",t=>this.emit(
 "change",t)),e.on("GuildOfferChanged",t=>this.emit("offer",t)),e.on("GuildStatesChanged",({members:t})=>t.
 forEach(({accountId:n,state:s})=>this.emit("memberState",n,s))),e.on("GuildTransferEnded",t=>t.code===
 "NONE"?this.#o(t).resolve():this.#o(t).reject(new m(t.code))),e.on("userGone",t=>{this.membership=void 0,
@@ -449,10 +449,10 @@ return this.#s(t?"ACCEPT_APPLICATION":"REJECT_APPLICATION",{accountId:e})}passLe
 "PASS_LEAD",{accountId:e})}leave(){return this.#s("LEAVE",{})}disband(){return this.#s("DISBAND",{})}deposit(e,t){
 return this.#r("DEPOSIT",e,t)}withdraw(e,t){return this.#r("WITHDRAW",e,t)}async search(e,t="0 0"){let[
 n,s]=t.split(" "),r=I(S(tn(e)).subarray(0,zt)).replace(/\uFFFD$/,""),o=await this.#e.call("FindGuild\
-s",{prefix:r,afterKey:n,afterGuildId:s,guildsMax:Ze},"GuildsFound"),a=o.afterGuildId==="0"?void 0:`${o.
+s",{prefix:r,afterKey:n,afterGuildId:s,guildsMax:et},"GuildsFound"),a=o.afterGuildId==="0"?void 0:`${o.
 afterKey} ${o.afterGuildId}`;return{items:o.guilds,next:a}}async roster(e,t="0"){let n=await this.#e.
-call("FindGuildRoster",{guildId:e??this.#n,afterNumber:Number(t),membersMax:Ze},"GuildRosterFound"),
-s=n.ranks.map(({name:r,permissions:o})=>({name:r,permissions:et(o)}));return{...n,ranks:s,next:n.afterNumber?
+call("FindGuildRoster",{guildId:e??this.#n,afterNumber:Number(t),membersMax:et},"GuildRosterFound"),
+s=n.ranks.map(({name:r,permissions:o})=>({name:r,permissions:tt(o)}));return{...n,ranks:s,next:n.afterNumber?
 String(n.afterNumber):void 0}}async offers(e,t){let n=t==="guild"?this.#n:"0";return(await this.#e.call(
 "FindGuildOffers",{guildId:n,kind:e},"GuildOffersFound")).offers}async audit(e="0"){let t=await this.#e.
 call("ReadGuildAudit",{guildId:this.#n,beforeNumber:Number(e)},"GuildAuditRead");return{items:t.entries.
@@ -471,12 +471,12 @@ delete(a))})}#o({guildId:e,revision:t}){let n=this.#t.get(`${e} ${t}`)??new b;re
  ${t}`,n),n}};var me=class{constructor(e){this.session=e}session;async list(){return(await this.session.call("List\
 Leaderboards",{},"LeaderboardsListed")).boards}async read(e,t={}){let{view:n="TOP",entriesMax:s=20}=t,
 r=await this.session.call("ReadLeaderboard",{...t,board:e,view:n,entriesMax:s},"LeaderboardRead");return{
-...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var nn=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function tt(i){let e=[];for(let t of i){
+...r,entries:r.entries.map(o=>({...o,value:Number(o.value)}))}}};var nn=/^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;function nt(i){let e=[];for(let t of i){
 let[n,s]=[sn(t),e.at(-1)],r=(t.match(/\w\w/g)??[]).map(o=>parseInt(o,16));Array.isArray(s)&&s[0]===n?
 s.push(...r):e.push(n?[n,...r]:t)}return e.map(t=>typeof t=="string"?t:Uint8Array.from(t))}function sn(i){
 let e=i===i.toLowerCase();return!nn.test(i)||!e&&i!==i.toUpperCase()?0:248|(e?0:1)|(i.includes("-")?
-0:2)}var rn=896;function F(i){let e=nt(i,!1);return e.length<=rn?e:nt(i,!0)}function nt({attributes:i={},
-latencies:e={},blocked:t=[],joinData:n},s){let r=d=>(s?tt(d):d).map(u=>({text:u})),o=d=>Object.entries(
+0:2)}var rn=896;function F(i){let e=st(i,!1);return e.length<=rn?e:st(i,!0)}function st({attributes:i={},
+latencies:e={},blocked:t=[],joinData:n},s){let r=d=>(s?nt(d):d).map(u=>({text:u})),o=d=>Object.entries(
 d).map(([u,c])=>({text:u,number:c})),a=Object.entries(i).map(([d,u])=>typeof u=="string"?{name:d,kind:"\
 STRING",values:[{text:u}]}:typeof u=="number"?{name:d,kind:"NUMBER",values:[{number:u}]}:Array.isArray(
 u)?{name:d,kind:s?"PACKED_STRING_LIST":"STRING_LIST",values:r(u)}:{name:d,kind:"STRING_NUMBER_MAP",values:o(
@@ -520,7 +520,7 @@ userId===N.userId).map(U=>({...U,...N})));if(g.length<t.members.length)return;le
 M=t.invited.map(N=>N.userId);if(this.current=g.length===0?void 0:{id:n,leaderId:s,members:g,invited:M,
 sizeMax:r,needsReady:o,code:a,queues:f,shared:d},this.current&&f.length>0&&u!==this.#i&&t.eventSeq>this.#s){
 this.#i=u;let N=g.length>1?g.map(U=>U.userId):[];this.tickets.follow(f,this.#n,N,u)}this.emit("chang\
-e",this.current,{change:c,userId:l,refusal:h})}};var K=new WeakMap,We,on=0;function an(i,e){return(K.get(i)??0)>>>4===(K.get(e)??0)>>>4}function st(i){
+e",this.current,{change:c,userId:l,refusal:h})}};var K=new WeakMap,We,on=0;function an(i,e){return(K.get(i)??0)>>>4===(K.get(e)??0)>>>4}function it(i){
 let e=We=[];try{return[i(),e]}finally{We=void 0}}var W=class i extends Map{#e=++on;#t=0;#n=[];#s;#i=0;with(e){
 let t=new i;t.#t=this.#e,t.#n=[...e.keys()];let n=e.size+(this.#s?super.size:0);return this.size<=128||
 n**2>2*this.size*Math.max(1,e.size)?(this.forEach((s,r)=>t.set(r,s)),e.forEach((s,r)=>s===void 0?t.delete(
@@ -532,7 +532,7 @@ e):super.get(e)}forEach(e,t){this.#s?.forEach((n,s)=>{let r=super.has(s)?super.g
 e.call(t,r,s,this)}),super.forEach((n,s)=>{n!==void 0&&!this.#s?.has(s)&&e.call(t,n,s,this)})}entries(){
 return this.#s?this.#o((e,t)=>[t,e]):super.entries()}keys(){return this.#s?this.#o((e,t)=>t):super.keys()}values(){
 return this.#s?this.#o(e=>e):super.values()}[Symbol.iterator](){return this.entries()}#o(e){let t=[];
-return this.forEach((n,s)=>t.push(e(n,s))),t.values()}};function it(i,e,t){let n=e===i?[]:e instanceof
+return this.forEach((n,s)=>t.push(e(n,s))),t.values()}};function rt(i,e,t){let n=e===i?[]:e instanceof
 W?e.idsChangedSince(i):void 0,s=r=>i.has(r)&&e.has(r)&&an(i.get(r),e.get(r));for(let r of n??i.keys())
 i.has(r)&&!s(r)&&t.remove?.(i.get(r),r);for(let r of n??e.keys()){let[o,a]=[i.get(r),e.get(r)];e.has(
 r)&&!s(r)?t.add?.(a,r):e.has(r)&&a!==o&&t.change?.(a,r,o)}}function fe(i){let e=i.split(" ").reverse(),t=()=>e.pop()??"",n=new Map;for(;e.at(-1)==="type";)t(),
@@ -556,12 +556,12 @@ indexFrom(e)]<e+t}earlierAt(e){let t=this.indexFrom(e);return this.changed[t]===
 values[e]}changedElements(e,t,n){let s=[];for(let r=this.indexFrom(e);this.changed[r]<e+n*t;r++){let o=Math.
 floor((this.changed[r]-e)/t);o!==s.at(-1)&&s.push(o)}return s}};var y=new DataView(new ArrayBuffer(8));function A(i,e,t,n){if(n!==void 0&&!e.isChanged(t,i.slots))return n;
 let s=i.element;switch(i.kind){case"list":return cn(i,e,t,n);case"dict":return mn(i,e,t,n);case"map":
-return ln(i,e,t,n);case"entities":return hn(i,e,t,n);case"record":return rt({},i,e,t,n);case"union":
+return ln(i,e,t,n);case"entities":return hn(i,e,t,n);case"record":return ot({},i,e,t,n);case"union":
 return un(i,e,t,n);case"optional":case"hidden":return e.values[t]?A(s,e,t+1,e.isChanged(t)?void 0:n):
 i.showsZero?dn(s):i.kind==="optional"?null:void 0;default:return pn(i,e.values,t)}}function dn(i){return A(
-i,new R(new Int32Array(i.slots)),0)}function rt(i,e,t,n,s){return e.members.forEach((r,o)=>{let a=A(
+i,new R(new Int32Array(i.slots)),0)}function ot(i,e,t,n,s){return e.members.forEach((r,o)=>{let a=A(
 r.shape,t,n+r.offset,s&&Object.hasOwn(s,o)?s[o]:void 0);a!==void 0&&(i[o]=a)}),i}function un(i,e,t,n){
-let s=[...i.members],[r,{shape:{element:o},offset:a}]=s.find(([,d])=>e.values[t+d.offset])??s[0];return rt(
+let s=[...i.members],[r,{shape:{element:o},offset:a}]=s.find(([,d])=>e.values[t+d.offset])??s[0];return ot(
 {$type:r},o,e,t+a+1,n?.$type===r?n:void 0)}function cn(i,e,t,n=[]){let s=n.slice(0,e.values[t]),r=o=>A(
 i.element,e,ge(i,t,o),n[o]);for(e.changedElements(t+1,i.stride,s.length).forEach(o=>s[o]=r(o));s.length<
 e.values[t];)s.push(r(s.length));return s}function mn(i,e,t,n){let[s,r]=i.element.members.values();return new Map(
@@ -589,18 +589,18 @@ c>=a&&c<=d&&(r==="float"||Number.isInteger(c))),r==="long"||r==="double"?`a ${r}
 gn(r,c,t,n)}}function fn(i){return typeof i=="bigint"?BigInt.asIntN(64,i)===i:Number.isSafeInteger(i)}
 function gn(i,e,t,n){switch(i){case"long":y.setBigInt64(0,BigInt(e),!0);break;case"double":y.setFloat64(
 0,e,!0);break;case"float":y.setFloat32(0,e,!0);break;default:y.setInt32(0,e,!0)}t[n]=y.getInt32(0,!0),
-(i==="long"||i==="double")&&(t[n+1]=y.getInt32(4,!0))}var j=63,je=32,ot=80,bn=/^record 3 state - format2-for-a-newer-SDK (\d+)/,In=245,En=0,at=1,Sn=2,dt=128,
+(i==="long"||i==="double")&&(t[n+1]=y.getInt32(4,!0))}var j=63,je=32,at=80,bn=/^record 3 state - format2-for-a-newer-SDK (\d+)/,In=245,En=0,dt=1,Sn=2,ut=128,
 yn=127,P=class{constructor(e,t){this.bytes=e;this.at=t}bytes;at;varint(){let e=0;for(let t=0,n=128;n>=
 128;t+=7)n=this.bytes[this.at++]??0,e|=(n&127)<<t;return e}runs(e){for(let t=0;this.at<this.bytes.length;){
 let[n,s]=[this.varint(),this.bytes[this.at++]];if(s===0)return n;t+=n;for(let r=s;r>0;r--){let o=this.
 varint();e(t++,o>>>1^-(o&1))}}return 0}};function B(i){return i>>>7?[i&127|128,...B(i>>>7)]:[i]}var Ie=class{constructor(e){
 this.listener=e}listener;shape;state;tick=0;#e=new R(new Int32Array(0));#t=0;#n=!1;#s=[];#i=0;#r=[0,
 1].map(()=>({tick:0,base:0,count:0,parts:[]}));#o=[];#a=[];get isAckDue(){return this.#n||this.tick!==
-this.#t}onState(e,t){return e>=j&&e<ot?this.#u(e,t):e>=je&&this.#d(e,new P(t,0)),e>=je}onEvent(e,t){
-let[n,s]=e;if(n!==In)this.#a.push({tick:-1,deliver:()=>t?.()});else if(s!==En){let r=s===at?0:new P(
+this.#t}onState(e,t){return e>=j&&e<at?this.#u(e,t):e>=je&&this.#d(e,new P(t,0)),e>=je}onEvent(e,t){
+let[n,s]=e;if(n!==In)this.#a.push({tick:-1,deliver:()=>t?.()});else if(s!==En){let r=s===dt?0:new P(
 e,2).runs(()=>{});this.#a.push({tick:r,deliver:()=>this.#c(s,e)})}else this.shape?this.#d(je,new P(e,
 2)):this.#o.push(e);this.release()}release(e=this.shape?this.tick:-1){for(;this.#a.length>0&&this.#a[0].
-tick<=e;)this.#a.shift()?.deliver()}#c(e,t){if(e===at)this.listener.onEvent("InputRefused",{reason:I(
+tick<=e;)this.#a.shift()?.deliver()}#c(e,t){if(e===dt)this.listener.onEvent("InputRefused",{reason:I(
 t.subarray(2))});else if(this.shape){let[n,{shape:s}]=[...this.shape.events.members][e-Sn],r=new Int32Array(
 s.slots);new P(t,2).runs((o,a)=>r[o]=a),this.listener.onEvent(n,A(s,new R(r),0))}}input(e,t,n=0){let s=[
 ...this.shape?.inputs.members??[]],r=s.findIndex(([a])=>a===e)+1;if(e!==void 0&&r===0)throw new RangeError(
@@ -612,19 +612,19 @@ d=new Int32Array(a.slots);be(a,t,d,0,e);let u=0,c=-1;d.forEach((l,h)=>{l!==0&&((
 this.#s.splice(0).flatMap(r=>[...r]))):""),n&&(this.shape=fe(n),this.#e=new R(new Int32Array(this.shape.
 state.slots)),this.listener.onShape(this.shape),this.#o.splice(0).forEach(s=>this.onEvent(s)),this.#m())}#d(e,t){
 let n=t.bytes[t.at++],s=t.varint(),r=s-t.varint(),o=this.#r[+(r>0)];if(s<=this.tick||s<o.tick)return;
-(s!==o.tick||r!==o.base)&&Object.assign(o,{tick:s,base:r,count:0,parts:[]});let a=e<j?n&~dt:e-ot;o.parts[a]=
-t,o.count=n&dt?a+1:o.count,this.#n||=r>this.tick,this.#m()}#m(){for(let{tick:e,base:t,count:n,parts:s}of this.#r)
+(s!==o.tick||r!==o.base)&&Object.assign(o,{tick:s,base:r,count:0,parts:[]});let a=e<j?n&~ut:e-at;o.parts[a]=
+t,o.count=n&ut?a+1:o.count,this.#n||=r>this.tick,this.#m()}#m(){for(let{tick:e,base:t,count:n,parts:s}of this.#r)
 if(this.shape&&n>0&&t<=this.tick&&e>this.tick&&s.filter(Boolean).length===n){let r=this.#e=new R(this.#e.
 values),o=t===0?new Int32Array(r.values.length):void 0;s.splice(0).forEach(a=>a.runs((d,u)=>o?o[d]=u:
 r.set(d,u))),o?.forEach((a,d)=>r.set(d,a)),this.state=A(this.shape.state,r,0,this.state),this.tick=e,
-this.listener.onState(this.state,e)}this.release()}};var ut=64,Nn=3,Tn=.02,Ee=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#t=-1/0;add(e,t,n){
-let s=e-n*this.ticksPerMs;this.#t=s>this.#t||this.#t-s>ut?s:this.#t+(s-this.#t)*Tn,this.#e=[...this.#e.
-slice(1-ut),{tick:e,state:t}]}tickAt(e){return e*this.ticksPerMs+this.#t}valueAt(e,t){let n=this.#e.
+this.listener.onState(this.state,e)}this.release()}};var ct=64,Nn=3,Tn=.02,Ee=class{constructor(e){this.ticksPerMs=e}ticksPerMs;#e=[];#t=-1/0;add(e,t,n){
+let s=e-n*this.ticksPerMs;this.#t=s>this.#t||this.#t-s>ct?s:this.#t+(s-this.#t)*Tn,this.#e=[...this.#e.
+slice(1-ct),{tick:e,state:t}]}tickAt(e){return e*this.ticksPerMs+this.#t}valueAt(e,t){let n=this.#e.
 findIndex(f=>f.tick>e),s=this.#e.at(n),r=n>0?this.#e[n-1]:s;if(!r||!s)return;let[[o,a],[d,u],[c,l]]=[
-r,s,this.#e[this.#e.length-1]].map(({state:f})=>st(()=>t(f))),h=f=>f.map(M=>M>>>4).join();if(c!==void 0&&
+r,s,this.#e[this.#e.length-1]].map(({state:f})=>it(()=>t(f))),h=f=>f.map(M=>M>>>4).join();if(c!==void 0&&
 h(u)!==h(l))return c;let g=Math.min(s.tick-r.tick,Nn);return o===void 0||d===void 0||g===0||h(a)!==h(
-u)?d??o:a.join()!==u.join()?o:d-(d-o)*Math.min(1,(s.tick-e)/g)}};var ct=4096,Rn=250,Be=class extends p{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
-let n=S(t).slice();if(n.length>ct)throw new RangeError(`an input has at most ${ct} bytes, not ${n.length}`);
+u)?d??o:a.join()!==u.join()?o:d-(d-o)*Math.min(1,(s.tick-e)/g)}};var mt=4096,Rn=250,Be=class extends p{constructor(t){super();this.seat=t}seat;states=new Map;send(t){
+let n=S(t).slice();if(n.length>mt)throw new RangeError(`an input has at most ${mt} bytes, not ${n.length}`);
 return this.seat.add(n)}},Se=class extends p{raw;closed;delayMs=0;#e;#t;#n=new b;#s=new Ie({onShape:()=>this.#p(),
 onState:(e,t)=>this.#l(e,t),onEvent:(e,t)=>this.#E(e,t)});#i;#r;#o=1/0;#a=0;#c=!1;#u=[];#d=[];constructor(e,t){
 super(),this.#e=e,this.#t=t,this.raw=new Be(t),this.closed=new Promise(n=>t.on("closed",({reason:s,text:r})=>{
@@ -636,7 +636,7 @@ return this.#t.code}get state(){return this.#s.state}get inputsPending(){return 
 return this.#s.tick}async as(e){let t=this;if((typeof e=="string"?e:e.name)!==this.game)throw new m(
 "TYPES_MISMATCH",`The room is of the game ${this.game}`);return t.#m(e),this.#i&&await this.#n.promise,
 this.#b(),t}send(e,t){this.#a=performance.now();let n=Math.max(0,Math.round(this.tick-this.#o));return this.#t.
-add(this.#s.input(e,t,n),{name:e,values:t})}watch(e,t){let n=new Map,s=()=>it(n,n=e(this.state),t);return s(),
+add(this.#s.input(e,t,n),{name:e,values:t})}watch(e,t){let n=new Map,s=()=>rt(n,n=e(this.state),t);return s(),
 this.on("state",s)}smooth(e){return this.#o=this.#r?.tickAt(performance.now()-this.delayMs)??1/0,this.#r?.
 valueAt(this.#o,e)}predict(e,t){return this.#t.inputs.reduce((n,{note:s})=>{let{name:r,values:o}=s??
 {};return n===void 0?n:t[r]?.(n,o)??n},e(this.state))}async leave(){this.#e.seat===this.#t&&(this.#t.
@@ -652,17 +652,17 @@ s=>!("key"in s&&"key"in e&&s.key===e.key)),this.#u.push(e);else if(e.message==="
 t))&&(this.raw.states.set(e.key,t),this.#g(()=>this.raw.emit("state",e.key,t,n)))}#f(){this.#s.isAckDue&&
 !this.isSpectator&&performance.now()-this.#a>=Rn&&this.#t.inputs.length===0&&(this.#a=performance.now(),
 this.#t.add(this.#s.input()))}#E(e,...t){this.#g(()=>this.emit(e,...t))}#g(e){this.#d?this.#d.push(e):
-e()}#b(){setTimeout(()=>{let e=this.#d;this.#d=void 0,e?.forEach(t=>t())})}};var mt=1e4,On=3,lt=50,Mn=2e3,Cn=8,_n=1e3,ye=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=mt;#c=[];constructor(e,t,n){
+e()}#b(){setTimeout(()=>{let e=this.#d;this.#d=void 0,e?.forEach(t=>t())})}};var lt=1e4,On=3,ht=50,Mn=2e3,Cn=8,_n=1e3,ye=class{isAttached=!1;failures=0;nodes;roundTripMs=0;#e;#t;#n;#s;#i;#r;#o;#a=lt;#c=[];constructor(e,t,n){
 this.nodes=e.map(s=>({nodeId:0,url:s})),this.#n=e[Math.floor(Math.random()*e.length)],this.#t=t,this.#e=
 n}get serverMs(){let e=[...this.#c].sort((t,n)=>t.roundTripMs-n.roundTripMs)[0];return e?performance.
 now()+e.offsetMs:Date.now()}connect(){let e=!1,t=()=>this.#e.onLoss(e?"NONE":"CONNECTION_FAILED",e?"\
 The connection was lost":`Cannot connect to ${this.#n}: the node is down, or its TLS does not match`);
 this.#s=Object.assign(new this.#t(this.#n),{binaryType:"arraybuffer",onopen:()=>{e=!0,this.enter(E("\
 CheckIn",{sdkVersion:1})),this.#e.onOpen()},onmessage:n=>this.#u(_(new Uint8Array(n.data))),onerror:t,
-onclose:t}),this.#l(mt)}enter(e){this.#s?.readyState===this.#t.OPEN&&this.#s.send(e)}send(e,t){this.
+onclose:t}),this.#l(lt)}enter(e){this.#s?.readyState===this.#t.OPEN&&this.#s.send(e)}send(e,t){this.
 isAttached&&this.enter(E(e,t))}reconnect(e){let t=this.nodes.filter(({url:o})=>o!==this.#n),n=t.find(
 ({nodeId:o})=>o===this.#i?.nodeId)??t[Math.floor(Math.random()*t.length)],s=this.isAttached?e==="NOD\
-E_STOPPING"?_n:lt:Math.min(Mn,lt*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
+E_STOPPING"?_n:ht:Math.min(Mn,ht*2**this.failures++),r=this.#i?.delayMs??s*(this.isAttached?Math.random():
 (1+Math.random())/2);this.#n=n&&(e!=="NONE"||!this.isAttached)?n.url:this.#n,this.#i=void 0,this.close(),
 this.#r=setTimeout(()=>this.connect(),r)}close(){if(clearTimeout(this.#r),clearInterval(this.#o),this.#s){
 let e=()=>{};Object.assign(this.#s,{onopen:null,onmessage:null,onerror:e,onclose:null}).close()}this.#s=
@@ -704,14 +704,14 @@ e.message==="Attached"&&performance.now()-this.#c>=Pn&&this.#d();this.poll()}#u(
 ackedStateSeq:n,code:s}){this.#t=!0,this.code=s,this.inputSeq+=e,this.inputs.forEach(r=>r.inputSeq+=
 e),this.#n=t,this.#s=n}#d(){this.#i=0,this.#c=performance.now(),this.flush()}#m(){return this.#r=!1,
 this.#o=performance.now(),{instanceId:this.instanceId,ackedStateSeq:this.#s,eventSeq:this.#e.eventSeq}}};var xn=/^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/,
-qn=4,pt=100,Gn=1e3/pt,Fn=1e4,Te=class extends p{constructor(t,n,s){super();this.login=s;this.connection=
+qn=4,ft=100,Gn=1e3/ft,Fn=1e4,Te=class extends p{constructor(t,n,s){super();this.login=s;this.connection=
 new ye(t,n,{onOpen:()=>{this.#p()},onMessage:r=>this.#f(r),onLoss:(r,o)=>this.#I(r,o)}),this.connection.
-connect(),this.#s=setInterval(()=>this.#h(),pt)}login;state="reconnecting";userId="0";seat;connection;welcomed=new b;ended=new b;#e=L();#t=new Ae(
+connect(),this.#s=setInterval(()=>this.#h(),ft)}login;state="reconnecting";userId="0";seat;connection;welcomed=new b;ended=new b;#e=L();#t=new Ae(
 (t,n)=>this.#l(t,n));#n=new ie((t,n)=>this.#l(t,n));#s;#i=0;#r=0;#o=0;#a=0;#c=!0;#u=!1;#d;get eventSeq(){
 return Math.max(this.#o,this.#a)}send(t,n){this.connection.send(t,n)}async request(t,n){return this.#m(
-t,[n]),await this.#t.add(t,n)}async call(t,n,s){return this.#m(t,[n]),ht(s,await this.#n.add(t,[n],!1))}async write(t,n,s){
+t,[n]),await this.#t.add(t,n)}async call(t,n,s){return this.#m(t,[n]),pt(s,await this.#n.add(t,[n],!1))}async write(t,n,s){
 if(this.#m(t,n),!this.login.accountId)throw new m("ACCOUNT_REQUIRED");let r={writer:this.#e,number:++this.#i};
-return ht(s,await this.#n.add(t,n.map(o=>({...o,...r})),!0))}nextId(){return this.#n.nextId()}interrupt(){
+return pt(s,await this.#n.add(t,n.map(o=>({...o,...r})),!0))}nextId(){return this.#n.nextId()}interrupt(){
 this.connection.isAttached&&this.#I("NONE","The connection was interrupted")}logout(){this.login.onLogout(),
 this.#d??={isSent:!1,untilMs:performance.now()+Fn},this.seat&&(this.seat.isLeaving=!0),this.#h()}end(t,n,s=0){
 if(this.state!=="closed"){let r=new m(t,n,s);this.state="closed",clearInterval(this.#s),this.connection.
@@ -753,24 +753,24 @@ let{connection:s}=this;if(this.login.onLoss(t),this.#u)return this.end("ACCOUNT_
 t==="ACCOUNT_BANNED"&&this.login.hasToken;let r=t==="KICKED"&&this.userId==="0"&&s.failures===0;xn.test(
 t)&&!r&&!this.#u||this.#d&&!this.login.hasKey||this.userId==="0"&&s.failures>=qn*s.nodes.length?this.
 end(t==="NONE"?"CONNECTION_FAILED":t,n):(s.reconnect(t),this.state==="online"&&(this.state="reconnec\
-ting",this.emit("connection","reconnecting",new m(t,n))))}};function ht(i,e){if(e.message!==i)throw new m(
+ting",this.emit("connection","reconnecting",new m(t,n))))}};function pt(i,e){if(e.message!==i)throw new m(
 "FRAME_MALFORMED",`The reply is ${e.message} instead of ${i}`);return e}async function Kn(i,e){let t=e.WebSocket??globalThis.WebSocket;if(!t||i.length===0)throw new TypeError(
 t?"connect needs an address":"this runtime needs the option WebSocket");let n=new Te([i].flat(),t,new z(
 e.auth,e.storage,e.storageKey??"muster")),s=new Re(n);return await n.welcomed.promise,s}var Re=class extends G{account;profiles;store;tickets;party;guild;friends;chat;leaderboards;closed;#e;#t=new p;#n;constructor(e){
-let t={},n=async(s,r,o)=>(await e.request(r,o),ft(e,t.latest,s));super(n,!1),this.#e=e,this.#n=t,this.
+let t={},n=async(s,r,o)=>(await e.request(r,o),Ve(e,t.latest,s));super(n,!1),this.#e=e,this.#n=t,this.
 closed=e.ended.promise,e.on("seat",s=>this.#t.emit("room",t.latest=new Se(e,s))),e.on("connection",(s,r)=>this.#t.
 emit("connection",s,r)),e.on("Outages",s=>this.#t.emit("outages",s)),this.account=new ee(e),this.profiles=
 new te(e),this.store=new ue(e),this.tickets=new le(e),this.party=new he(e,n,this.tickets),this.guild=
 new ce(e),this.friends=new ae(e),this.chat=new se(e),this.leaderboards=new me(e)}on(e,t){return this.#t.
 on(e,t)}get state(){return this.#e.state}get userId(){return this.#e.userId}get name(){return this.#e.
 login.name}get sessionNodes(){return this.#e.connection.nodes}get roundTripMs(){return this.#e.connection.
-roundTripMs}get serverMs(){return this.#e.connection.serverMs}async room(e){return this.#e.seat?.gameType===
-w(e)?this.#n.latest?.as(e):void 0}rooms(e){return new re(this.#e,w(e))}async spectate(e,t){return this.
-ask(e,"JoinRoom",{...xe(t),isSpectator:!0})}enter(e,t){return this.ask(e,"Travel",{...t,instanceId:"\
-id"in t?t.id:void 0})}async match(e,t){let{queue:n,signal:s,onStatus:r}=t;s?.throwIfAborted();let o=this.
-tickets.submit([n].flat(),F(t)),a=()=>this.tickets.cancel(),d=this.tickets.on("status",u=>r?.(u));return s?.
-addEventListener("abort",a),await o.finally(()=>{d(),s?.removeEventListener("abort",a)}),ft(this.#e,
-this.#n.latest,e)}interrupt(){this.#e.interrupt()}close(){this.#e.end("NOT_LOGGED_IN","The applicati\
-on has closed the client")}async logout(){this.#e.logout(),await this.closed}};async function ft(i,e,t){
+roundTripMs}get serverMs(){return this.#e.connection.serverMs}async room(e){let t=this.#e.seat?.gameType===
+w(e)?this.#n.latest:void 0;return t&&Ve(this.#e,t,e)}rooms(e){return new re(this.#e,w(e))}async spectate(e,t){
+return this.ask(e,"JoinRoom",{...xe(t),isSpectator:!0})}enter(e,t){return this.ask(e,"Travel",{...t,
+instanceId:"id"in t?t.id:void 0})}async match(e,t){let{queue:n,signal:s,onStatus:r}=t;s?.throwIfAborted();
+let o=this.tickets.submit([n].flat(),F(t)),a=()=>this.tickets.cancel(),d=this.tickets.on("status",u=>r?.(
+u));return s?.addEventListener("abort",a),await o.finally(()=>{d(),s?.removeEventListener("abort",a)}),
+Ve(this.#e,this.#n.latest,e)}interrupt(){this.#e.interrupt()}close(){this.#e.end("NOT_LOGGED_IN","Th\
+e application has closed the client")}async logout(){this.#e.logout(),await this.closed}};async function Ve(i,e,t){
 if(!e)throw new m("NOT_SEATED");return e.as(t).catch(async n=>{throw n.code==="TYPES_MISMATCH"&&i.state!==
 "closed"&&await e.leave(),n})}export{Xt as ABSENT,k as ANY_VERSION,Re as Client,m as Refusal,Kn as connect};

@@ -144,7 +144,8 @@ export class Client extends Entries {
 
     /** Returns the room of a game in which the player has a seat, as after a reload; or undefined. */
     async room<S = undefined, I = object, E = object>(game: Game<S, I, E>): Promise<Room<S, I, E> | undefined> {
-        return this.#session.seat?.gameType === nameOf(game) ? this.#rooms.latest?.as(game) : undefined;
+        const room = this.#session.seat?.gameType === nameOf(game) ? this.#rooms.latest : undefined;
+        return room && roomOf(this.#session, room, game);
     }
 
     /** Returns the list of the rooms of a game. */

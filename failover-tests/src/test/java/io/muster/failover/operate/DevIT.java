@@ -94,6 +94,7 @@ class DevIT
                 assertFalse(server.start("--first-port " + ports.port(0) + " my-game").awaitReady().log()
                     .contains("Building"));
                 shouldPlayOnInTheOldVersion(server, ann, bob);
+                shouldLeaveAnOldVersionThatThePageCannotRead(server, bob);
             }
         }
     }
@@ -112,6 +113,19 @@ class DevIT
         ann.expect("#notice", "Bob has arrived");
         assertFalse(ann.page.textContent("#notice").contains("Nobody"));
         bob.click("#leave").click("#create").expect("#notice", "NobodyBob has arrived");
+    }
+
+    private void shouldLeaveAnOldVersionThatThePageCannotRead(final OperatedServer server, final ConsoleTab bob)
+        throws IOException
+    {
+        server.down();
+        save("String name;", "String name; int level;");
+        server.start("--first-port " + ports.port(0) + " my-game").awaitReady();
+
+        bob.page.reload();
+        bob.expect("#notice", ".*level is missing.*");
+        assertEquals(0, bob.page.locator("#rooms button").count());
+        bob.click("#create").expect("#notice", "NobodyBob has arrived");
     }
 
     private void shouldOutlastAMistake(final ConsoleTab tab) throws IOException

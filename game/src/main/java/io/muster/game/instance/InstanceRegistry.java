@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.game.GameType;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.progress.WorkerProgress;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -62,6 +63,13 @@ public final class InstanceRegistry
         final List<TickWheel> named = Stream.of(wheels).filter((it) -> it.type().name().equals(gameType)).toList();
         return named.stream().filter((wheel) -> JarVersion.checksumOf(wheel.type()) == version).findFirst()
             .orElse(named.isEmpty() ? null : named.get(0));
+    }
+
+    /** Returns the version of a running game type that new instances get. */
+    public GameType presentOf(final GameType type)
+    {
+        return Stream.of(wheels).map(TickWheel::type).filter((it) -> it.name().equals(type.name())).findFirst()
+            .orElseThrow();
     }
 
     /** Returns a copy of the list of instances. */

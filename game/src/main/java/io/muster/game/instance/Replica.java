@@ -3,6 +3,7 @@ package io.muster.game.instance;
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.BalanceChange;
+import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.jar.JarVersion;
@@ -11,6 +12,7 @@ import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.SharedAccounts;
+import io.muster.game.typed.TypedGameType;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -226,6 +228,13 @@ public final class Replica
             case LOAD -> accounts.onLoad(step.id(), step.number());
             default -> instance.applyEffects(nowNs);
         }
+    }
+
+    /** Admits no new players if the type for new instances has other declarations. Precedes {@link #takeOver}. */
+    public void lockIfOutdated(final GameType present)
+    {
+        instance.reports.isOutdated = instance.type() instanceof TypedGameType<?, ?> own &&
+            present instanceof TypedGameType<?, ?> other && !own.shape().text().equals(other.shape().text());
     }
 
     /**

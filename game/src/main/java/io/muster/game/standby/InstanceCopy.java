@@ -101,6 +101,7 @@ final class InstanceCopy
     Instance takeOver(final long nowNs)
     {
         context.instances.startCall(instanceId);
+        follower.replica.lockIfOutdated(context.instances.presentOf(follower.wheel.type()));
         follower.replica.takeOver(context.host.ports(), nowNs - follower.stepNs, nowNs);
         context.instances.add(follower.replica.instance, follower.wheel);
         return follower.replica.instance;
