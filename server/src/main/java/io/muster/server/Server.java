@@ -36,8 +36,10 @@ import org.agrona.ErrorHandler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -95,6 +97,17 @@ public final class Server implements Node
         directory = new ServerDirectory(plan);
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
             "commands must find a server, so session.webSocketPort and admin.port cannot be 0");
+        rejectSharedPorts(given);
+    }
+
+    private void rejectSharedPorts(final Settings given)
+    {
+        final GatewaySettings gateway = session.gatewaySettings();
+        final Set<Integer> ports = new HashSet<>();
+        IntStream.concat(Stream.of(ProcessKind.values()).mapToInt((kind) -> plan.node(kind).statusPort()),
+            IntStream.of(gateway.webSocketPort, gateway.tcpPort, admin.port(), settings.status.port()))
+            .forEach((port) -> given.require(port <= 0 || ports.add(port),
+                "two services of the server have the TCP port " + port + "; give each a port of its own"));
     }
 
     @Override

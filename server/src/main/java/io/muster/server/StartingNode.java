@@ -31,7 +31,7 @@ final class StartingNode implements AutoCloseable
             node.start(onFailure);
             hasStarted = true;
         }
-        catch (final RuntimeException | Error ex)
+        catch (final Throwable ex)
         {
             onFailure.onError(ex);
         }

@@ -50,12 +50,13 @@ class ServerTest
         "game.workers=0 | M0104",
         "server.backupsKept=0 | M0104",
         "server.pageDir=nowhere | there is no directory nowhere",
+        "admin.port=9999 session.webSocketPort=9999 | two services of the server have the TCP port 9999",
         "session.webSocketPort=0 | cannot be 0",
         "master.members=0=127.0.0.1:21000,9=127.0.0.1:21200 | ids of servers are 0 to 6",
         "master.members=0=127.0.0.1:21000,1=127.0.0.1:21200 | store.url: this setting has no default" })
     void shouldRejectASetting(final String setting, final String expected)
     {
-        final Settings settings = settingsOf(setting);
+        final Settings settings = settingsOf(setting.split(" "));
 
         final String message = assertThrows(CodedException.class, () ->
         {

@@ -75,7 +75,7 @@ class MessagePrinterTest
     void shouldPrintAMessageAsText()
     {
         assertEquals("RegisterNode capacity=100 tcpPort=0 webSocketPort=0 kind=GAME featureLevel=4" +
-            " build=0.1.0 gameTypes=[(gameType=arena" +
+            " build=0.1.0 savedIncarnation=0 gameTypes=[(gameType=arena" +
             " seatsMin=2 seatsMax=8 startTimeoutMs=0), (gameType=chess seatsMin=2 seatsMax=2 startTimeoutMs=0)]" +
             " eventEndpoint=localhost:1" +
             " playEndpoint=\"a \\\"b\\\"\" playerHost=\"\" webSocketUrl=\"\"", text(registerNode(), false));
