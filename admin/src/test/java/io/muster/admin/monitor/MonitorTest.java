@@ -146,8 +146,8 @@ class MonitorTest
     void shouldRaiseTheAlertsOfTheStore()
     {
         assertEquals(List.of("The store is away", "The database of accounts is away",
-            "The spool of game-2 is filling up", "The spool of game-2 is more than a minute behind",
-            "game-2 has parked owners", "game-4 cannot save its games"), alerts(atLevel(5,
+            "The spool of game-2 is filling up", "game-4 cannot save its games",
+            "The spool of game-2 is more than a minute behind", "game-2 has parked owners"), alerts(atLevel(5,
             node("world-1", true, Map.of("store_away", 1, "accounts_away", 1)),
             node("world-2", true, Map.of("store_away", 1)),
             node("game-2", true, Map.of(
