@@ -55,7 +55,7 @@ final class MessageFlow
 
     /** The spool of a game node stores writes as their messages, and reads them back. */
     private static final Pattern SPOOL =
-        Pattern.compile("game (store\\.)?(OwnerWrites|WriteMessages).* \\S+WriteOwnerDecoder");
+        Pattern.compile("game (store\\.)?(OwnerWrites|EarlierWrites|WriteMessages).* \\S+WriteOwnerDecoder");
 
     private static final Pattern USE = Pattern.compile(
         "^ +io\\.muster\\.(\\w+)\\.(\\S+) +-> (io\\.muster\\.codecs\\.(?:\\w+\\.)*\\w+(?:En|De)coder)\\b.*");
