@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Simulates fixed seeds in which players mostly submit tickets. {@link MatchSimulationIT} runs more. */
 class MatchSimulationTest
 {
-    static final int SEEDS = 8;
+    static final int SEEDS = 3;
     private static final long FIRST_SEED = Long.getLong("seed", 1);
 
     private static Simulation run(final long seed)

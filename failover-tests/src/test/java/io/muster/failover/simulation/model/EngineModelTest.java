@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class EngineModelTest
 {
-    private static final int RUNS = 24;
     private static final int STEPS = 2_000;
 
     /** Kinds of events that the runs must have. Without one of them the runs would prove less than they should. */
@@ -30,10 +29,16 @@ class EngineModelTest
 
     private final Set<String> receivedKinds = new TreeSet<>();
 
+    /** {@link EngineModelIT} has more. */
+    int runs()
+    {
+        return 8;
+    }
+
     @Test
     void shouldHaveTheEventsAndTheStateOfTheModel()
     {
-        for (long seed = 1; seed <= RUNS; seed++)
+        for (long seed = 1; seed <= runs(); seed++)
         {
             run(seed, Integer.MAX_VALUE);
         }
@@ -45,7 +50,7 @@ class EngineModelTest
     @Test
     void shouldBehaveLikeItsRestoredSnapshot()
     {
-        for (long seed = 101; seed <= 100 + RUNS / 4; seed++)
+        for (long seed = 101; seed <= 100 + runs() / 4; seed++)
         {
             run(seed, STEPS / 8);
         }
@@ -54,7 +59,7 @@ class EngineModelTest
     @Test
     void shouldFollowTheModelFromLevelFourToAccountsAndWorldNodes()
     {
-        for (long seed = 201; seed <= 200 + RUNS / 4; seed++)
+        for (long seed = 201; seed <= 200 + runs() / 4; seed++)
         {
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
@@ -70,7 +75,7 @@ class EngineModelTest
     @Test
     void shouldFollowTheModelFromLevelFourToRoomsAndKicks()
     {
-        for (long seed = 301; seed <= 300 + RUNS / 4; seed++)
+        for (long seed = 301; seed <= 300 + runs() / 4; seed++)
         {
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
@@ -88,7 +93,7 @@ class EngineModelTest
     @Test
     void shouldCountAnEventForANodeThatGoesDownInTheSameTick()
     {
-        for (long seed = 401; seed <= 400 + RUNS / 2; seed++)
+        for (long seed = 401; seed <= 400 + runs() / 2; seed++)
         {
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));

@@ -18,16 +18,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A snapshot that is written while commands change the state restores the state at its beginning. */
 class SnapshotDuringCommandsTest
 {
-    private static final int RUNS = 3;
     private static final int SNAPSHOTS = 60;
     private static final int WARM_UP_STEPS = 200;
 
     private int writtenByCommands;
 
+    /** {@link SnapshotDuringCommandsIT} has more. */
+    int runs()
+    {
+        return 1;
+    }
+
     @Test
     void shouldRestoreTheSameRecordsAsASnapshotWrittenAtOnce()
     {
-        for (long seed = 1; seed <= RUNS; seed++)
+        for (long seed = 1; seed <= runs(); seed++)
         {
             final Random random = new Random(seed);
             final RandomEngineRun run = new RandomEngineRun(seed, new TreeSet<>());
@@ -40,7 +45,7 @@ class SnapshotDuringCommandsTest
                 assertEquals(expected, RandomEngineRun.snapshotOf(restored), "seed " + seed + ", snapshot " + i);
             }
         }
-        assertTrue(writtenByCommands > RUNS * SNAPSHOTS, writtenByCommands + " records written by commands");
+        assertTrue(writtenByCommands > runs() * SNAPSHOTS, writtenByCommands + " records written by commands");
     }
 
     @Test
