@@ -28,5 +28,5 @@ export const view = () => html`<section class="sign-in">${logo()}<h1>Muster</h1>
     <input name="token" type="password" autocomplete="current-password" required></label>
     <p role="alert">${problem && state(`${problem.code} ${problem.detail}`, 'bad')}</p>
     <button class="btn primary">${icon('lock')}Sign in</button></form>
-    <p class="quiet">After <code>./muster up</code> the token is in <code>data/conf/admin.token</code>. An admin creates
+    <p class="quiet">The first token is in <code>conf/admin.token</code> of the data directory. An admin creates
     others with <code>./muster token create</code>.</p></section>`;
