@@ -39,6 +39,12 @@ final class ResumingGames
         return waiting.isEmpty() && saves.recovered.isEmpty();
     }
 
+    boolean contains(final long instanceId)
+    {
+        return waiting.containsKey(instanceId) ||
+            saves.recovered.stream().anyMatch((it) -> it.instanceId == instanceId);
+    }
+
     /** Returns the copy of a saved game, or null. */
     InstanceCopy copyOf(final long instanceId)
     {

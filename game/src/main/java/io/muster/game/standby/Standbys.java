@@ -154,6 +154,12 @@ public final class Standbys
         return standbys.containsKey(instanceId) ? standbys.get(instanceId).copy : resuming.copyOf(instanceId);
     }
 
+    /** True if an instance is a saved game that has not resumed yet. */
+    public boolean isResuming(final long instanceId)
+    {
+        return resuming.contains(instanceId);
+    }
+
     /** A worker that was abandoned has lost its standbys. The instance then ends. */
     public void on(final TakeOverDecoder event, final long nowNs)
     {

@@ -272,6 +272,11 @@ final class MasterAdapter implements MessageHandler
     private void on(final OfferSeatDecoder event)
     {
         final Instance instance = instances.byId(event.instanceId());
+        if (instance == null && standbys.isResuming(event.instanceId()))
+        {
+            // After the resume the master repeats the offer of a player that returns from a transfer.
+            return;
+        }
         if (instance == null)
         {
             host.counters().seatsDeclined.increment();

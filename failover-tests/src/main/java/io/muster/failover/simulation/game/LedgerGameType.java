@@ -42,7 +42,7 @@ public final class LedgerGameType implements GameType
         isFaultless = true;
     }
 
-    boolean isFaultless()
+    public boolean isFaultless()
     {
         return isFaultless;
     }

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.node;
 
+import io.muster.failover.simulation.game.LedgerGameType;
 import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.runtime.SeededRandom;
@@ -88,7 +89,7 @@ public final class SimulatedGameNode extends SimulatedNode
         counters = new Counters();
         packets = new SimulatedPlayPort(this);
         channel = new StoreChannel();
-        final SaveChannel saveChannel = new SaveChannel(() -> {}, SimulatedGameNode::checkResume, durableTypes);
+        final SaveChannel saveChannel = new SaveChannel(() -> {}, this::checkResume, durableTypes);
         saves = new SaveAgent(saveChannel, savesDisk, NO_JARS, SAVES_SEGMENT_BYTES, schedule()::nowNs, counters);
         if (saveChannel.hasRecovered())
         {
@@ -106,10 +107,16 @@ public final class SimulatedGameNode extends SimulatedNode
                 new GameFailureReports()));
     }
 
-    /** Every simulated game is deterministic. A restore may fail, since it calls an init that throws on purpose. */
-    private static void checkResume(final String sentence)
+    /**
+     * Every simulated game is deterministic until the end of the faults changes its rules. A restore may fail, since it
+     * calls an init that throws on purpose.
+     */
+    private void checkResume(final String sentence)
     {
-        if (sentence.matches(ErrorCode.GAME_NOT_RESUMED.code() + " .*(deterministic|read it|spool).*"))
+        final boolean areRulesChanged =
+            types.stream().anyMatch((type) -> type instanceof LedgerGameType ledger && ledger.isFaultless());
+        if (sentence.matches(ErrorCode.GAME_NOT_RESUMED.code() + " .*(read it|spool" +
+            (areRulesChanged ? "" : "|deterministic") + ").*"))
         {
             throw new InvariantViolation("SavedGameResumes", sentence);
         }
