@@ -1,11 +1,16 @@
 package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.area.AreaFeature;
+import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.player.SimulatedPlayer;
+import io.muster.failover.simulation.scan.TableScan;
 import io.muster.failover.simulation.world.SimulatedWorld;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -34,6 +39,33 @@ class TransferScenarioTest
         world.run(2_000);
         assertEquals(expectedId, traveller.instanceId());
         assertEquals(1, traveller.answeredInputs());
+    }
+
+    @Test
+    void shouldReturnToADurableLayerWhenTheNodeOfBothLayersRestarts()
+    {
+        final List<SimulatedGameNode> nodes = world.nodes().stream().filter(SimulatedGameNode.class::isInstance)
+            .map(SimulatedGameNode.class::cast).toList();
+        final SimulatedGameNode node = nodes.get(0);
+        node.makeDurable();
+        nodes.stream().skip(1).forEach(SimulatedNode::kill);
+        world.run(world.checker().model().settings().leaseMs() + 500);
+        areas.defineAreas();
+        final SimulatedPlayer traveller = enter("north");
+        final long sourceId = traveller.instanceId();
+        enter("south");
+
+        AreaFeature.travel(traveller, "south", 0);
+        final TableScan users = new TableScan(world.checker().model().engine(), "users");
+        for (int ms = 0; ms < 3_000 && users.get(traveller.userId(), "instance") == sourceId; ms++)
+        {
+            world.run(1);
+        }
+        node.kill();
+        node.start(0);
+
+        world.await("Scenario", 5_000, () -> areas.returns() == 1, "the traveller does not return");
+        assertEquals(2, node.counter("instances_resumed_total"));
     }
 
     private SimulatedPlayer enter(final String area)
