@@ -12,7 +12,6 @@ import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.SharedAccounts;
-import io.muster.game.typed.TypedGameType;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -233,8 +232,7 @@ public final class Replica
     /** Admits no new players if the type for new instances has other declarations. Precedes {@link #takeOver}. */
     public void lockIfOutdated(final GameType present)
     {
-        instance.reports.isOutdated = instance.type() instanceof TypedGameType<?, ?> own &&
-            present instanceof TypedGameType<?, ?> other && !own.shape().text().equals(other.shape().text());
+        instance.reports.isOutdated = !JarVersion.shapeOf(instance.type()).equals(JarVersion.shapeOf(present));
     }
 
     /**

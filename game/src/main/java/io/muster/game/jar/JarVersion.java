@@ -3,6 +3,7 @@ package io.muster.game.jar;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
+import io.muster.game.typed.TypedGameType;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -76,6 +77,13 @@ public final class JarVersion extends URLClassLoader
     public static long checksumOf(final Object gameOrType)
     {
         return gameOrType.getClass().getClassLoader() instanceof JarVersion version ? version.checksum : 0;
+    }
+
+    /** Returns the declarations of the newest version of a typed game as text; empty for a game of bytes. */
+    public static String shapeOf(final GameType type)
+    {
+        return (type instanceof JarGameType ofJar ? ofJar.newest() : type) instanceof TypedGameType<?, ?> typed ?
+            typed.shape().text() : "";
     }
 
     /** Returns the private copy of the jar that a game comes from; null for a game on the class path. */
