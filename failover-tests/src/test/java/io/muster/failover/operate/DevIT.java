@@ -124,7 +124,7 @@ class DevIT
 
         bob.page.reload();
         bob.expect("#notice", ".*level is missing.*");
-        assertEquals(0, bob.page.locator("#rooms button").count());
+        bob.page.waitForFunction("() => !document.querySelector('#rooms button')");
         bob.click("#create").expect("#notice", "NobodyBob has arrived");
     }
 

@@ -109,7 +109,8 @@ public final class GameCommands
     public void on(final Node from, final SeatDeclinedDecoder command)
     {
         final int user = userOf(from, command.instanceId(), command.userId(), command.eventSeq());
-        if (user != UserDirectory.NONE && !users.isAccepted(user))
+        // The offers of a resuming node are repeated when its games resume, or end with those that are missing.
+        if (user != UserDirectory.NONE && !users.isAccepted(user) && !from.isResuming())
         {
             // A game that is over has nothing against the player, who therefore keeps its ticket.
             final int instance = instances.byId(command.instanceId());
