@@ -262,7 +262,7 @@ final class ModelRequests
     void on(final ModelNode from, final SeatDeclinedDecoder command)
     {
         final ModelUser user = offered(from, command.instanceId(), command.userId(), command.eventSeq());
-        if (user != null && !user.isAccepted)
+        if (user != null && !user.isAccepted && from.savedIncarnation == 0)
         {
             final boolean hasCode = model.featureLevel >= FeatureLevel.WORLD && command.code() != RefusalCode.NONE &&
                 command.code() != RefusalCode.NULL_VAL;
