@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 class SdksTest
 {
     /** Both formats, with views and without. {@code DeclarationsIT} has more, and the large games. */
-    private static final List<Integer> SEEDS = List.of(1, 2, 3, 5);
+    private static final List<Integer> SEEDS = List.of(2, 3, 5);
 
     @TempDir
     private static Path folder;

@@ -37,6 +37,7 @@ class MutantIT
     @ValueSource(strings = {
         "events are sent before a second replica confirms the state",
         "a batch that was applied is applied again",
+        "a node processes an event twice",
         "a freed seat is not found",
         "a seat is not freed when its player leaves",
         "match: a distance is not checked",

@@ -14,11 +14,10 @@ import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The simulation finds inserted defects: two here, more in {@link MutantIT}, all with {@code simulate --mutants}. */
+/** The simulation finds inserted defects: some in {@link MutantIT}, all with {@code simulate --mutants}. */
 class MutantTest
 {
     private static final int MUTANTS_MIN = 20;
-    private static final int FIRST_SEEDS = 8;
 
     private final List<Mutant> mutants = Mutant.all();
 
@@ -33,13 +32,6 @@ class MutantTest
             assertTrue(names.add(mutant.name()) && !mutant.text().equals(mutant.replacement()), mutant.name());
         }
         assertTrue(mutants.size() >= MUTANTS_MIN);
-    }
-
-    /** Nearly every history shows this defect, so a new feature, which changes the histories, needs no other seed. */
-    @Test
-    void shouldFindADefectInTheFirstSeeds()
-    {
-        assertFound("a node processes an event twice", FIRST_SEEDS);
     }
 
     static void assertFound(final String name, final int seeds)

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Simulates fixed seeds in which accounts hop between games that save. {@link StoreSimulationIT} runs more. */
 class StoreSimulationTest
 {
-    static final int SEEDS = 2;
+    static final int SEEDS = 1;
 
     private static final int FEW_STEPS = 300;
 
