@@ -135,11 +135,7 @@ public final class NodeProcess
         }
         catch (final Throwable thrown)
         {
-            // After a signal during the start, a library cannot add its shutdown hook.
-            if (!(thrown instanceof IllegalStateException && "Shutdown in progress".equals(thrown.getMessage())))
-            {
-                onFailure(thrown);
-            }
+            onFailure(thrown);
         }
 
         startDaemon(this::haltIfNotClosed, "close-limit");
@@ -181,7 +177,11 @@ public final class NodeProcess
 
     private void onFailure(final Throwable thrown)
     {
-        onFailure(Thread.currentThread(), thrown);
+        // After a signal during the start, a library cannot add its shutdown hook.
+        if (!(thrown instanceof IllegalStateException && "Shutdown in progress".equals(thrown.getMessage())))
+        {
+            onFailure(Thread.currentThread(), thrown);
+        }
     }
 
     /** Without memory for the report there is none for an orderly stop either, so the process is halted. */
