@@ -43,6 +43,7 @@ public final class NodeProcess
 
     private OpenFileLimit openFiles;
     private volatile Node running;
+    private volatile boolean isReady;
 
     private NodeProcess()
     {
@@ -124,6 +125,7 @@ public final class NodeProcess
             final String description = node.start(this::onFailure);
             if (awaitStarted(node))
             {
+                isReady = true;
                 System.out.println("ready " + description);
             }
             stop.await();
@@ -177,8 +179,9 @@ public final class NodeProcess
 
     private void onFailure(final Throwable thrown)
     {
-        // After a signal during the start, a library cannot add its shutdown hook.
-        if (!(thrown instanceof IllegalStateException && "Shutdown in progress".equals(thrown.getMessage())))
+        // After a signal during the start, a library cannot add its shutdown hook, or that hook has closed it.
+        if (!(thrown instanceof RuntimeException && !(thrown instanceof CodedException) && !isReady &&
+            (stop.getCount() == 0 || "Shutdown in progress".equals(thrown.getMessage()))))
         {
             onFailure(Thread.currentThread(), thrown);
         }
