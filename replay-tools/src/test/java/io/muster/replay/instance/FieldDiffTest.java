@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,17 @@ class FieldDiffTest
     private List<String> differences()
     {
         return FieldDiff.between("live", live, "now", now);
+    }
+
+    @Test
+    void shouldCompareOnlyTheSizesOfIdentityMaps()
+    {
+        final Map<Object, Integer> one = new IdentityHashMap<>(Map.of(new ArrayList<>(), 17));
+        final Map<Object, Integer> other = new IdentityHashMap<>(Map.of(new ArrayList<>(), 17));
+        assertEquals(List.of(), FieldDiff.between("one", one, "other", other));
+
+        other.clear();
+        assertEquals(1, FieldDiff.between("one", one, "other", other).size());
     }
 
     @Test
