@@ -425,6 +425,10 @@ namespace Muster.Protocol
         AreasFull = 382,
         TransferDeclined = 383,
         TransfersFull = 384,
+        ClientOutdated = 480,
+        VersionUnknown = 481,
+        VersionsFull = 482,
+        VersionNotLoaded = 483,
     }
 
     public enum SeatReason
@@ -597,9 +601,10 @@ namespace Muster.Protocol
         public int SeatsMax { get; set; }
         public bool Resumed { get; set; }
         public long LoginId { get; set; }
+        public bool ChecksTypes { get; set; }
         public byte[] Key { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 5;
-        internal override int Length => 71;
+        internal override int Length => 72;
 
         internal override void Write(Block block)
         {
@@ -614,6 +619,7 @@ namespace Muster.Protocol
             block.PutNumber(61, 1, (long)SeatsMax);
             block.PutNumber(62, 1, Resumed ? 1 : 0);
             block.PutNumber(63, 8, LoginId);
+            block.PutNumber(71, 1, ChecksTypes ? 1 : 0);
             block.PutData(Key, 65534, nameof(Key));
         }
 
@@ -630,6 +636,7 @@ namespace Muster.Protocol
             SeatsMax = (int)block.Number(61, 1);
             Resumed = block.Number(62, 1) == 1;
             LoginId = block.Number(63, 8);
+            ChecksTypes = block.Number(71, 1) == 1;
             Key = block.Data();
         }
     }
@@ -2179,9 +2186,10 @@ namespace Muster.Protocol
         public string GameType { get; set; } = "";
         public int RoomsMax { get; set; }
         public bool IncludesFull { get; set; }
+        public long Types { get; set; }
         public List<FindRoomsConditionsEntry> Conditions { get; set; } = new List<FindRoomsConditionsEntry>();
         internal override int TemplateId => 440;
-        internal override int Length => 54;
+        internal override int Length => 62;
 
         internal override void Write(Block block)
         {
@@ -2193,6 +2201,7 @@ namespace Muster.Protocol
             block.PutChars(36, 16, GameType);
             block.PutNumber(52, 1, (long)RoomsMax);
             block.PutNumber(53, 1, IncludesFull ? 1 : 0);
+            block.PutNumber(54, 8, Types);
             block.PutGroup(Conditions, 6, new FindRoomsConditionsEntry(), nameof(Conditions));
         }
 
@@ -2206,6 +2215,7 @@ namespace Muster.Protocol
             GameType = block.Chars(36, 16);
             RoomsMax = (int)block.Number(52, 1);
             IncludesFull = block.Number(53, 1) == 1;
+            Types = block.Number(54, 8);
             block.Group(Conditions, () => new FindRoomsConditionsEntry());
         }
     }
@@ -2363,9 +2373,10 @@ namespace Muster.Protocol
         public string GameType { get; set; } = "";
         public int RoomsMax { get; set; }
         public bool IncludesFull { get; set; }
+        public long Types { get; set; }
         public List<WatchRoomsConditionsEntry> Conditions { get; set; } = new List<WatchRoomsConditionsEntry>();
         internal override int TemplateId => 443;
-        internal override int Length => 26;
+        internal override int Length => 34;
 
         internal override void Write(Block block)
         {
@@ -2373,6 +2384,7 @@ namespace Muster.Protocol
             block.PutChars(8, 16, GameType);
             block.PutNumber(24, 1, (long)RoomsMax);
             block.PutNumber(25, 1, IncludesFull ? 1 : 0);
+            block.PutNumber(26, 8, Types);
             block.PutGroup(Conditions, 6, new WatchRoomsConditionsEntry(), nameof(Conditions));
         }
 
@@ -2382,6 +2394,7 @@ namespace Muster.Protocol
             GameType = block.Chars(8, 16);
             RoomsMax = (int)block.Number(24, 1);
             IncludesFull = block.Number(25, 1) == 1;
+            Types = block.Number(26, 8);
             block.Group(Conditions, () => new WatchRoomsConditionsEntry());
         }
     }
@@ -4763,6 +4776,102 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class AnnounceTypes : Message
+    {
+        public long Types { get; set; }
+        public string GameType { get; set; } = "";
+        internal override int TemplateId => 977;
+        internal override int Length => 32;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, RequestSeq);
+            block.PutNumber(8, 8, Types);
+            block.PutChars(16, 16, GameType);
+        }
+
+        internal override void Read(Block block)
+        {
+            RequestSeq = block.Number(0, 8);
+            Types = block.Number(8, 8);
+            GameType = block.Chars(16, 16);
+        }
+    }
+
+    public sealed class TypesAnnounced : Message
+    {
+        public string Version { get; set; } = "";
+        public string SeatVersion { get; set; } = "";
+        public bool IsFitting { get; set; }
+        internal override int TemplateId => 978;
+        internal override int Length => 33;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, RequestSeq);
+            block.PutNumber(8, 8, EventSeq);
+            block.PutWord(16, 8, Version);
+            block.PutWord(24, 8, SeatVersion);
+            block.PutNumber(32, 1, IsFitting ? 1 : 0);
+        }
+
+        internal override void Read(Block block)
+        {
+            RequestSeq = block.Number(0, 8);
+            EventSeq = block.Number(8, 8);
+            Version = block.Word(16, 8);
+            SeatVersion = block.Word(24, 8);
+            IsFitting = block.Number(32, 1) == 1;
+        }
+    }
+
+    public sealed class ReadVersionFile : Message
+    {
+        public string Version { get; set; } = "";
+        public int PartOffset { get; set; }
+        public string Path { get; set; } = "";
+        internal override int TemplateId => 979;
+        internal override int Length => 20;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutWord(8, 8, Version);
+            block.PutNumber(16, 4, (long)PartOffset);
+            block.PutData(Path, 248, nameof(Path));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Version = block.Word(8, 8);
+            PartOffset = (int)block.Number(16, 4);
+            Path = block.Text();
+        }
+    }
+
+    public sealed class VersionFileRead : Message
+    {
+        public int FileLength { get; set; }
+        public byte[] Part { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 980;
+        internal override int Length => 12;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 4, (long)FileLength);
+            block.PutData(Part, 30000, nameof(Part));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            FileLength = (int)block.Number(8, 4);
+            Part = block.Data();
+        }
+    }
+
     internal static class Schema
     {
         internal const int Id = 901;
@@ -4901,6 +5010,10 @@ namespace Muster.Protocol
             825 => new NameChanged(),
             826 => new EndToken(),
             865 => new BalancesChanged(),
+            977 => new AnnounceTypes(),
+            978 => new TypesAnnounced(),
+            979 => new ReadVersionFile(),
+            980 => new VersionFileRead(),
             _ => null,
         };
     }

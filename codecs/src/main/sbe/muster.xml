@@ -102,6 +102,14 @@
             <type name="length" primitiveType="uint16" maxValue="248"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
         </composite>
+        <composite name="definitionBytes" description="A part of a sequence of whole messages, each after its length as uint16; at most 7,000 bytes">
+            <type name="length" primitiveType="uint16" maxValue="7000"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <composite name="fileBytes" description="A part of a file; at most 30,000 bytes">
+            <type name="length" primitiveType="uint16" maxValue="30000"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
         <composite name="inputBytes" description="Payload that only the game interprets; at most 4,096 bytes, and 1,024 unless the game type allows more">
             <type name="length" primitiveType="uint16" maxValue="4096"/>
             <type name="varData" length="0" primitiveType="uint8"/>
@@ -260,6 +268,8 @@
             <validValue name="MODERATE" description="A report is closed, a chat message is deleted, or all players are notified">24</validValue>
             <validValue name="CHANGE_GUILD" description="A guild is disbanded, loses a member or gets another leader">25</validValue>
             <validValue name="MOVE" sinceVersion="5" description="An instance continues on another game node">26</validValue>
+            <validValue name="DEPLOY" sinceVersion="6" description="A version of the games becomes current, or gets a share of the new instances">27</validValue>
+            <validValue name="ROLLBACK" sinceVersion="6" description="The newest version of the games is withdrawn">28</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
@@ -845,6 +855,25 @@
             <validValue name="AREAS_FULL" description="The cluster has the maximum number of areas">382</validValue>
             <validValue name="TRANSFER_DECLINED" description="The game does not let the player go">383</validValue>
             <validValue name="TRANSFERS_FULL" description="Too many players are being transferred; retry later">384</validValue>
+            <validValue name="CLIENT_OUTDATED" sinceVersion="6" description="The client cannot read this version of the game">480</validValue>
+            <validValue name="VERSION_UNKNOWN" sinceVersion="6" description="The cluster has no such version of the games, or the version has no such file">481</validValue>
+            <validValue name="VERSIONS_FULL" sinceVersion="6" description="Too many versions of the games are in use">482</validValue>
+            <validValue name="VERSION_NOT_LOADED" sinceVersion="6" description="A game node has not loaded the version">483</validValue>
+        </enum>
+        <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
+            <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
+            <validValue name="STAGED" description="The game nodes are loading it">1</validValue>
+            <validValue name="CURRENT" description="New instances run it">2</validValue>
+            <validValue name="TRIAL" description="A share of the new instances runs it">3</validValue>
+            <validValue name="FORMER" description="It was current, and a rollback can return to it">4</validValue>
+            <validValue name="WITHDRAWN" description="It was rolled back, or its trial has ended, since the last deployment">5</validValue>
+            <validValue name="RETIRED" description="Only its remaining instances keep it">6</validValue>
+            <validValue name="GONE" description="The master has forgotten it">7</validValue>
+        </enum>
+        <enum name="VersionAction" encodingType="uint8" description="A step of a deployment">
+            <validValue name="STAGE" description="Appends definitions to a version. With the offset 0 the game nodes begin to load it">1</validValue>
+            <validValue name="SWITCH" description="Makes a version current, or with a share below 100 begins its trial">2</validValue>
+            <validValue name="WITHDRAW" description="Ends the trial or the staging of a version. In place of the current version, the newest former one returns">3</validValue>
         </enum>
         <enum name="StepKind" encodingType="uint8" description="A step of a primary that needs no message of its own">
             <validValue name="TIME" description="The following steps happened at the time id, in nanoseconds of the primary's clock">1</validValue>
@@ -906,6 +935,7 @@
         <field name="seatsMax" id="9" type="uint8"/>
         <field name="resumed" id="10" type="BooleanType"/>
         <field name="loginId" id="12" type="int64" sinceVersion="6" description="Identifies this login to an account, above 0; 0 for a visitor"/>
+        <field name="checksTypes" id="85" type="BooleanType" sinceVersion="6" description="TRUE if the cluster knows AnnounceTypes and ReadVersionFile"/>
         <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">
@@ -1375,6 +1405,7 @@
         <field name="code" id="12" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
         <field name="isUnlisted" id="13" type="BooleanType" sinceVersion="5" description="From CreateRoom"/>
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
+        <field name="version" id="85" type="Keyword" sinceVersion="6" description="A version that the node has loaded; 0 for its own game of that name"/>
         <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the Create message; at most 8">
             <field name="name" id="6" type="Keyword"/>
             <field name="value" id="7" type="int64" description="A number, or a Keyword"/>
@@ -1807,6 +1838,7 @@
         <field name="code" id="15" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
         <field name="isUnlisted" id="16" type="BooleanType" sinceVersion="5" description="As in StartInstance"/>
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
+        <field name="version" id="85" type="Keyword" sinceVersion="6" description="The version of the game; 0 for a game on the class path"/>
         <group name="parameterAttributes" id="8" dimensionType="attributeGroup" sinceVersion="2" description="As in StartInstance">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
@@ -1918,6 +1950,7 @@
         <field name="isUnlisted" id="37" type="BooleanType" sinceVersion="5" description="As in DescribeInstance"/>
         <field name="hasResult" id="38" type="BooleanType" sinceVersion="5" description="TRUE if the game has reported its result"/>
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
+        <field name="version" id="85" type="Keyword" sinceVersion="6" description="The version of the game; 0 for a game on the class path"/>
         <group name="attributes" id="8" dimensionType="groupSizeEncoding">
             <field name="value" id="9" type="int64"/>
             <field name="number" id="10" type="uint8" description="In the order of the game type"/>
@@ -3395,6 +3428,7 @@
         <field name="gameType" id="6" type="GameType"/>
         <field name="roomsMax" id="7" type="uint8" description="1 to 100, oldest rooms first"/>
         <field name="includesFull" id="8" type="BooleanType" description="TRUE to include rooms that are full, locked or matched"/>
+        <field name="types" id="85" type="int64" sinceVersion="6" description="As in AnnounceTypes. Only rooms that fit are listed; CLIENT_OUTDATED if no new room would"/>
         <group name="conditions" id="9" dimensionType="conditionGroup" description="As in Find">
             <field name="field" id="10" type="Keyword"/>
             <field name="low" id="11" type="int64"/>
@@ -3433,6 +3467,7 @@
         <field name="gameType" id="2" type="GameType"/>
         <field name="roomsMax" id="3" type="uint8" description="1 to 100, oldest rooms first"/>
         <field name="includesFull" id="4" type="BooleanType" description="TRUE to include rooms that are full, locked or matched"/>
+        <field name="types" id="85" type="int64" sinceVersion="6" description="As in AnnounceTypes. Only rooms that fit are listed; CLIENT_OUTDATED if no new room would"/>
         <group name="conditions" id="5" dimensionType="conditionGroup" description="As in Find">
             <field name="field" id="6" type="Keyword"/>
             <field name="low" id="7" type="int64"/>
@@ -4531,5 +4566,124 @@
             <data name="name" id="9" type="keyString"/>
             <data name="contents" id="10" type="documentBytes"/>
         </group>
+    </sbe:message>
+
+    <!-- Versions of the games. The log has their names and definitions; the masters keep their files beside it. -->
+    <sbe:message name="ChangeVersion" id="970" semanticType="master,console>master" sinceVersion="6" description="Sent to the ingress of the cluster; the reply is VersionChanged. A repetition changes nothing">
+        <field name="version" id="1" type="Keyword" description="The beginning of the SHA-256 of its file, in base 32"/>
+        <field name="replaced" id="2" type="Keyword" description="For SWITCH: the current version that the sender has read, or 0. Refused with VERSION_CONFLICT if it has changed since"/>
+        <field name="partOffset" id="3" type="int32" description="For STAGE: the length of the earlier parts"/>
+        <field name="crashesMax" id="4" type="int32" description="For SWITCH: the number of crashes that ends a trial"/>
+        <field name="action" id="5" type="VersionAction"/>
+        <field name="share" id="6" type="uint8" description="For SWITCH: the percentage of the new instances, from 1"/>
+        <data name="part" id="7" type="definitionBytes" description="For STAGE: PutQueue and DefineArea"/>
+    </sbe:message>
+    <sbe:message name="VersionChanged" id="971" semanticType="master>master" sinceVersion="6" description="Sent to the egress of the cluster: the leader has applied or refused ChangeVersion">
+        <field name="subject" id="1" type="Keyword" description="The leaderboard, collection, queue or area that is refused, or 0"/>
+        <field name="code" id="2" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="VersionListed" id="972" semanticType="master>game,session" sinceVersion="6" description="A version is new to the node, or has another state. A game node loads it, and replies with VersionLoaded">
+        <field name="version" id="1" type="Keyword"/>
+        <field name="state" id="2" type="VersionState"/>
+        <field name="isDescribed" id="3" type="BooleanType" description="FALSE if DescribeVersion must precede the reply"/>
+    </sbe:message>
+    <sbe:message name="DescribeVersion" id="973" semanticType="game>master" sinceVersion="6" description="A part of what the classes of a version declare. The last part adds a version that the master does not know">
+        <field name="version" id="1" type="Keyword"/>
+        <field name="isLast" id="2" type="BooleanType"/>
+        <data name="part" id="3" type="definitionBytes" description="DescribeGame, DeclareGameType, DeclareCollection, DefineLeaderboard and DefineAsset"/>
+    </sbe:message>
+    <sbe:message name="DescribeGame" id="974" semanticType="game>master" sinceVersion="6" description="A game of a version; only inside DescribeVersion">
+        <field name="types" id="1" type="int64" description="As in AnnounceTypes"/>
+        <field name="gameType" id="2" type="GameType"/>
+        <field name="startTimeoutMs" id="3" type="int32"/>
+        <field name="seatsMin" id="4" type="uint8"/>
+        <field name="seatsMax" id="5" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="VersionLoaded" id="975" semanticType="game>master" sinceVersion="6" description="The node can run a version, or has failed to load it. A later message replaces an earlier one">
+        <field name="version" id="1" type="Keyword"/>
+        <field name="isOwn" id="2" type="BooleanType" description="TRUE while the version is a jar of the node's game.jars"/>
+        <field name="takesAllGames" id="3" type="BooleanType" description="FALSE if the node runs only the games of its registration"/>
+        <data name="failure" id="4" type="crashString" description="Empty if the version is loaded"/>
+    </sbe:message>
+    <sbe:message name="ReportFit" id="976" semanticType="game>master" sinceVersion="6" description="A client with some types can read a game with other types">
+        <field name="clientTypes" id="1" type="int64"/>
+        <field name="gameTypes" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="AnnounceTypes" id="977" semanticType="player>master" sinceVersion="6" description="Names the types that the client has of a game. From now on the user gets only seats that fit. The master keeps the last four games. The reply is TypesAnnounced">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="types" id="2" type="int64" description="The low 40 bits of the 64-bit FNV-1a of the shape in UTF-8; 0 for none. The shape may be any that the client can read"/>
+        <field name="gameType" id="3" type="GameType"/>
+    </sbe:message>
+    <sbe:message name="TypesAnnounced" id="978" semanticType="master>player" sinceVersion="6" description="The reply to AnnounceTypes">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+        <field name="version" id="3" type="Keyword" description="The version of the game for new instances, or 0 if the game has none"/>
+        <field name="seatVersion" id="4" type="Keyword" description="The version of the user's instance if that is of this game, or 0"/>
+        <field name="isFitting" id="5" type="BooleanType" description="FALSE unless the master knows that the types fit new instances. The client may then compare them with the file types/GAME of the version, and announce that shape"/>
+    </sbe:message>
+    <sbe:message name="ReadVersionFile" id="979" semanticType="player>session" sinceVersion="6" description="Reads a part of a public file of a version; the result is VersionFileRead or Refused. With MASTER_UNAVAILABLE the node is still fetching the file; retry">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="version" id="2" type="Keyword"/>
+        <field name="partOffset" id="3" type="int32"/>
+        <data name="path" id="4" type="crashString" description="types/GAME for a shape, or config/NAME for the public part of balance data, as JSON"/>
+    </sbe:message>
+    <sbe:message name="VersionFileRead" id="980" semanticType="session>player" sinceVersion="6" description="The result of ReadVersionFile">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="fileLength" id="2" type="int32"/>
+        <data name="part" id="3" type="fileBytes"/>
+    </sbe:message>
+    <sbe:message name="VersionRecord" id="981" semanticType="master>master" sinceVersion="6" description="A version of the games">
+        <field name="number" id="1" type="int64"/>
+        <field name="version" id="2" type="Keyword"/>
+        <field name="timestampMs" id="3" type="int64" description="The time of its last change of state"/>
+        <field name="changedMs" id="4" type="int64" description="The same by the clock of the log"/>
+        <field name="rank" id="5" type="int64" description="Higher for a version that became current later"/>
+        <field name="chances" id="6" type="int64" description="The new instances that could have run its trial"/>
+        <field name="failure" id="7" type="CrashText" description="The last failure to load it"/>
+        <field name="failedNodeId" id="8" type="int32"/>
+        <field name="crashes" id="9" type="int32"/>
+        <field name="crashesMax" id="10" type="int32" description="Its trial ends when crashes reaches this number"/>
+        <field name="state" id="11" type="VersionState"/>
+        <field name="share" id="12" type="uint8"/>
+        <field name="reserved" id="13" type="uint16"/>
+    </sbe:message>
+    <sbe:message name="VersionGameRecord" id="982" semanticType="master>master" sinceVersion="6" description="A game of a version, as in DescribeGame">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="version" id="2" type="Keyword"/>
+        <field name="types" id="3" type="int64"/>
+        <field name="gameType" id="4" type="int32" description="The number of its GameTypeRecord"/>
+        <field name="startTimeoutMs" id="5" type="int32"/>
+        <field name="versionSlot" id="6" type="int32" description="The slot of the VersionRecord, plus 1"/>
+        <field name="seatsMin" id="7" type="uint8"/>
+        <field name="seatsMax" id="8" type="uint8"/>
+        <field name="isLive" id="9" type="uint8" description="1 if new instances may run it"/>
+        <field name="reserved" id="10" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="NodeVersionsRecord" id="983" semanticType="master>master" sinceVersion="6" description="The versions of a game node, with a bit for the slot of each">
+        <field name="nodeId" id="1" type="int64"/>
+        <field name="loaded0" id="2" type="uint64"/>
+        <field name="loaded1" id="3" type="uint64"/>
+        <field name="failed0" id="4" type="uint64"/>
+        <field name="failed1" id="5" type="uint64"/>
+        <field name="own0" id="6" type="uint64"/>
+        <field name="own1" id="7" type="uint64"/>
+        <field name="takesAllGames" id="8" type="int64"/>
+    </sbe:message>
+    <sbe:message name="InstanceVersionRecord" id="984" semanticType="master>master" sinceVersion="6" description="The version that an instance runs">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="game" id="2" type="int32" description="The slot of the VersionGameRecord, plus 1"/>
+        <field name="isLayer" id="3" type="uint8"/>
+        <field name="hasCrashed" id="4" type="uint8"/>
+        <field name="reserved" id="5" type="uint16"/>
+    </sbe:message>
+    <sbe:message name="UserTypesRecord" id="985" semanticType="master>master" sinceVersion="6" description="The types that a user has announced, newest first. The high 24 bits of each are a hash of the game's name">
+        <field name="userId" id="1" type="int64"/>
+        <field name="types0" id="2" type="int64"/>
+        <field name="types1" id="3" type="int64"/>
+        <field name="types2" id="4" type="int64"/>
+        <field name="types3" id="5" type="int64"/>
+    </sbe:message>
+    <sbe:message name="FitRecord" id="986" semanticType="master>master" sinceVersion="6" description="A recent ReportFit">
+        <field name="pair" id="1" type="int64" description="A hash of both types"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -1,9 +1,11 @@
 package io.muster.game.jar;
 
+import io.muster.codecs.Keyword;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
 import io.muster.game.typed.TypedGameType;
+import io.muster.node.version.VersionFile;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -33,11 +35,13 @@ public final class JarVersion extends URLClassLoader
 
     private final JarFile classes;
     private final long checksum;
+    private final long version;
 
     JarVersion(final File jar) throws IOException
     {
         super(new URL[]{jar.toURI().toURL()}, GameType.class.getClassLoader());
         classes = new JarFile(jar, true, ZipFile.OPEN_READ, Runtime.version());
+        version = VersionFile.versionOf(jar.toPath());
         try (CheckedInputStream in = new CheckedInputStream(new FileInputStream(jar), new CRC32C()))
         {
             checksum = in.transferTo(OutputStream.nullOutputStream()) << Integer.SIZE | in.getChecksum().getValue();
@@ -77,6 +81,12 @@ public final class JarVersion extends URLClassLoader
     public static long checksumOf(final Object gameOrType)
     {
         return gameOrType.getClass().getClassLoader() instanceof JarVersion version ? version.checksum : 0;
+    }
+
+    /** Returns the name of the version that a game or a game type comes from; 0 for one on the class path. */
+    public static long versionOf(final Object gameOrType)
+    {
+        return gameOrType.getClass().getClassLoader() instanceof JarVersion loader ? loader.version : Keyword.NONE;
     }
 
     /** Returns the declarations of the newest version of a typed game as text; empty for a game of bytes. */

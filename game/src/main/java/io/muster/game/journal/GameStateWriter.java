@@ -87,6 +87,7 @@ final class GameStateWriter
             .tags(stage.description().tags())
             .putGameType(cursor.gameType, 0)
             .seatsMax((short)cursor.seatsMax)
+            .version(cursor.version)
             .loadedChecksum(cursor.loadedChecksum)
             .writeCount(runner.writeCount())
             .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)

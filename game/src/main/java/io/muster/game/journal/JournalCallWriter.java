@@ -69,7 +69,7 @@ final class JournalCallWriter
                     .seed(stage.random().state())
                     .putGameType(cursor.gameType, 0)
                     .seatsMax((short)cursor.seatsMax)
-                    .loadedChecksum(cursor.loadedChecksum)
+                    .version(cursor.version).loadedChecksum(cursor.loadedChecksum)
                     .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)
                     .isUnlisted(MessageConverter.flag(cursor.origin.isUnlisted()))
                     .parameterAttributesCount(cursor.parameterNames.length);

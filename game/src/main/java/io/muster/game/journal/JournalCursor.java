@@ -8,6 +8,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.Origin;
 import io.muster.game.Player;
+import io.muster.game.jar.JarVersion;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.node.capture.CaptureRing;
@@ -24,6 +25,7 @@ public final class JournalCursor
     final long instanceId;
     final byte[] gameType;
     final int seatsMax;
+    final long version;
     final long loadedChecksum;
     final long[] parameterNames;
     final long[] parameterValues;
@@ -53,6 +55,7 @@ public final class JournalCursor
         this.instanceId = instanceId;
         this.loadedChecksum = loadedChecksum;
         gameType = GameTypes.bytesOf(setup.type().name());
+        version = JarVersion.versionOf(setup.type());
         seatsMax = setup.seatsMax();
         repeatSeat = seatsMax;
         origin = setup.origin();

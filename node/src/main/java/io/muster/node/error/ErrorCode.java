@@ -411,6 +411,17 @@ public enum ErrorCode
         "./muster down stops the server, and ./muster serve starts it"),
     SERVER_BACKUP_FAILED(1204, ErrorCode.SYSTEM, "a scheduled backup has failed; the server continues and retries",
         "the lines before it in the log name the reason"),
+    VERSION_INVALID(1300, ErrorCode.REQUEST, "a file of the version is not valid; nothing was changed", ""),
+    VERSION_TOO_LARGE(1301, ErrorCode.REQUEST, "the version or a part of it is beyond its limit; nothing was changed",
+        "serve large media from a web server"),
+    VERSION_INCOMPLETE(1302, ErrorCode.REQUEST, "the upload is cut off or damaged; nothing was changed",
+        "repeat the deployment"),
+    VERSION_NOT_STORED(1303, ErrorCode.SYSTEM, "the file of a version cannot be copied to or from the masters",
+        "the process needs node.statusTokenFile, and access to the status ports of the masters"),
+    VERSION_NOT_LOADED(1304, ErrorCode.REFUSED, "a game node has not loaded a version; the current version stays",
+        "the log of that node has the details"),
+    VERSION_REFUSED(1305, ErrorCode.REFUSED, "the cluster has refused the change of its version; nothing was changed",
+        ""),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

@@ -187,7 +187,7 @@ final class ListPoller
     {
         findRooms.wrapAndApplyHeader(query, 0, header)
             .queryId(0).position(0).userId(0).nodeId(0).afterInstanceId(0)
-            .roomsMax(watch.roomsMax())
+            .roomsMax(watch.roomsMax()).types(Math.max(0, watch.types()))
             .includesFull(watch.includesFull() == BooleanType.TRUE ? BooleanType.TRUE : BooleanType.FALSE);
         query.putBytes(findRooms.offset() + FindRoomsEncoder.gameTypeEncodingOffset(),
             watch.buffer(), watch.offset() + WatchRoomsDecoder.gameTypeEncodingOffset(), GameTypes.LENGTH);

@@ -55,7 +55,7 @@ record RoomReads(ReplicaQueries queries)
             final FindRoomsEncoder query = new FindRoomsEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .queryId(head.queryId()).position(head.position()).userId(0).nodeId(head.nodeId())
                 .afterInstanceId(cursor.isEmpty() ? 0 : Long.parseLong(cursor)).gameType(call.text("game"))
-                .roomsMax((short)call.limit())
+                .roomsMax((short)call.limit()).types(0)
                 .includesFull(Boolean.parseBoolean(call.text("full")) ? BooleanType.TRUE : BooleanType.FALSE);
             final FindRoomsEncoder.ConditionsEncoder conditions = query.conditionsCount(tags.size());
             tags.forEach((tag) -> conditions.next().field(tag).low(0).high(0).test(ConditionTest.TAGGED));

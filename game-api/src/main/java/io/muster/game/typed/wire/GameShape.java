@@ -1,6 +1,9 @@
 package io.muster.game.typed.wire;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The declaration of a typed game, and the constants of its messages.
@@ -57,6 +60,29 @@ public record GameShape(String text, Shape state, Shape inputs, Shape events)
         }
 
         return new GameShape(text, parts.get(0), parts.get(1), parts.get(2));
+    }
+
+    /** Returns the number by which a client announces these types: the low 40 bits of the text's FNV-1a. */
+    public long hash()
+    {
+        long hash = 0xCBF2_9CE4_8422_2325L;
+        for (final byte next : text.getBytes(StandardCharsets.UTF_8))
+        {
+            hash = (hash ^ next & 0xFF) * 0x100_0000_01B3L;
+        }
+        return hash & 0xFF_FFFF_FFFFL;
+    }
+
+    /**
+     * Describes the first thing that a client with these types expects and a game lacks; null if the client can read
+     * the game. The SDKs decide in the same way. Fields that no client sees do not count.
+     */
+    public String mismatch(final GameShape game)
+    {
+        return Stream.of(
+            state.mismatch(game.state, "state"),
+            inputs.mismatch(game.inputs, "inputs"),
+            events.mismatch(game.events, "events")).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     /** Returns 1 or 2. */

@@ -1,6 +1,8 @@
 package io.muster.game.typed.wire;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 
 /**
  * The type of a value, and its layout as a fixed number of 32-bit slots.
@@ -65,6 +67,36 @@ public record Shape(
     public Member member(final String name)
     {
         return members.stream().filter((member) -> member.name.equals(name)).findFirst().orElse(null);
+    }
+
+    /** As {@link GameShape#mismatch}. @param actual null if the game lacks this value. */
+    String mismatch(final Shape actual, final String path)
+    {
+        if (is(HIDDEN) || actual != null && actual.is(HIDDEN))
+        {
+            return is(HIDDEN) ? element.mismatch(actual, path) : mismatch(actual.element, path);
+        }
+        if (actual == null || !actual.word().equals(word()))
+        {
+            return path + " is " + (actual == null ? "missing" : actual.word()) + " in the game, but " + word() +
+                " in the client";
+        }
+        if (kind == ValueKind.ENUM)
+        {
+            return names.stream().filter((name) -> !actual.names.contains(name)).findFirst()
+                .map((name) -> path + " has no constant " + name + " in the game").orElse(null);
+        }
+        return element != null ? element.mismatch(actual.element, path) :
+            members.stream().filter((it) -> !it.role.equals("nobody")).map((it) -> it.shape.mismatch(
+                actual.member(it.name) == null ? null : actual.member(it.name).shape, path + "." + it.name))
+                .filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /** A client reads entities as a map. */
+    private String word()
+    {
+        return kind == ValueKind.ENUM || names.isEmpty() || is(ENTITIES) ?
+            kind.name().toLowerCase(Locale.ROOT) : names.get(0);
     }
 
     /** Returns the first slot of an element of a list or a map. In a map, the slot before has its id plus one. */

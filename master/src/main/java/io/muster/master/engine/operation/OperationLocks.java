@@ -54,7 +54,7 @@ final class OperationLocks
             slab.get(operation, OperationDirectory.TARGET));
     }
 
-    /** Returns -1 for the lock of the cluster, -2 for that of the shards, the id of a node for its lock, or 0. */
+    /** Returns -1, -2 and -3 for the locks of the cluster, the shards and the versions; the id of a node; or 0. */
     private static long lockOf(final OperationKind kind, final TargetKind targetKind, final long target)
     {
         return switch (kind)
@@ -63,6 +63,7 @@ final class OperationLocks
             case DRAIN, REPLACE, START, STOP, RESTART ->
                 targetKind == TargetKind.MASTER ? -1 : targetKind == TargetKind.NODE ? target : 0;
             case ADD_SHARD -> -2;
+            case DEPLOY, ROLLBACK -> -3;
             case SNAPSHOT, BACKUP, KICK, CLOSE_INSTANCE, CHANGE_SETTING, CHANGE_TOKEN, CHANGE_ACCOUNT, EXPORT_ACCOUNT,
                 CHANGE_SPOOL, CHANGE_QUEUE, CHANGE_LEADERBOARD, CHANGE_GUILD, MODERATE, MOVE, SBE_UNKNOWN,
                 NULL_VAL -> 0;

@@ -104,7 +104,8 @@ public final class FeatureLevel
     /** True if the level in force has a kind of operation. */
     public boolean has(final OperationKind kind)
     {
-        return inForce >= WORLD || kind.value() <= OperationKind.DRILL.value();
+        return inForce >= FAIR_PLAY || inForce >= WORLD && kind.value() <= OperationKind.MOVE.value() ||
+            kind.value() <= OperationKind.DRILL.value();
     }
 
     /** True if the level in force has a kind of target. */

@@ -1,0 +1,153 @@
+package io.muster.node.version;
+
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.status.AccessToken;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Copies the files of versions to and from the masters, in parts, through their status pages. */
+public final class VersionTransfer
+{
+    /** The length of a part. A status page allows a request five seconds. */
+    public static final int PART_BYTES = 1 << 20;
+
+    /** The page that takes a part, and its reply once the master has the whole file. */
+    public static final String PUT = "/versions/put";
+    public static final String WHOLE = "whole";
+
+    /** The page that returns a part. */
+    public static final String GET = "/versions/get";
+
+    private static final HttpCaller HTTP = HttpCaller.of(1_000).withReplyTimeout(15_000);
+
+    private final List<Member> masters;
+    private final String tokenFile;
+
+    /** @param tokenFile contains the token of the status pages; empty if there is none. */
+    public VersionTransfer(final List<Member> masters, final String tokenFile)
+    {
+        this.masters = masters;
+        this.tokenFile = tokenFile;
+    }
+
+    /**
+     * Stores a file on all masters that reply and lack it. The others fetch the file when they return.
+     *
+     * @throws CodedException VERSION_NOT_STORED unless a majority has synced the file.
+     */
+    public void store(final VersionFile file, final Path source)
+    {
+        final List<String> problems = masters.parallelStream().map((master) -> put(master, file, source))
+            .filter(Objects::nonNull).toList();
+        if (2 * problems.size() >= masters.size())
+        {
+            throw ErrorCode.VERSION_NOT_STORED.exception(
+                "no majority of the masters has stored " + file.name() + ": " + String.join("; ", problems));
+        }
+    }
+
+    /** Returns the problem, or null. The first request has no bytes, since a master often has the file. */
+    private String put(final Member master, final VersionFile file, final Path source)
+    {
+        try (InputStream in = Files.newInputStream(source))
+        {
+            final String page = PUT + "?file=" + file.name() + "&length=" + Files.size(source) + "&offset=";
+            long offset = 0;
+            for (byte[] part = {}; !send(master, page + offset, part).text().equals(WHOLE);)
+            {
+                offset += part.length;
+                part = in.readNBytes(PART_BYTES);
+                if (part.length == 0)
+                {
+                    throw new IOException("the file has changed");
+                }
+            }
+            return null;
+        }
+        catch (final IOException ex)
+        {
+            return problemOf(master, ex);
+        }
+    }
+
+    /**
+     * Writes a file with the contents from any master that has them undamaged.
+     *
+     * @throws CodedException VERSION_NOT_STORED; the target is then unchanged.
+     */
+    public void fetch(final VersionFile file, final Path target)
+    {
+        final List<String> problems = new ArrayList<>();
+        for (final Member master : masters)
+        {
+            try
+            {
+                get(master, file, target);
+                return;
+            }
+            catch (final IOException ex)
+            {
+                problems.add(problemOf(master, ex));
+            }
+        }
+        throw ErrorCode.VERSION_NOT_STORED.exception(
+            "cannot fetch " + file.name() + ": " + String.join("; ", problems));
+    }
+
+    private void get(final Member master, final VersionFile file, final Path target) throws IOException
+    {
+        final Path fetched = DurableFiles.createDirectories(target.toAbsolutePath().getParent())
+            .resolve(target.getFileName() + ".fetched");
+        try
+        {
+            DurableFiles.write(fetched, (out) ->
+            {
+                for (int offset = 0, length = PART_BYTES; length == PART_BYTES; offset += length)
+                {
+                    final byte[] part = send(master, GET + "?file=" + file.name() + "&offset=" + offset, null).body();
+                    out.write(part);
+                    length = part.length;
+                }
+            });
+            if (!file.isIn(fetched))
+            {
+                throw new IOException("its copy is damaged");
+            }
+            DurableFiles.rename(fetched, target);
+        }
+        finally
+        {
+            Files.deleteIfExists(fetched);
+        }
+    }
+
+    private HttpReply send(final Member master, final String page, final byte[] bodyOrNull) throws IOException
+    {
+        final Map<String, String> headers = tokenFile.isEmpty() ? Map.of() :
+            Map.of("Authorization", AccessToken.read("node.statusTokenFile", Path.of(tokenFile)).header());
+        final HttpReply reply = HTTP.send(master.statusPage(page), headers, bodyOrNull);
+        if (!reply.isOk())
+        {
+            throw new IOException(reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED ?
+                "node.statusTokenFile lacks its token" : reply.text().strip());
+        }
+        return reply;
+    }
+
+    private static String problemOf(final Member master, final IOException ex)
+    {
+        return "master-" + master.memberId() + ": " + ex.getMessage();
+    }
+}
