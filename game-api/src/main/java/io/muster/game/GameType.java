@@ -102,6 +102,12 @@ public interface GameType
         return List.of();
     }
 
+    /** Returns the records with {@link Config} that the game reads. Their files are checked at each deployment. */
+    default List<Class<?>> configs()
+    {
+        return List.of();
+    }
+
     /** Returns the leaderboards that a game node creates for {@link Stage#score}, unless they exist. */
     default List<Leaderboard> leaderboards()
     {

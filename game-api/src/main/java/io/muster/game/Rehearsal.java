@@ -507,6 +507,12 @@ public final class Rehearsal extends LegacyRehearsal
         return runner.game();
     }
 
+    /** Returns the balance data that the game gets from {@link Stage#config}. */
+    public <T extends Record> T config(final Class<T> record)
+    {
+        return runner().stage().config(record);
+    }
+
     @Override
     GameRunner runner()
     {

@@ -1,5 +1,6 @@
 package io.muster.game;
 
+import io.muster.game.runner.ConfigFiles;
 import org.agrona.DirectBuffer;
 
 import java.util.Map;
@@ -346,6 +347,17 @@ public interface Stage extends LegacyStage
     default long delete(final Player player, final String collection, final String name)
     {
         return write(player, Change.delete(collection, name));
+    }
+
+    /**
+     * Returns the balance data of a record with {@link Config}, which {@link GameType#configs} lists. It is immutable,
+     * and the same object for the whole life of the instance. Allocates nothing.
+     *
+     * @throws IllegalArgumentException if the file is missing or invalid, which a deployment would have refused.
+     */
+    default <T extends Record> T config(final Class<T> record)
+    {
+        return ConfigFiles.valueOf(record);
     }
 
     /**

@@ -56,6 +56,7 @@ final class GameProject
         write(kind + "GameTest.txt", "src/test/java/" + path + "/" + className + "Test.java");
         if (isTyped)
         {
+            write("typed/rewards.json.txt", "config/rewards.json");
             writePage();
         }
         else

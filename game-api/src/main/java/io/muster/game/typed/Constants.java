@@ -1,5 +1,7 @@
 package io.muster.game.typed;
 
+import io.muster.game.runner.ConfigFiles;
+
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -7,11 +9,13 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Finds the objects that a game has in {@code static final} fields, or in their lists, arrays and maps. A snapshot
- * names such an object instead of copying it, so {@code item == SWORD} still holds after a move.
+ * names such an object instead of copying it, so {@code item == SWORD} still holds after a move. The records,
+ * lists and maps of its balance data are constants too.
  */
 final class Constants
 {
@@ -30,11 +34,20 @@ final class Constants
         }
     };
 
-    /** @param key empty for the value of the field itself; otherwise an index, or the text of a key. */
+    /**
+     * @param field empty for balance data, whose record is the owner and whose path is the key.
+     * @param key   empty for the value of the field itself; otherwise an index, or the text of a key.
+     */
     record Name(Class<?> owner, String field, String key)
     {
         Object value() throws NoSuchFieldException
         {
+            if (field.isEmpty())
+            {
+                return Optional.ofNullable(ConfigFiles.partsOf(owner).get(key))
+                    .orElseThrow(() -> new NoSuchFieldException(owner.getSimpleName() + "." + key));
+            }
+
             final Object value = valueOf(owner.getDeclaredField(field));
             return key.isEmpty() ? value : value instanceof Map<?, ?> map ? map.entrySet().stream()
                 .filter((it) -> keyOf(it.getKey()).equals(key)).findFirst().map(Map.Entry::getValue).orElse(null) :
@@ -43,17 +56,26 @@ final class Constants
     }
 
     private final Map<Object, Name> names = new IdentityHashMap<>();
+    private final Map<Object, Name> configParts = new IdentityHashMap<>();
 
     /** @param holders the game, and the other classes of its package that have constants. */
-    Constants(final Stream<Class<?>> holders)
+    Constants(final Stream<Class<?>> holders, final List<Class<?>> configs)
     {
         holders.forEach((holder) -> BY_HOST.get(holder.getNestHost()).forEach(names::putIfAbsent));
+        configs.forEach((record) ->
+            ConfigFiles.partsOf(record).forEach((path, part) -> configParts.put(part, new Name(record, "", path))));
+    }
+
+    /** Returns null unless an object is a record, a list or a map of the balance data. */
+    Name nameInConfig(final Object object)
+    {
+        return configParts.get(object);
     }
 
     /** Returns null unless an object is a constant of a holder, or of the top-level class around its own class. */
     Name nameOf(final Object object)
     {
-        final Name name = names.get(object);
+        final Name name = configParts.getOrDefault(object, names.get(object));
         return name != null ? name : BY_HOST.get(object.getClass().getNestHost()).get(object);
     }
 

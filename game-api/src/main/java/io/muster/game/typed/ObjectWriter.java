@@ -102,7 +102,7 @@ final class ObjectWriter
         final ObjectKind kind = value == null ? ObjectKind.NULL :
             objects.containsKey(value) ? ObjectKind.EARLIER : ObjectKind.of(value);
         final Constants.Name constant = kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ?
-            constants.nameOf(value) : null;
+            constants.nameOf(value) : kind.hasContents() ? constants.nameInConfig(value) : null;
         if (constant != null)
         {
             out.putByte(ObjectKind.STATIC.ordinal());

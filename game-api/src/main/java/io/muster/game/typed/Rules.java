@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
  * Marks a {@link TypedGame}. For a class {@code Tag} the compiler generates the game type {@code TagType}, and
  * registers it as a service. The elements are those of {@link io.muster.game.GameType}. Static methods of the
  * game named {@code collections}, {@code leaderboards}, {@code attributes}, {@code tags} and
- * {@code tradableAssets} supply the other ones.
+ * {@code tradableAssets} supply the other ones. The type lists the {@link io.muster.game.Config} records in the game
+ * and in its package, and those that a static method {@code configs} returns.
  */
 @Retention(RetentionPolicy.SOURCE)
 @Target(ElementType.TYPE)

@@ -80,6 +80,10 @@ final class SlotFit
         {
             note(Slots.charsWithin(text, use.shape.max()) < text.length(), Loss.VALUES);
         }
+        else if (constants.nameInConfig(value) != null)
+        {
+            note(true, Loss.IDENTITY);
+        }
         else if (use.shape.kind() == Shape.ValueKind.RECORD)
         {
             note(value.getClass() != use.type || !(value instanceof Record) &&

@@ -63,7 +63,7 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     {
         if (constants == null)
         {
-            constants = new Constants(Stream.concat(Stream.of(game), constantHolders().stream()));
+            constants = new Constants(Stream.concat(Stream.of(game), constantHolders().stream()), configs());
         }
 
         return constants;

@@ -1,5 +1,6 @@
 package io.muster.game.typed.processor;
 
+import io.muster.game.Config;
 import io.muster.game.GameType;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
@@ -14,6 +15,7 @@ import java.util.TreeSet;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic;
@@ -29,7 +31,7 @@ public final class RulesCompiler extends AbstractProcessor
     @Override
     public Set<String> getSupportedAnnotationTypes()
     {
-        return Set.of(Rules.class.getPackageName() + ".*");
+        return Set.of(Rules.class.getPackageName() + ".*", Config.class.getName(), Config.class.getName() + ".*");
     }
 
     @Override
@@ -44,6 +46,8 @@ public final class RulesCompiler extends AbstractProcessor
         round.getElementsAnnotatedWith(Input.class).stream()
             .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
             .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
+        round.getElementsAnnotatedWith(Config.class).stream().filter((type) -> type.getKind() != ElementKind.RECORD)
+            .forEach((type) -> report(new Mistake(type, "@Config is for a record")));
         try
         {
             for (final TypeElement game : ElementFilter.typesIn(round.getElementsAnnotatedWith(Rules.class)))

@@ -1,5 +1,6 @@
 package io.muster.game.typed.processor;
 
+import io.muster.game.Config;
 import io.muster.game.GameType;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
@@ -40,6 +41,7 @@ final class TypeSource
     private static final int MESSAGES_MAX = 200;
     private static final Map<String, String> LISTS = new TreeMap<>(Map.of(
         "attributes", "io.muster.game.Attribute", "collections", "io.muster.game.DocumentCollection",
+        "configs", "Class<?>",
         "leaderboards", "io.muster.game.Leaderboard", "tags", "String", "tradableAssets", "String"));
 
     final String packageName;
@@ -195,6 +197,7 @@ final class TypeSource
         add.accept(spectators + " spectatorsSee", spectators + "." + rules.spectatorsSee());
         add.accept("java.util.List<Class<?>> constantHolders", neighbours().filter(TypeSource::hasConstants)
             .map((it) -> it + ".class").sorted().collect(Collectors.joining(", ", "java.util.List.of(", ")")));
+        final Map<String, String> lists = new TreeMap<>();
         for (final ExecutableElement method : ElementFilter.methodsIn(game.getEnclosedElements()))
         {
             final String name = method.getSimpleName().toString();
@@ -205,11 +208,25 @@ final class TypeSource
                     method.getReturnType().toString().replace("java.lang.", "").equals(type), method,
                     name + " must be static, and return " + type);
                 codecs.requireVisible(method, method);
-                add.accept(type + " " + name, game + "." + name + "()");
+                lists.put(name, game + "." + name + "()");
             }
         }
 
+        lists.merge("configs", configs(), (declared, found) ->
+            "java.util.stream.Stream.concat(" + found + ".stream(), " + declared + ".stream()).distinct().toList()");
+        lists.forEach((name, value) -> add.accept("java.util.List<" + LISTS.get(name) + "> " + name, value));
         return methods.toString();
+    }
+
+    /** Returns the expression for the records of balance data in the game, and in its package outside all games. */
+    private String configs()
+    {
+        final List<TypeElement> records =
+            Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))
+            .filter((it) -> it.getAnnotation(Config.class) != null).toList();
+        records.forEach((it) -> codecs.requireVisible(it, it));
+        return records.stream().map((it) -> it + ".class").sorted()
+            .collect(Collectors.joining(", ", "java.util.List.<Class<?>>of(", ")"));
     }
 
     /** Returns the top-level classes in the package of the game, without games and their types. */

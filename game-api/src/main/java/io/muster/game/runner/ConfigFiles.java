@@ -1,0 +1,130 @@
+package io.muster.game.runner;
+
+import io.muster.game.Config;
+import io.muster.game.GameType;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.net.URLConnection;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Map;
+
+/** Reads the files of {@link Config} records, once for each class. Any thread may call it. */
+public final class ConfigFiles
+{
+    /** The values are stored in their classes, so they do not keep the class loader of a version alive. */
+    private static final ClassValue<Contents> BY_RECORD = new ClassValue<>()
+    {
+        @Override
+        protected Contents computeValue(final Class<?> record)
+        {
+            final String file = "config/" + nameOf(record) + ".json";
+            ConfigTypes.check(file, record);
+            final ConfigReader reader = new ConfigReader(new ConfigText(file, textOf(record, file)));
+            return new Contents(reader.readFile(record), Collections.unmodifiableMap(reader.parts));
+        }
+    };
+
+    private record Contents(Object value, Map<String, Object> parts)
+    {
+    }
+
+    private ConfigFiles()
+    {
+    }
+
+    /**
+     * Reads all balance data of a game type.
+     *
+     * @return by the name of each file, the JSON of the part that clients may read.
+     * @throws IllegalArgumentException at the first error; the message names the file, the line and the field.
+     */
+    public static Map<String, String> check(final GameType type)
+    {
+        final Map<String, String> publicParts = new LinkedHashMap<>();
+        for (final Class<?> record : new LinkedHashSet<>(type.configs()))
+        {
+            if (publicParts.put(nameOf(record), PublicConfig.jsonOf(valueOf(record))) != null)
+            {
+                throw new IllegalArgumentException("config/" + nameOf(record) + ".json: " + record.getName() +
+                    " is the second record for this file; give one of them another name with @Config(\"name\")");
+            }
+        }
+
+        return publicParts;
+    }
+
+    /** Returns the value of a record, and allocates only at the first call. Throws as {@link #check} does. */
+    public static <T> T valueOf(final Class<T> record)
+    {
+        return record.cast(BY_RECORD.get(record).value);
+    }
+
+    /** Returns the records, lists and maps in the value of a record by their paths, in the order of the file. */
+    public static Map<String, Object> partsOf(final Class<?> record)
+    {
+        return BY_RECORD.get(record).parts;
+    }
+
+    private static String nameOf(final Class<?> record)
+    {
+        final Config config = record.getAnnotation(Config.class);
+        if (config == null || !record.isRecord())
+        {
+            throw new IllegalArgumentException(record.getName() + " must be a record with @Config");
+        }
+
+        final String name = !config.value().isEmpty() ? config.value() : record.getSimpleName()
+            .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_", "-").toLowerCase(Locale.ROOT);
+        if (!name.matches("[a-z0-9-]{1,64}"))
+        {
+            throw new IllegalArgumentException(
+                record.getName() + " needs a name of 1 to 64 of a-z 0-9 - in its @Config, not '" + name + "'");
+        }
+
+        return name;
+    }
+
+    private static String textOf(final Class<?> record, final String file)
+    {
+        // The file of a jar has priority over one on the class path of the process.
+        final URL url = record.getClassLoader() instanceof URLClassLoader jar &&
+            jar.findResource("muster/" + file) != null ? jar.findResource("muster/" + file) :
+            record.getResource("/muster/" + file);
+        if (url == null)
+        {
+            throw new IllegalArgumentException(file + ": the file is missing; " + record.getSimpleName() +
+                " needs it, and a jar has it as muster/" + file);
+        }
+
+        try
+        {
+            // A cached connection would keep the jar open for ever.
+            final URLConnection connection = url.openConnection();
+            connection.setUseCaches(false);
+            try (InputStream in = connection.getInputStream())
+            {
+                final byte[] bytes = in.readNBytes(Config.BYTES_MAX + 1);
+                if (bytes.length > Config.BYTES_MAX)
+                {
+                    throw new IllegalArgumentException(file + ": the file is larger than 1 MiB");
+                }
+
+                return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new IllegalArgumentException(file + (ex instanceof CharacterCodingException ?
+                ": the file is not in UTF-8" : ": the file cannot be read: " + ex), ex);
+        }
+    }
+}
