@@ -62,6 +62,8 @@ final class MasterCounters
     final OutboundCounters outbound;
     /** The limits and timeouts that the log has; null before it has any. */
     final AtomicReference<SettingsInForce> settings = new AtomicReference<>();
+    /** The names of the versions of the games. */
+    volatile long[] versions = {};
     final TableUse tables = new TableUse();
     private final RefusalCode[] codes = RefusalCode.values();
     private final AtomicCounter[] refusals = new AtomicCounter[codes.length];

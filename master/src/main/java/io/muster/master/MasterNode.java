@@ -16,6 +16,8 @@ import io.muster.master.recovery.PurgeAgent;
 import io.muster.master.recovery.PurgeCounters;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.master.settings.SettingRequests;
+import io.muster.master.version.VersionFolder;
+import io.muster.master.version.VersionKeeper;
 import io.muster.node.AeronLauncher;
 import io.muster.node.BuildVersion;
 import io.muster.node.MasterMembers.ReplicaPort;
@@ -31,6 +33,7 @@ import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
+import io.muster.node.version.VersionTransfer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
@@ -38,6 +41,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The process of one master replica. */
 public final class MasterNode implements Node
@@ -53,6 +57,7 @@ public final class MasterNode implements Node
     private static final long PURGE_INTERVAL_MS = 1_000;
 
     private final MasterSettings settings;
+    private final VersionFolder versionFolder;
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private MasterProbes probes;
@@ -61,6 +66,7 @@ public final class MasterNode implements Node
     public MasterNode(final Settings settings)
     {
         this.settings = new MasterSettings(settings);
+        versionFolder = new VersionFolder(this.settings.dir, this.settings.node.diskBytesMin);
     }
 
     public static void main(final String[] args)
@@ -131,9 +137,17 @@ public final class MasterNode implements Node
         watchFiles(onFailure);
         resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS),
             replica.repeatedErrors().before(errors));
+        keepVersions(() -> replica.isInService() ? masterCounters.versions : null);
         resources.<AutoCloseable>add(replica::leave); // Closed first, since the purge may wait for a failing disk.
         return "master " + settings.member.memberId() + " ingress=" + settings.member.endpoint(ReplicaPort.INGRESS) +
             " status=" + Endpoint.of(settings.status.host(), settings.status.port());
+    }
+
+    private void keepVersions(final Supplier<long[]> listed)
+    {
+        final VersionTransfer peers = new VersionTransfer(settings.members.all().stream()
+            .filter((member) -> !member.equals(settings.member)).toList(), settings.status.tokenFile());
+        resources.add(new VersionKeeper(versionFolder, peers, listed, SystemEpochClock.INSTANCE)).start();
     }
 
     /** Called after the recovery, which may replace these files. */
@@ -156,12 +170,13 @@ public final class MasterNode implements Node
             (limits, level) -> settings.memory.require(limits, level, masterCounters.tables.surplusBytes(limits)),
             settings.memory::needsMore);
         final OperatorCommands commands = new OperatorCommands(log);
-        return page.command("/settings/change", changes::change)
+        return versionFolder.addTo(page).command("/settings/change", changes::change)
             .command("/settings/check", changes::check)
             .command("/settings/feature-level", changes::raiseFeatureLevel)
             .command("/settings/memory", changes::checkMemory)
             .command("/revoke-keys", commands::revokeKeys)
             .command("/areas", OperatorCommands.BODY_BYTES_MAX, commands::defineArea)
+            .command("/versions", OperatorCommands.BODY_BYTES_MAX, commands::changeVersion)
             .command("/operations", operations::begin)
             .command("/operations/update", operations::update)
             .command("/operations/cancel", operations::cancel);

@@ -115,7 +115,7 @@ final class MasterService implements ClusteredService
         restoredPosition = restored.position();
         appliedDigest = engine.digest();
         refusals = new LinkRefusalSender(engine.nodes());
-        operatorReplies = new OperatorReplySender(engine.operationReply());
+        operatorReplies = new OperatorReplySender(engine.operationReply(), engine.deployments());
         witness = new Witness(settings.peerIds(), settings.isWitnessRequired);
         this.elections = elections;
         settingsPublisher = new SettingsPublisher(settings.node.all, settings.engine,

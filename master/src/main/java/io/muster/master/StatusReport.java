@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.NodeView;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.metrics.EngineMetrics;
 import io.muster.master.settings.SettingsInForce;
@@ -29,6 +30,7 @@ final class StatusReport
     private final EngineMetrics metrics;
     private int commitCounterId = Aeron.NULL_VALUE;
     private long shownSecond;
+    private long nextVersion = 1;
     private long reportedNs;
     private long termNs;
     /** The first position that no other replica had confirmed, and when it was applied. */
@@ -92,6 +94,7 @@ final class StatusReport
         counters.probes.clusterLock.setRelease(engine.leaderChange().lockHolder());
         counters.disagreements.setRelease(witness.disagreements());
         reportSettings(engine.settings());
+        reportVersions(engine.versions());
         counters.nodes.setRelease(nodesUp());
         counters.users.setRelease(engine.users());
         counters.usersDetached.setRelease(engine.usersDetached());
@@ -102,6 +105,16 @@ final class StatusReport
         metrics.update();
         counters.serviceBytesAllocated.setRelease(threads.getCurrentThreadAllocatedBytes());
         counters.serviceProcessorNs.setRelease(threads.getCurrentThreadCpuTime());
+    }
+
+    /** Allocates only when a version has come or gone. */
+    private void reportVersions(final VersionDirectory versions)
+    {
+        if (versions.table.nextId() != nextVersion || versions.table.slab().count() != counters.versions.length)
+        {
+            nextVersion = versions.table.nextId();
+            counters.versions = versions.names();
+        }
     }
 
     private void reportSettings(final ClusterSettings settings)

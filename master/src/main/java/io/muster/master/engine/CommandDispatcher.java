@@ -14,6 +14,7 @@ import io.muster.codecs.DefineAssetDecoder;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
+import io.muster.codecs.DescribeVersionDecoder;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.EndTicketDecoder;
 import io.muster.codecs.InstanceBlockedDecoder;
@@ -42,6 +43,7 @@ import io.muster.codecs.RenameUserDecoder;
 import io.muster.codecs.ReportBalancesDecoder;
 import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
+import io.muster.codecs.ReportFitDecoder;
 import io.muster.codecs.ReportFriendChangeDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
@@ -66,6 +68,7 @@ import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
+import io.muster.codecs.VersionLoadedDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.seat.CountedCommands;
 import io.muster.master.engine.area.Areas;
@@ -85,6 +88,7 @@ import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.standby.Standbys;
 import io.muster.master.engine.stream.StreamEvents;
+import io.muster.master.engine.version.Versions;
 import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
 
@@ -152,6 +156,9 @@ final class CommandDispatcher
     private final InstanceMissingDecoder instanceMissing = new InstanceMissingDecoder();
     private final MakeDurableDecoder makeDurable = new MakeDurableDecoder();
     private final InstanceBlockedDecoder instanceBlocked = new InstanceBlockedDecoder();
+    private final DescribeVersionDecoder describeVersion = new DescribeVersionDecoder();
+    private final VersionLoadedDecoder versionLoaded = new VersionLoadedDecoder();
+    private final ReportFitDecoder reportFit = new ReportFitDecoder();
     private final RequestTransferDecoder requestTransfer = new RequestTransferDecoder();
     private final SeatHandedOverDecoder seatHandedOver = new SeatHandedOverDecoder();
     private final NodeCommands nodes;
@@ -172,6 +179,7 @@ final class CommandDispatcher
     private final Guilds guilds;
     private final Standbys standbys;
     private final Areas areas;
+    private final Versions versions;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -191,8 +199,10 @@ final class CommandDispatcher
         final Assets assets,
         final Guilds guilds,
         final Standbys standbys,
-        final Areas areas)
+        final Areas areas,
+        final Versions versions)
     {
+        this.versions = versions;
         this.areas = areas;
         this.standbys = standbys;
         this.guilds = guilds;
@@ -289,7 +299,7 @@ final class CommandDispatcher
             case ReportResultDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, reportResult.wrapAndApplyHeader(buffer, offset, header));
             case DefineLeaderboardDecoder.TEMPLATE_ID ->
-                leaderboards.on(from, defineLeaderboard.wrapAndApplyHeader(buffer, offset, header));
+                on(from, defineLeaderboard.wrapAndApplyHeader(buffer, offset, header));
             case ReportScoreDecoder.TEMPLATE_ID ->
                 leaderboards.on(from, reportScore.wrapAndApplyHeader(buffer, offset, header));
             case ChangeLeaderboardDecoder.TEMPLATE_ID ->
@@ -302,7 +312,7 @@ final class CommandDispatcher
                 leaderboards.on(releaseSeason.wrapAndApplyHeader(buffer, offset, header));
             case OfferStoreDecoder.TEMPLATE_ID -> on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
             case DeclareCollectionDecoder.TEMPLATE_ID ->
-                world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));
+                on(from, declareCollection.wrapAndApplyHeader(buffer, offset, header));
             case DefineAssetDecoder.TEMPLATE_ID ->
                 assets.on(from, defineAsset.wrapAndApplyHeader(buffer, offset, header));
             case ReportBalancesDecoder.TEMPLATE_ID ->
@@ -349,6 +359,11 @@ final class CommandDispatcher
                 standbys.savedGames().on(from, instanceMissing.wrapAndApplyHeader(buffer, offset, header));
             case MakeDurableDecoder.TEMPLATE_ID ->
                 standbys.savedGames().on(from, makeDurable.wrapAndApplyHeader(buffer, offset, header));
+            case DescribeVersionDecoder.TEMPLATE_ID ->
+                versions.on(from, describeVersion.wrapAndApplyHeader(buffer, offset, header));
+            case VersionLoadedDecoder.TEMPLATE_ID ->
+                versions.on(from, versionLoaded.wrapAndApplyHeader(buffer, offset, header));
+            case ReportFitDecoder.TEMPLATE_ID -> versions.on(reportFit.wrapAndApplyHeader(buffer, offset, header));
             case RequestTransferDecoder.TEMPLATE_ID ->
                 on(from, requestTransfer.wrapAndApplyHeader(buffer, offset, header));
             case SeatHandedOverDecoder.TEMPLATE_ID ->
@@ -370,6 +385,22 @@ final class CommandDispatcher
     {
         games.on(from, command);
         standbys.on(from, command);
+    }
+
+    private void on(final Node from, final DefineLeaderboardDecoder command)
+    {
+        if (versions.mayDeclare(from, DefineLeaderboardDecoder.TEMPLATE_ID, command.board()))
+        {
+            leaderboards.on(from, command);
+        }
+    }
+
+    private void on(final Node from, final DeclareCollectionDecoder command)
+    {
+        if (versions.mayDeclare(from, DeclareCollectionDecoder.TEMPLATE_ID, command.collection()))
+        {
+            world.on(command);
+        }
     }
 
     private void on(final Node from, final RequestTransferDecoder command)

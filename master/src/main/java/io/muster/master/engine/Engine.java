@@ -3,6 +3,7 @@ package io.muster.master.engine;
 import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.CancelOperationDecoder;
 import io.muster.codecs.ChangeSettingsDecoder;
+import io.muster.codecs.ChangeVersionDecoder;
 import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -25,6 +26,7 @@ import io.muster.master.engine.command.Samples;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.Features;
@@ -72,6 +74,9 @@ import io.muster.master.engine.stream.StreamEvents;
 import io.muster.master.engine.suspension.Suspensions;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
+import io.muster.master.engine.version.Definitions;
+import io.muster.master.engine.version.Deployments;
+import io.muster.master.engine.version.Versions;
 import io.muster.master.engine.world.StoreDirectory;
 import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
@@ -105,6 +110,7 @@ public final class Engine
     private final RevokeKeysDecoder revokeKeys = new RevokeKeysDecoder();
     private final RaiseFeatureLevelDecoder raiseFeatureLevel = new RaiseFeatureLevelDecoder();
     private final DefineAreaDecoder defineArea = new DefineAreaDecoder();
+    private final ChangeVersionDecoder changeVersion = new ChangeVersionDecoder();
     private final Features features = new Features();
     private final LogClock clock;
     private final Directories directories;
@@ -121,6 +127,7 @@ public final class Engine
     private final NodeView nodes;
     private final Parties parties;
     private final Areas areas;
+    private final Deployments deployments;
     private final SavedGames savedGames;
     private final StoreDirectory store;
     private final Schema1Log schema1;
@@ -156,7 +163,7 @@ public final class Engine
         final Kicks kicks = new Kicks(directories, operations, events, clock);
         final UserCommands users = new UserCommands(directories, events, seats, kicks, features, clock);
         final Samples samples = new Samples(directories, events.outboxes(), seats);
-        final GameCommands games = new GameCommands(directories, seats);
+        final GameCommands games = new GameCommands(directories, seats, features);
         final NodeRoles roles = new NodeRoles(
             new SessionRole(directories.users(), users::detach),
             new GameRole(directories.instances(), standbys::onPrimaryLost),
@@ -185,11 +192,15 @@ public final class Engine
         parties = new Parties(directories, events, matchmaking, seatRequests, sanctions, presences, clock);
 
         areas = new Areas(directories, events, placement, seatRequests, seats, parties, clock);
+        final DescriptionCommands descriptions = new DescriptionCommands(directories, nodeCommands, features);
+        final Versions versions = new Versions(directories, events, samples, areas::isLayer, clock,
+            new Definitions(directories, descriptions, world, leaderboards, assets, matchmaking, areas));
+        deployments = versions.deployments();
         final RequestDispatcher requests = new RequestDispatcher(
-            directories, events, parties, friends, seatRequests, guilds, areas);
+            directories, events, parties, friends, seatRequests, guilds, areas, versions);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games, samples,
-            new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
-            new Crashes(directories, clock), friends, feed, stream, world, assets, guilds, standbys, areas);
+            descriptions, leaderboards, mutes, matchmaking, new Crashes(directories, clock), friends, feed, stream,
+            world, assets, guilds, standbys, areas, versions);
         links = new LinkReceiver(directories, new Incarnations(clock, directories.settings()), roles, commands,
             new FeedAdmission(feed, stream, leaderboards), nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -224,7 +235,7 @@ public final class Engine
             feed,
             stream,
             suspensions, standbys, areas, samples,
-            world.bans());
+            world.bans(), versions);
     }
 
     /**
@@ -251,8 +262,8 @@ public final class Engine
 
     /**
      * Applies one message from the log, header first: a CommandBatch, or an operator's ChangeSettings, RevokeKeys,
-     * RaiseFeatureLevel, DefineArea, BeginOperation, UpdateOperation, CancelOperation or Probe. Malformed bytes change
-     * nothing and never throw.
+     * RaiseFeatureLevel, DefineArea, ChangeVersion, BeginOperation, UpdateOperation, CancelOperation or Probe.
+     * Malformed bytes change nothing and never throw.
      *
      * @param timestampMs of the log entry.
      * @param position    of the log after this entry.
@@ -305,6 +316,8 @@ public final class Engine
                 CancelOperationDecoder.TEMPLATE_ID -> applyOperation(timestampMs, position, buffer, offset);
             case DefineAreaDecoder.TEMPLATE_ID ->
                 on(timestampMs, position, defineArea.wrapAndApplyHeader(buffer, offset, header));
+            case ChangeVersionDecoder.TEMPLATE_ID ->
+                on(timestampMs, position, changeVersion.wrapAndApplyHeader(buffer, offset, header));
             case ProbeDecoder.TEMPLATE_ID -> ApplyResult.APPLIED;
             default -> ApplyResult.MALFORMED;
         };
@@ -383,6 +396,18 @@ public final class Engine
             areas.apply(command);
         }
 
+        return outcome;
+    }
+
+    private ApplyResult on(final long timestampMs, final long position, final ChangeVersionDecoder command)
+    {
+        final ApplyResult outcome = deployments.refusalOf(command);
+        if (!outcome.isRefused())
+        {
+            beginEntry(timestampMs, position);
+            deployments.apply(command);
+            nodeCommands.declareOverflowedDown();
+        }
         return outcome;
     }
 
@@ -485,6 +510,18 @@ public final class Engine
     public OperationReply operationReply()
     {
         return operationCommands.reply();
+    }
+
+    /** Returns the result of the last ChangeVersion, for its sender. */
+    public Deployments deployments()
+    {
+        return deployments;
+    }
+
+    /** Returns the versions of the games, to be read only. */
+    public VersionDirectory versions()
+    {
+        return directories.versions();
     }
 
     /** Returns the limits and times in force. */

@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.AnnounceTypesDecoder;
 import io.muster.codecs.AnswerPartyInvitationDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeGuildDecoder;
@@ -37,6 +38,7 @@ import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.guild.Guilds;
 import io.muster.master.engine.party.Parties;
 import io.muster.master.engine.seat.SeatRequests;
+import io.muster.master.engine.version.Versions;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -74,6 +76,7 @@ final class RequestDispatcher
     private final SubmitPartyTicketDecoder submitPartyTicket = new SubmitPartyTicketDecoder();
     private final JoinRoomByFilterDecoder joinRoomByFilter = new JoinRoomByFilterDecoder();
     private final TravelDecoder travel = new TravelDecoder();
+    private final AnnounceTypesDecoder announceTypes = new AnnounceTypesDecoder();
     private final LeaveDecoder leave = new LeaveDecoder();
     private final SetStatusDecoder setStatus = new SetStatusDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
@@ -86,6 +89,7 @@ final class RequestDispatcher
     private final SeatRequests seats;
     private final Guilds guilds;
     private final Areas areas;
+    private final Versions versions;
 
     RequestDispatcher(
         final Directories directories,
@@ -94,8 +98,10 @@ final class RequestDispatcher
         final Friends friends,
         final SeatRequests seats,
         final Guilds guilds,
-        final Areas areas)
+        final Areas areas,
+        final Versions versions)
     {
+        this.versions = versions;
         this.areas = areas;
         this.guilds = guilds;
         users = directories.users();
@@ -193,6 +199,8 @@ final class RequestDispatcher
             case TransferGuildAssetDecoder.TEMPLATE_ID ->
                 guilds.on(user, transferGuildAsset.wrapAndApplyHeader(message, 0, header));
             case TravelDecoder.TEMPLATE_ID -> areas.on(user, travel.wrapAndApplyHeader(message, 0, header));
+            case AnnounceTypesDecoder.TEMPLATE_ID ->
+                versions.on(user, announceTypes.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
             default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
         }

@@ -2,12 +2,15 @@ package io.muster.master.operator;
 
 import io.muster.codecs.AreaDefinedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeVersionDecoder;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.KeysRevokedDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeKeysEncoder;
+import io.muster.codecs.VersionChangedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.node.status.HttpPageServer.PageReply;
@@ -27,7 +30,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 public final class OperatorCommands
 {
     /** Maximum length of the body of a command. */
-    public static final int BODY_BYTES_MAX = 512;
+    public static final int BODY_BYTES_MAX = 8_000;
 
     private static final Flow RECEIVED = Flow.of("master>master");
     private static final String ALL_USERS = "all";
@@ -65,22 +68,33 @@ public final class OperatorCommands
     /** Applies the DefineArea that is the body of a request. Replies as {@link #revokeKeys} does. */
     public PageReply defineArea(final PageRequest request)
     {
+        return sendBody(request, DefineAreaDecoder.TEMPLATE_ID, "DefineArea");
+    }
+
+    /** Applies the ChangeVersion that is the body of a request. The name of a refused definition follows the code. */
+    public PageReply changeVersion(final PageRequest request)
+    {
+        return sendBody(request, ChangeVersionDecoder.TEMPLATE_ID, "ChangeVersion");
+    }
+
+    private PageReply sendBody(final PageRequest request, final int templateId, final String name)
+    {
         final UnsafeBuffer message = new UnsafeBuffer(request.body());
         return FRAMES.check(RECEIVED, message, 0, message.capacity()) == RefusalCode.NONE &&
-            FrameSchema.templateId(message, 0) == DefineAreaDecoder.TEMPLATE_ID ?
-            send(message) : PageReply.of(400, "the body must be a DefineArea\n");
+            FrameSchema.templateId(message, 0) == templateId ?
+            send(message) : PageReply.of(400, "the body must be a " + name + "\n");
     }
 
     private PageReply send(final DirectBuffer message)
     {
-        final AtomicReference<RefusalCode> reply = new AtomicReference<>();
+        final AtomicReference<String> reply = new AtomicReference<>();
         if (permits.tryAcquire())
         {
             try
             {
                 log.send(message, message.capacity(),
                     (session, timestamp, buffer, offset, length, header) ->
-                        reply.compareAndSet(null, codeOf(buffer, offset, length)),
+                        reply.compareAndSet(null, replyOf(buffer, offset, length)),
                     () -> reply.get() != null);
             }
             finally
@@ -94,16 +108,22 @@ public final class OperatorCommands
     }
 
     /** Returns null for any other message. */
-    private static RefusalCode codeOf(final DirectBuffer buffer, final int offset, final int length)
+    private static String replyOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final boolean isValid = FRAMES.check(RECEIVED, buffer, offset, length) == RefusalCode.NONE;
         return switch (isValid ? header.wrap(buffer, offset).templateId() : 0)
         {
             case KeysRevokedDecoder.TEMPLATE_ID ->
-                new KeysRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).code();
+                new KeysRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).code().name();
             case AreaDefinedDecoder.TEMPLATE_ID ->
-                new AreaDefinedDecoder().wrapAndApplyHeader(buffer, offset, header).code();
+                new AreaDefinedDecoder().wrapAndApplyHeader(buffer, offset, header).code().name();
+            case VersionChangedDecoder.TEMPLATE_ID ->
+            {
+                final VersionChangedDecoder reply =
+                    new VersionChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield reply.code() + " " + (Keyword.isKeyword(reply.subject()) ? Keyword.text(reply.subject()) : "");
+            }
             default -> null;
         };
     }

@@ -6,6 +6,7 @@ import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CancelOperationDecoder;
 import io.muster.codecs.ChangeSettingsDecoder;
+import io.muster.codecs.ChangeVersionDecoder;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.KeysRevokedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -18,9 +19,11 @@ import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RevokeKeysDecoder;
 import io.muster.codecs.SettingsChangedEncoder;
 import io.muster.codecs.UpdateOperationDecoder;
+import io.muster.codecs.VersionChangedEncoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.operation.OperationReply;
+import io.muster.master.engine.version.Deployments;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -42,12 +45,15 @@ public final class OperatorReplySender
     private final OperationChangedEncoder operationChanged = new OperationChangedEncoder();
     private final SettingsChangedEncoder settingsChanged = new SettingsChangedEncoder();
     private final AreaDefinedEncoder areaDefined = new AreaDefinedEncoder();
+    private final VersionChangedEncoder versionChanged = new VersionChangedEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[REPLY_BYTES_MAX]);
     private final OperationReply operation;
+    private final Deployments deployments;
 
     /** @param operation the engine's result of the last message about an operation. */
-    public OperatorReplySender(final OperationReply operation)
+    public OperatorReplySender(final OperationReply operation, final Deployments deployments)
     {
+        this.deployments = deployments;
         this.operation = operation;
     }
 
@@ -55,7 +61,7 @@ public final class OperatorReplySender
      * Replies to the messages of operators, and ignores all others.
      *
      * @param session that has sent the message, or null if it is closed.
-     * @return true if the message is a RevokeKeys, a DefineArea or a Probe.
+     * @return true if the message is a RevokeKeys, a DefineArea, a ChangeVersion or a Probe.
      */
     public boolean reply(
         final ClientSession session,
@@ -76,6 +82,9 @@ public final class OperatorReplySender
             case ProbeDecoder.TEMPLATE_ID -> length < PROBE_LENGTH ? 0 : encodeProbe(message, offset);
             case DefineAreaDecoder.TEMPLATE_ID ->
                 areaDefined.wrapAndApplyHeader(buffer, 0, replyHeader).code(outcome.code()).limit();
+            case ChangeVersionDecoder.TEMPLATE_ID -> versionChanged.wrapAndApplyHeader(buffer, 0, replyHeader)
+                .subject(deployments.subject())
+                .code(outcome == ApplyResult.VERSION_REFUSED ? deployments.code() : outcome.code()).limit();
             case ChangeSettingsDecoder.TEMPLATE_ID, RaiseFeatureLevelDecoder.TEMPLATE_ID ->
                 MessageHeaderEncoder.ENCODED_LENGTH + settingsChanged.wrapAndApplyHeader(buffer, 0, replyHeader)
                     .code(outcome.code()).encodedLength();
@@ -88,7 +97,7 @@ public final class OperatorReplySender
             send(session, replyLength);
         }
         return templateId == RevokeKeysDecoder.TEMPLATE_ID || templateId == ProbeDecoder.TEMPLATE_ID ||
-            templateId == DefineAreaDecoder.TEMPLATE_ID;
+            templateId == DefineAreaDecoder.TEMPLATE_ID || templateId == ChangeVersionDecoder.TEMPLATE_ID;
     }
 
     private void send(final ClientSession session, final int replyLength)

@@ -179,7 +179,8 @@ final class Proposals
         {
             onPlaced(proposal);
         }
-        else if (reply.code() == RefusalCode.FRIEND_BLOCKED)
+        else if (reply.code() == RefusalCode.FRIEND_BLOCKED ||
+            reply.code() == RefusalCode.CLIENT_OUTDATED && first != null && first.isBackfill())
         {
             exclude(first, reply.refused());
         }
@@ -206,7 +207,7 @@ final class Proposals
         proposal.match = history.size() > historyMax ? history.poll() : null;
     }
 
-    /** Keeps users out of an instance in which a player has blocked them. Their tickets wait on. */
+    /** Keeps users out of an instance in which a player has blocked them, or that they cannot read. They wait on. */
     private void exclude(final Ticket instance, final MatchCommandAppliedDecoder.RefusedDecoder users)
     {
         host.refused.incrementRelease();

@@ -123,6 +123,13 @@ public final class StatusPage implements AutoCloseable
         return command(path, 0, handler);
     }
 
+    /** Adds a page for GET requests, which needs the token as {@code /status} does. Call this before the start. */
+    public StatusPage page(final String path, final PageHandler handler)
+    {
+        commands.add((server) -> server.get(path, handler));
+        return this;
+    }
+
     /** Adds a command with a body of up to so many bytes. */
     public StatusPage command(final String path, final int bodyMax, final PageHandler handler)
     {

@@ -93,6 +93,7 @@ public final class Areas implements SeatFeature
             return ApplyResult.MALFORMED;
         }
 
+        placement.newPlayers();
         final RefusalCode code = placement.find(request.typeHead(), request.typeTail(), request.seats());
         return code == RefusalCode.GAME_TYPE_UNKNOWN ? ApplyResult.GAME_TYPE_UNKNOWN :
             code == RefusalCode.SEATS_OUT_OF_RANGE ? ApplyResult.SEATS_OUT_OF_RANGE :
@@ -101,15 +102,37 @@ public final class Areas implements SeatFeature
 
     public void apply(final DefineAreaDecoder command)
     {
-        if (areas.byName(command.area()) != NONE)
-        {
-            areas.table.remove(areas.byName(command.area()));
-        }
-
+        delete(command.area());
         if (command.layersMax() > 0)
         {
             areas.add(command);
         }
+    }
+
+    public boolean isLayer(final int instance)
+    {
+        return layers.areaOf(instances.id(instance)) != Keyword.NONE;
+    }
+
+    /** Deletes an area, if it exists. */
+    public void delete(final long name)
+    {
+        if (areas.byName(name) != NONE)
+        {
+            areas.table.remove(areas.byName(name));
+        }
+    }
+
+    /** True if {@link #apply} can take a definition of a version, whose game may not run yet. */
+    public boolean isWellFormed(final DefineAreaDecoder definition)
+    {
+        return Keyword.isKeyword(definition.area()) && areas.requestOf(definition) != null;
+    }
+
+    /** Returns the number of areas that can be added; {@link Integer#MAX_VALUE} if this one exists. */
+    public int roomFor(final DefineAreaDecoder definition)
+    {
+        return areas.byName(definition.area()) != NONE ? Integer.MAX_VALUE : areas.table.slab().room();
     }
 
     public void on(final int user, final TravelDecoder request)
@@ -174,7 +197,7 @@ public final class Areas implements SeatFeature
 
         if (area != Keyword.NONE)
         {
-            final RefusalCode code = layers.choose(area, presentId, matesOf(user));
+            final RefusalCode code = layers.choose(user, area, presentId, matesOf(user));
             target = layers.chosen();
             return code;
         }

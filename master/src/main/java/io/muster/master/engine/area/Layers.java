@@ -4,6 +4,7 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.LayerPolicy;
 import io.muster.codecs.LayerRecordDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.NodeDirectory;
@@ -33,6 +34,7 @@ import static io.muster.master.engine.slab.Slab.NONE;
 /**
  * Chooses, opens and closes the layers of areas. A layer belongs to its area while their keys are equal. So after a
  * change of the game, the capacity or the parameters, the earlier layers get no new players, and close when empty.
+ * The same holds for the layers of an old version.
  */
 final class Layers
 {
@@ -59,6 +61,7 @@ final class Layers
     private final SortedIndex byDue;
     private final AreaDirectory areas;
     private final InstanceDirectory instances;
+    private final ClientTypes clientTypes;
     private final Placement placement;
     private final SeatRequests requests;
     private final GameEvents events;
@@ -78,6 +81,7 @@ final class Layers
         byDue = (SortedIndex)table.index(SORTED_NONZERO, DUE_MS);
         instances = directories.instances();
         nodes = directories.nodes();
+        clientTypes = directories.clientTypes();
         this.areas = areas;
         this.placement = placement;
         this.requests = requests;
@@ -96,7 +100,7 @@ final class Layers
      * @param mates     for each other member of the party, its instance or 0.
      * @return NONE if there is a {@link #chosen} layer.
      */
-    RefusalCode choose(final long name, final long presentId, final LongArrayList mates)
+    RefusalCode choose(final int user, final long name, final long presentId, final LongArrayList mates)
     {
         final int area = areas.byName(name);
         if (area == NONE)
@@ -107,7 +111,7 @@ final class Layers
         for (int i = 0; i < mates.size(); i++)
         {
             final long id = mates.getLong(i);
-            if (isOf(area, id) && (id == presentId || requests.refusalOfJoin(id) == RefusalCode.NONE))
+            if (isOf(area, id) && (id == presentId || admits(user, id)))
             {
                 chosen = instances.byId(id);
                 return id == presentId ? RefusalCode.ALREADY_THERE : RefusalCode.NONE;
@@ -120,8 +124,8 @@ final class Layers
         }
 
         final long partySeats = Math.min(1 + mates.size(), areas.get(area, CAPACITY) - areas.get(area, RESERVE));
-        final RefusalCode refusal = findRoom(area, partySeats) ? RefusalCode.NONE : open(area);
-        return refusal == RefusalCode.NONE || findRoom(area, 1) ? RefusalCode.NONE : refusal;
+        final RefusalCode refusal = findRoom(user, area, partySeats) ? RefusalCode.NONE : open(user, area);
+        return refusal == RefusalCode.NONE || findRoom(user, area, 1) ? RefusalCode.NONE : refusal;
     }
 
     /** Returns the instance that {@link #choose} has found. */
@@ -133,11 +137,22 @@ final class Layers
     private boolean isOf(final int area, final long instanceId)
     {
         final int layer = find(instanceId);
-        return layer != NONE && get(layer, KEY) == areas.get(area, AreaDirectory.KEY);
+        return layer != NONE && get(layer, KEY) == areas.get(area, AreaDirectory.KEY) && !isOld(layer);
+    }
+
+    private boolean isOld(final int layer)
+    {
+        return instances.versions().isOld(instanceOf(layer));
+    }
+
+    private boolean admits(final int user, final long instanceId)
+    {
+        return requests.refusalOfJoin(instanceId) == RefusalCode.NONE &&
+            clientTypes.isChoice(user, instances.versions().gameOf(instances.byId(instanceId)));
     }
 
     /** Among layers with equally many players, the oldest is chosen. */
-    private boolean findRoom(final int area, final long seats)
+    private boolean findRoom(final int user, final int area, final long seats)
     {
         final int sign = areas.get(area, AreaDirectory.POLICY) == LayerPolicy.FILL.value() ? 1 : -1;
         final long takenMax = areas.get(area, CAPACITY) - areas.get(area, RESERVE) - seats;
@@ -146,7 +161,7 @@ final class Layers
         {
             final int taken = instances.seatsTakenCount(instanceOf(layer));
             if (taken <= takenMax && (chosen == NONE || sign * taken > sign * instances.seatsTakenCount(chosen)) &&
-                requests.refusalOfJoin(get(layer, ID)) == RefusalCode.NONE)
+                admits(user, get(layer, ID)))
             {
                 chosen = instanceOf(layer);
             }
@@ -155,8 +170,9 @@ final class Layers
         return chosen != NONE;
     }
 
-    private RefusalCode open(final int area)
+    private RefusalCode open(final int user, final int area)
     {
+        placement.newPlayers().addInt(user);
         final long key = areas.get(area, AreaDirectory.KEY);
         final InstanceRequest request = areas.requestOf(area);
         final RefusalCode refusal = table.slab().isFull() || countPlaying(key) >= areas.get(area,
@@ -164,7 +180,7 @@ final class Layers
             placement.find(request.typeHead(), request.typeTail(), request.seats());
         if (refusal == RefusalCode.NONE)
         {
-            chosen = instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
+            chosen = placement.open(clock.nowMs(), true);
             final int layer = table.allocate();
             table.slab().put(layer, ID, instances.id(chosen));
             table.slab().put(layer, AREA, areas.get(area, AreaDirectory.NAME));
@@ -182,7 +198,7 @@ final class Layers
         int count = 0;
         for (int layer = byKey.first(key); layer != NONE; layer = byKey.next(layer))
         {
-            count += instances.rooms().isOver(instanceOf(layer)) ? 0 : 1;
+            count += instances.rooms().isOver(instanceOf(layer)) || isOld(layer) ? 0 : 1;
         }
 
         return count;

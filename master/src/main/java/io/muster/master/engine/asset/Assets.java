@@ -69,11 +69,22 @@ public final class Assets
             asset != Slab.NONE && hasName(asset, name) && slab.get(asset, IS_TRADABLE) == 1;
     }
 
-    /** Each start of a game node repeats its declarations, so they must not undo the decision of an operator. */
+    /** Returns the number of assets that can be added; {@link Integer#MAX_VALUE} if this one exists. */
+    public int roomFor(final DefineAssetDecoder declaration)
+    {
+        declaration.wrapAsset(given);
+        return table.find(AssetIds.of(given)) == Slab.NONE ? slab.room() : Integer.MAX_VALUE;
+    }
+
+    /**
+     * Each start of a game node repeats its declarations, so they must not undo the decision of an operator.
+     *
+     * @param from null for the declaration of a version.
+     */
     public void on(final Node from, final DefineAssetDecoder command)
     {
         command.wrapAsset(given);
-        final boolean isOfOperator = from.kind() == NodeKind.WORLD;
+        final boolean isOfOperator = from != null && from.kind() == NodeKind.WORLD;
         final int known = table.find(AssetIds.of(given));
         final RefusalCode code = refusalOf(known);
         if (code != RefusalCode.NONE)

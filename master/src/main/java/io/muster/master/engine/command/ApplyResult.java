@@ -56,6 +56,8 @@ public enum ApplyResult
     /** A DefineArea was based on a definition that has changed since. Nothing changed. */
     AREA_STALE(RefusalCode.VERSION_CONFLICT),
 
+    /** A ChangeVersion is refused, and its reply has the reason. Nothing changed. */
+    VERSION_REFUSED(RefusalCode.VERSION_CONFLICT),
     /** The entry is no valid batch, or the node may not send one of its commands. Nothing changed. */
     MALFORMED(RefusalCode.FRAME_MALFORMED);
 

@@ -7,12 +7,14 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.suspension.Suspensions;
 
 import java.util.function.IntConsumer;
@@ -87,9 +89,14 @@ public final class Deadlines implements Feature
         return node != null;
     }
 
-    /** Returns the start timeout of the game type on its node, or the general one. */
+    /** Returns the start timeout of the game type in its version or on its node, or the general one. */
     private long startTimeoutMsOf(final int instance)
     {
+        final int game = directories.instances().versions().gameOf(instance);
+        if (game != Slab.NONE)
+        {
+            return directories.versions().ofGame(game, VersionDirectory.START_TIMEOUT_MS);
+        }
         final int type = directories.instances().type(instance);
         final Node node = directories.nodes().byId(directories.instances().nodeId(instance));
         final GameOffer offer = node.registration().offerOf(

@@ -7,6 +7,7 @@ import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.VersionState;
 import io.muster.master.engine.directory.AttributeDirectory;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameTypeDirectory;
@@ -14,8 +15,10 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.RoomDirectory;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.RefusalCode.ATTRIBUTES_DIFFER;
@@ -34,6 +37,7 @@ public final class DescriptionCommands
     private final AttributeDirectory attributes;
     private final GameTypeDirectory gameTypes;
     private final InstanceDirectory instances;
+    private final VersionDirectory versions;
     private final NodeDirectory nodes;
     private final NodeCommands nodeCommands;
     private final Features features;
@@ -52,6 +56,7 @@ public final class DescriptionCommands
         attributes = directories.attributes();
         gameTypes = directories.gameTypes();
         instances = directories.instances();
+        versions = directories.versions();
         nodes = directories.nodes();
         this.nodeCommands = nodeCommands;
     }
@@ -68,7 +73,9 @@ public final class DescriptionCommands
         }
 
         final int type = gameTypes.numberOf(head, tail);
-        final boolean isFirst = instances.countOf(type) == 0 && isOfferedOnlyBy(from, head, tail);
+        final boolean isFirst = instances.countOf(type) == 0 && isOfferedOnlyBy(from, head, tail) &&
+            versions.gameIn(VersionState.CURRENT, type) == Slab.NONE &&
+            versions.gameIn(VersionState.TRIAL, type) == Slab.NONE;
         final RefusalCode refusal = isFirst ? NONE : refusalOf(type);
         if (refusal != NONE)
         {
@@ -80,6 +87,42 @@ public final class DescriptionCommands
             attributes.clear(type);
         }
         open(type);
+    }
+
+    /**
+     * Returns the refusal of a declaration of a version, or NONE: then {@link #declare} may follow.
+     *
+     * @param isAlone true if the version is to replace all others, so that unused names may go.
+     */
+    public RefusalCode refusalOf(final DeclareGameTypeDecoder declaration, final boolean isAlone)
+    {
+        final int type = typeOf(declaration);
+        return type == 0 || !read(declaration.sbeRewind()) ? RefusalCode.FRAME_MALFORMED :
+            isAlone && isUnused(type) ? NONE : refusalOf(type);
+    }
+
+    public void declare(final DeclareGameTypeDecoder declaration, final boolean isAlone)
+    {
+        if (refusalOf(declaration, isAlone) == NONE)
+        {
+            if (isAlone && isUnused(typeOf(declaration)))
+            {
+                attributes.clear(typeOf(declaration));
+            }
+            open(typeOf(declaration));
+        }
+    }
+
+    private int typeOf(final DeclareGameTypeDecoder declaration)
+    {
+        final int index = declaration.offset() + DeclareGameTypeDecoder.gameTypeEncodingOffset();
+        return gameTypes.numberOf(
+            GameTypes.head(declaration.buffer(), index), GameTypes.tail(declaration.buffer(), index));
+    }
+
+    private boolean isUnused(final int type)
+    {
+        return instances.countOf(type) == 0 && isOfferedOnlyBy(null, gameTypes.head(type), gameTypes.tail(type));
     }
 
     /** Reads the names of a declaration. @return false if a name is malformed or duplicate, or there are too many. */

@@ -14,6 +14,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -28,10 +29,12 @@ public final class GameCommands
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final SeatAssigner seats;
+    private final Features features;
     private final FeatureLevel level;
 
-    public GameCommands(final Directories directories, final SeatAssigner seats)
+    public GameCommands(final Directories directories, final SeatAssigner seats, final Features features)
     {
+        this.features = features;
         users = directories.users();
         instances = directories.instances();
         level = directories.settings().level();
@@ -53,6 +56,7 @@ public final class GameCommands
         if (instance != InstanceDirectory.NONE && !instances.isRunning(instance))
         {
             final RefusalCode code = level.codeOf(command.codeRaw(), RefusalCode.INSTANCE_NOT_STARTED);
+            notifyIf(code == RefusalCode.INSTANCE_NOT_STARTED, instance);
             seats.close(instance, SeatReason.INSTANCE_ENDED, code);
         }
     }
@@ -62,7 +66,16 @@ public final class GameCommands
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE && level.hasRooms())
         {
+            notifyIf(command.reason() == SeatReason.GAME_FAILED, instance);
             seats.setOver(instance, endReasonOf(command.reason(), SeatReason.INSTANCE_ENDED));
+        }
+    }
+
+    private void notifyIf(final boolean hasCrashed, final int instance)
+    {
+        if (hasCrashed)
+        {
+            features.onInstanceCrashed(instance);
         }
     }
 
@@ -81,6 +94,7 @@ public final class GameCommands
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE)
         {
+            notifyIf(command.reason() == SeatReason.GAME_FAILED, instance);
             seats.closeEnded(instance, endReasonOf(command.reason(), SeatReason.INSTANCE_ENDED));
         }
     }

@@ -61,6 +61,18 @@ public final class Samples implements Feature
         outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, encode());
     }
 
+    /** Notes a game of a deployed version. */
+    public void addDeployed(final int gameType)
+    {
+        final boolean hadOwnGames = samples.hasOwnGames();
+        samples.addOwnGame(directories.gameTypes().head(gameType), directories.gameTypes().tail(gameType));
+        if (!hadOwnGames)
+        {
+            outboxes.sendToAll(directories.nodes(), NodeKind.GAME, encode());
+            outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, encode());
+        }
+    }
+
     private void add(final GameOffer game, final DeclareSamplesDecoder.SamplesDecoder declared)
     {
         while (declared.hasNext())

@@ -8,6 +8,7 @@ import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.world.LoginIds;
+import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
@@ -32,6 +33,7 @@ public final class UserCommands
     private static final long REVOKED_CLIENT_ID = 0;
 
     private final UserDirectory users;
+    private final ClientTypes clientTypes;
     private final ClusterSettings settings;
     private final SeatAssigner seats;
     private final Kicks kicks;
@@ -52,6 +54,7 @@ public final class UserCommands
         this.features = features;
         mailboxes = events.mailboxes();
         users = directories.users();
+        clientTypes = directories.clientTypes();
         settings = directories.settings();
         this.seats = seats;
         this.kicks = kicks;
@@ -115,6 +118,7 @@ public final class UserCommands
     {
         if (hasLogins(user) && command.isReturnRaw() == BooleanType.FALSE.value())
         {
+            clientTypes.forget(user);
             final long generation = keyGeneration(user);
             final long loginId =
                 command.userId() == 0 ? LoginIds.of(command.keyGeneration()) : LoginIds.of(generation) + 1;

@@ -22,6 +22,10 @@ public final class Directories
     private final AttributeDirectory attributes;
     private final ClusterSettings settings;
     private final SampleDirectory samples;
+    private final StoredBytes bytes;
+    private final VersionDirectory versions;
+    private final NodeVersions nodeVersions;
+    private final ClientTypes clientTypes;
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final UserDirectory users;
@@ -42,7 +46,11 @@ public final class Directories
         settings = new ClusterSettings(tables, initial, supported);
         samples = new SampleDirectory(tables, settings);
         nodes = new NodeDirectory(tables, initial.outboxBytesMax());
-        instances = new InstanceDirectory(tables, nodes);
+        bytes = new StoredBytes(tables);
+        versions = new VersionDirectory(tables);
+        nodeVersions = new NodeVersions(tables, versions, gameTypes);
+        clientTypes = new ClientTypes(tables, versions, gameTypes);
+        instances = new InstanceDirectory(tables, nodes, versions);
         users = new UserDirectory(tables, nodes);
         guildMembers = new GuildMembers(tables);
     }
@@ -71,6 +79,30 @@ public final class Directories
     public SampleDirectory samples()
     {
         return samples;
+    }
+
+    /** Returns the byte strings of queues, tickets and versions. */
+    public StoredBytes bytes()
+    {
+        return bytes;
+    }
+
+    /** Returns the versions of the games. */
+    public VersionDirectory versions()
+    {
+        return versions;
+    }
+
+    /** Returns the versions that the game nodes have. */
+    public NodeVersions nodeVersions()
+    {
+        return nodeVersions;
+    }
+
+    /** Returns the types that clients have announced. */
+    public ClientTypes clientTypes()
+    {
+        return clientTypes;
     }
 
     /** Returns the attributes and tags of game types. */

@@ -31,14 +31,16 @@ public final class InstanceDirectory
     private final SortedCursor cursor = new SortedCursor();
     private final NodeDirectory nodes;
     private final RoomDirectory rooms;
+    private final InstanceVersions versions;
 
     /**
      * @param tables       receives the tables of instances and rooms.
      * @param nodes        the nodes that run them, whose load is updated.
      */
-    public InstanceDirectory(final Tables tables, final NodeDirectory nodes)
+    public InstanceDirectory(final Tables tables, final NodeDirectory nodes, final VersionDirectory allVersions)
     {
         this.nodes = nodes;
+        versions = new InstanceVersions(tables, allVersions);
         table = tables.add(InstanceFields.INSTANCES);
         slab = table.slab();
         byNode = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, InstanceFields.NODE);
@@ -57,6 +59,12 @@ public final class InstanceDirectory
     public RoomDirectory rooms()
     {
         return rooms;
+    }
+
+    /** Returns the version of each instance. */
+    public InstanceVersions versions()
+    {
+        return versions;
     }
 
     /** Gives each instance its room, after the feature level has risen. */
@@ -127,11 +135,13 @@ public final class InstanceDirectory
         updateOpenType(instance);
     }
 
-    private void updateOpenType(final int instance)
+    /** Updates if players find an instance. */
+    public void updateOpenType(final int instance)
     {
         final Node gameNode = nodes.byId(nodeId(instance));
         final boolean mayJoin = !isFull(instance) && gameNode.isOpen() && !gameNode.isSuspended() &&
-            matchId(instance) == 0 && rooms.takesPlayers(instance) && !rooms.isUnlisted(instance);
+            matchId(instance) == 0 && rooms.takesPlayers(instance) && !rooms.isUnlisted(instance) &&
+            versions.isOffered(instance, seatsTakenCount(instance), seatsMax(instance));
         final boolean isOpen = mayJoin && isRunning(instance);
         rooms.setOpen(instance, mayJoin);
         table.put(instance, InstanceFields.OPEN_TYPE, isOpen ? type(instance) : 0);
@@ -224,6 +234,7 @@ public final class InstanceDirectory
         gameNode.addLoad(-1);
         gameNode.addStarting(isRunning(instance) ? 0 : -1);
         rooms.close(instance);
+        versions.close(instance);
         table.remove(instance);
     }
 

@@ -30,8 +30,8 @@ final class RoomColumns
         table.show(flag("locked", rooms::isLocked));
         table.show(flag("over", rooms::isOver));
         table.show(ResultColumn.number("spectators", Short.BYTES, (instance, nowMs) -> rooms.spectators(instance)));
-        table.show(new ResultColumn("code", CellKind.KEYWORD, Long.BYTES, Long.BYTES, null,
-            (into, index, instance, nowMs) -> Cells.putNumber(into, index, rooms.code(instance), Long.BYTES)));
+        table.show(ResultColumn.keyword("code", rooms::code));
+        table.show(ResultColumn.keyword("version", instances.versions()::nameOf));
         table.show(ResultColumn.text("label", LABEL_BYTES_MAX,
             (into, index, instance, nowMs) -> putLabel(into, index, rooms.label(instance))));
     }

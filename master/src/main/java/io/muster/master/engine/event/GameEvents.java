@@ -74,7 +74,7 @@ public final class GameEvents
             .matchId(instances.matchId(instance))
             .queue(queue)
             .area(Keyword.NONE)
-            .version(Keyword.NONE)
+            .version(instances.versions().nameOf(instance))
             .code(instances.rooms().code(instance))
             .isUnlisted(instances.rooms().isUnlisted(instance) ? BooleanType.TRUE : BooleanType.FALSE);
         GameTypes.put(

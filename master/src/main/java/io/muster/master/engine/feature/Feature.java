@@ -136,6 +136,11 @@ public interface Feature
     {
     }
 
+    /** The game of an instance has crashed, or has failed to start. The notification may be repeated. */
+    default void onInstanceCrashed(final int instance)
+    {
+    }
+
     /** An instance is about to be removed. Its seats are free already. */
     default void onInstanceClosed(final int instance)
     {

@@ -270,6 +270,15 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public void onInstanceCrashed(final int instance)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onInstanceCrashed(instance);
+        }
+    }
+
+    @Override
     public void onInstanceClosed(final int instance)
     {
         for (final Feature feature : features)

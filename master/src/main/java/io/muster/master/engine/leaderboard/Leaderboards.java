@@ -162,6 +162,27 @@ public final class Leaderboards implements Feature
         }
     }
 
+    /** Defines a leaderboard of a version. One that an operator has changed stays as it is. */
+    public void declare(final DefineLeaderboardDecoder declaration)
+    {
+        reply.wrapAndApplyHeader(replyBuffer, 0, outboxes.header());
+        define(declaration, true);
+    }
+
+    /** Returns the number of leaderboards that can be added; {@link Integer#MAX_VALUE} if this one exists. */
+    public int roomFor(final DefineLeaderboardDecoder declaration)
+    {
+        return boards.byName(declaration.board()) == Slab.NONE ?
+            Math.min(boards.slab.room(), seasons.slab.room()) : Integer.MAX_VALUE;
+    }
+
+    /** True if a leaderboard exists with another operator or order. */
+    public boolean conflictsWith(final DefineLeaderboardDecoder declaration)
+    {
+        final int board = boards.byName(declaration.board());
+        return board != Slab.NONE && !boards.hasRulesOf(board, declaration);
+    }
+
     private RefusalCode define(final DefineLeaderboardDecoder command, final boolean isOfGame)
     {
         if (!Keyword.isKeyword(command.board()) || !isOrder(command.orderRaw()) || !isOrder(command.subOrderRaw()) ||

@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.InstanceFields;
@@ -23,6 +24,7 @@ public final class RoomLists
     private final InstanceConditions conditions;
     private final RoomsFoundWriter writer;
     private long recordsRead;
+    private long clientTypes;
 
     public RoomLists(final Directories directories)
     {
@@ -58,7 +60,9 @@ public final class RoomLists
             return message.conditions().count() == 0 ? NONE : RefusalCode.GAME_TYPE_UNKNOWN;
         }
 
-        final RefusalCode refusal = readConditions(message.conditions(), type);
+        clientTypes = Math.max(ClientTypes.UNKNOWN, message.types());
+        final RefusalCode refusal = directories.clientTypes().areOutdated(clientTypes, type) ?
+            RefusalCode.CLIENT_OUTDATED : readConditions(message.conditions(), type);
         if (refusal != NONE)
         {
             return refusal;
@@ -114,24 +118,31 @@ public final class RoomLists
     /** Writes rooms that a player may join, which an index has in order. Returns true if there may be more. */
     private boolean writeOpen(final int type, final long afterId, final int roomsMax)
     {
-        final ResultPage page = conditions.search().run(conditions.end()
-            .equalTo(InstanceFields.OPEN_TYPE, type).orderBy(InstanceFields.OPEN_TYPE)
-            .after(type, afterId).limit(roomsMax));
-        recordsRead += conditions.search().recordsRead();
-        if (page == null)
+        final Query query = conditions.end().equalTo(InstanceFields.OPEN_TYPE, type).orderBy(InstanceFields.OPEN_TYPE);
+        final long readsMax = recordsRead + Search.READS_MAX;
+        for (long lastId = afterId; writer.count() < roomsMax && recordsRead < readsMax;)
         {
-            return true;
-        }
-
-        for (int i = 0; i < page.size(); i++)
-        {
-            if (!writer.add(page.slot(i)))
+            final ResultPage page = conditions.search().run(query.after(type, lastId).limit(roomsMax - writer.count()));
+            recordsRead += conditions.search().recordsRead();
+            for (int i = 0; page != null && i < page.size(); i++)
             {
-                return true;
+                lastId = instances.id(page.slot(i));
+                if (fits(page.slot(i)) && !writer.add(page.slot(i)))
+                {
+                    return true;
+                }
+            }
+            if (page == null || !page.hasMore())
+            {
+                return page == null;
             }
         }
+        return true;
+    }
 
-        return page.hasMore();
+    private boolean fits(final int instance)
+    {
+        return directories.clientTypes().fit(clientTypes, instances.versions().gameOf(instance));
     }
 
     /** Writes all listed rooms, by a walk over the instances of the game. Returns true if there may be more. */
@@ -144,7 +155,7 @@ public final class RoomLists
         for (; instance != InstanceDirectory.NONE; instance = instances.nextOf(instance))
         {
             final boolean isMatch = instances.id(instance) > afterId && instances.isListed(instance) &&
-                query.matches(instances.table().slab(), instance);
+                fits(instance) && query.matches(instances.table().slab(), instance);
             if (++recordsRead > readsMax || isMatch && (writer.count() == roomsMax || !writer.add(instance)))
             {
                 return true;

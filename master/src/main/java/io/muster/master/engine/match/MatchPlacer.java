@@ -5,17 +5,20 @@ import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.QueueState;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TicketContents;
+import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.slab.Hash64;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -135,8 +138,42 @@ final class MatchPlacer
             return RefusalCode.INSTANCES_FULL;
         }
         final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
-        return command.instanceId() != 0 ? refusalOfBackfill(command) : placement.find(GameTypes.head(command.buffer(),
-            typeIndex), GameTypes.tail(command.buffer(), typeIndex), command.seatsMax(), Node.hashOfRegion(region));
+        return command.instanceId() != 0 ? refusalOfBackfill(command) : refusalOfNew(
+            GameTypes.head(command.buffer(), typeIndex), GameTypes.tail(command.buffer(), typeIndex), command);
+    }
+
+    /** A ticket that keeps its match from every version ends, since it would spoil each further match. */
+    private RefusalCode refusalOfNew(final long typeHead, final long typeTail, final PlaceMatchDecoder command)
+    {
+        final IntArrayList all = placement.newPlayers();
+        for (int i = 0; i < players; i++)
+        {
+            all.addInt(roster[i]);
+        }
+        final RefusalCode refusal = placement.find(typeHead, typeTail, command.seatsMax(), Node.hashOfRegion(region));
+        if (refusal == RefusalCode.CLIENT_OUTDATED)
+        {
+            refuseUnfit(directories.clientTypes()
+                .liveGameFor(ClientTypes.UNKNOWN, directories.gameTypes().numberOf(typeHead, typeTail)));
+            for (int i = 0; i < refused.size(); i++)
+            {
+                tickets.end(directories.users().byId(refused.getLong(i)), 0, refusal, CauseText.NONE);
+            }
+        }
+        return refusal;
+    }
+
+    /** Adds the players whose clients cannot read a game to the refused ones. Returns true if there are any. */
+    private boolean refuseUnfit(final int game)
+    {
+        for (int i = 0; i < players; i++)
+        {
+            if (!directories.clientTypes().isChoice(roster[i], game))
+            {
+                refused.addLong(directories.users().id(roster[i]));
+            }
+        }
+        return !refused.isEmpty();
     }
 
     private RefusalCode refusalOfBackfill(final PlaceMatchDecoder command)
@@ -153,8 +190,10 @@ final class MatchPlacer
             GameTypes.tail(command.buffer(), typeIndex));
         // A new version of the queue may have another game.
         return type != instances.type(instance) || !gameNode.isOpen() || gameNode.isSuspended() ||
+            instances.versions().isOld(instance) ||
             instances.seatsTakenCount(instance) + players > instances.seatsMax(instance) ?
             RefusalCode.BACKFILL_STALE :
+            refuseUnfit(instances.versions().gameOf(instance)) ? RefusalCode.CLIENT_OUTDATED :
             gameNode.isResponsive() ? refusalOfBlocks(command.instanceId()) : RefusalCode.GAME_NODES_FULL;
     }
 
@@ -183,7 +222,7 @@ final class MatchPlacer
     private int open(final PlaceMatchDecoder command)
     {
         final InstanceDirectory instances = directories.instances();
-        final int instance = instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
+        final int instance = placement.open(clock.nowMs(), false);
         instances.reserveForMatch(instance, command.matchId());
         matches.open(instances.id(instance), command, region);
         gameEvents.startInstance(

@@ -21,6 +21,8 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.StoredBytes;
+import io.muster.master.engine.directory.StoredBytes.BytesPurpose;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
@@ -28,7 +30,6 @@ import io.muster.master.engine.feature.SeatFeature;
 import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
-import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.seat.SeatGroups;
@@ -87,7 +88,7 @@ public final class Matchmaking implements SeatFeature
         instances = directories.instances();
         outboxes = events.outboxes();
         refusals = events.refusals();
-        bytes = new StoredBytes(directories.tables());
+        bytes = directories.bytes();
         queues = new QueueDirectory(directories, bytes, outboxes, clock);
         queueCommands = new QueueCommands(queues, directories.nodes());
         storedTickets = new StoredTickets(directories, bytes, outboxes);
@@ -110,6 +111,24 @@ public final class Matchmaking implements SeatFeature
     public boolean hasQueue(final long queue)
     {
         return queues.stateOf(queue) != QueueState.DELETED;
+    }
+
+    /** Returns the number of queues that can be added; {@link Integer#MAX_VALUE} if this one exists. */
+    public int roomFor(final PutQueueDecoder definition)
+    {
+        return hasQueue(definition.queue()) ? Integer.MAX_VALUE : queues.room();
+    }
+
+    /** Defines a queue for a version of the games. An equal definition leaves the waiting tickets alone. */
+    public void define(final PutQueueDecoder definition)
+    {
+        queueCommands.defineIfChanged(definition);
+    }
+
+    /** Deletes a queue, if it exists. */
+    public void delete(final long queue)
+    {
+        queueCommands.change(queue, QueueState.DELETED);
     }
 
     /**

@@ -40,6 +40,21 @@ final class QueueCommands
         {
             return RefusalCode.QUEUE_CHANGED;
         }
+        return define(known, command);
+    }
+
+    void defineIfChanged(final PutQueueDecoder command)
+    {
+        final int known = queues.byName(command.queue());
+        command.wrapDefinition(definition);
+        if (queues.stateOf(command.queue()) == QueueState.DELETED || !queues.hasDefinition(known, definition))
+        {
+            define(known, command.sbeRewind());
+        }
+    }
+
+    private RefusalCode define(final int known, final PutQueueDecoder command)
+    {
         final int queue = known == Slab.NONE ? queues.open(command.queue()) : known;
         if (queue == Slab.NONE)
         {
@@ -63,12 +78,17 @@ final class QueueCommands
         {
             return RefusalCode.FRAME_MALFORMED;
         }
-        if (queues.stateOf(command.queue()) == QueueState.DELETED)
+        return change(command.queue(), command.state());
+    }
+
+    RefusalCode change(final long name, final QueueState state)
+    {
+        if (queues.stateOf(name) == QueueState.DELETED)
         {
             return RefusalCode.QUEUE_UNKNOWN;
         }
-        final int queue = queues.byName(command.queue());
-        queues.load(queue).state = command.state();
+        final int queue = queues.byName(name);
+        queues.load(queue).state = state;
         queues.save(queue);
         return RefusalCode.NONE;
     }

@@ -15,9 +15,10 @@ import io.muster.codecs.match.TicketClock;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.StoredBytes;
+import io.muster.master.engine.directory.StoredBytes.BytesPurpose;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
@@ -156,6 +157,22 @@ final class QueueDirectory
         bytes.append(BytesPurpose.ROUTE, slab.get(queue, ID), level.isOlder() ? converted : outboxes.scratch(), length);
         slab.put(queue, STEP_MS, clock.nowMs() + RangeTable.STEP_MS);
         publish(changed.limit());
+    }
+
+    /** Returns the number of queues that can be added. */
+    int room()
+    {
+        int room = slab.recordsMax();
+        for (int queue = next(0); queue != Slab.NONE; queue = next(queue + 1))
+        {
+            room -= load(queue).state == QueueState.DELETED ? 0 : 1;
+        }
+        return room;
+    }
+
+    boolean hasDefinition(final int queue, final DirectBuffer definition)
+    {
+        return bytes.read(BytesPurpose.DEFINITION, slab.get(queue, ID)).compareTo(definition) == 0;
     }
 
     boolean isStepDue(final int queue)

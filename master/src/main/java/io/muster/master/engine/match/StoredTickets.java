@@ -6,9 +6,10 @@ import io.muster.codecs.StoreTicketDecoder;
 import io.muster.codecs.StoredTicketEncoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.StoredBytes;
+import io.muster.master.engine.directory.StoredBytes.BytesPurpose;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.OutboxWriter;
-import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

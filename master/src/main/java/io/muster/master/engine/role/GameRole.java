@@ -55,7 +55,8 @@ public final class GameRole implements NodeRole
         return areWellFormed(part.games());
     }
 
-    private static boolean areWellFormed(final List<GameOffer> games)
+    /** True for the games of a registration or of a version that are within their limits. */
+    public static boolean areWellFormed(final List<GameOffer> games)
     {
         for (int i = 0; i < games.size(); i++)
         {

@@ -8,6 +8,7 @@ import io.muster.master.engine.directory.InstanceFields;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Slab;
@@ -24,6 +25,7 @@ public final class UnusedGameTypes
     private final GameTypeDirectory gameTypes;
     private final AttributeDirectory attributes;
     private final NodeDirectory nodes;
+    private final VersionDirectory versions;
     private final GroupIndex instancesByType;
     private final Slab users;
     private final boolean[] isUsed = new boolean[GameTypeDirectory.TYPES_MAX + 1];
@@ -33,6 +35,7 @@ public final class UnusedGameTypes
         gameTypes = directories.gameTypes();
         attributes = directories.attributes();
         nodes = directories.nodes();
+        versions = directories.versions();
         instancesByType = (GroupIndex)directories.instances().table().index(
             IndexDefinition.Kind.GROUP, InstanceFields.TYPE);
         users = directories.users().table().slab();
@@ -85,7 +88,7 @@ public final class UnusedGameTypes
         }
         for (int number = 1; number < isUsed.length; number++)
         {
-            isUsed[number] |= instancesByType.count(number) != 0;
+            isUsed[number] |= instancesByType.count(number) != 0 || versions.firstOfType(number) != Slab.NONE;
         }
         for (int user = users.next(0); user != Slab.NONE; user = users.next(user + 1))
         {

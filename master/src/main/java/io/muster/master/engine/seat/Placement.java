@@ -1,22 +1,30 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.VersionState;
+import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.NodeVersions;
 import io.muster.master.engine.directory.SampleDirectory;
+import io.muster.master.engine.directory.VersionDirectory;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.slab.Slab;
+import org.agrona.collections.IntArrayList;
 
 import java.util.function.IntPredicate;
 
 /**
  * Selects the game node for a new instance: among those that run the game and have capacity, the least loaded one.
  * During a roll those that have restarted come first, because the others would soon end the instance.
+ * <p>
+ * It also selects the version, which must fit all players: the trial if its share is due, or else the current version.
+ * A game that is in neither runs the version that the node has in its own jars.
  */
 public final class Placement
 {
@@ -24,10 +32,15 @@ public final class Placement
     private final InstanceDirectory instances;
     private final GameTypeDirectory gameTypes;
     private final SampleDirectory samples;
+    private final VersionDirectory versions;
+    private final NodeVersions nodeVersions;
+    private final ClientTypes clientTypes;
     private final OperationDirectory operations;
     private final IntPredicate hasRoomForResults;
     private final SortedCursor byLoad = new SortedCursor();
+    private final IntArrayList players = new IntArrayList(GameOffer.SEATS_MAX, Slab.NONE);
     private long region;
+    private int game;
     private Node node;
     private int type;
     private int seats;
@@ -42,6 +55,16 @@ public final class Placement
         instances = directories.instances();
         gameTypes = directories.gameTypes();
         samples = directories.samples();
+        versions = directories.versions();
+        nodeVersions = directories.nodeVersions();
+        clientTypes = directories.clientTypes();
+    }
+
+    /** Returns an empty list for the users whose clients the next instance must fit. */
+    public IntArrayList newPlayers()
+    {
+        players.clear();
+        return players;
     }
 
     /**
@@ -69,29 +92,48 @@ public final class Placement
             return RefusalCode.GAME_TYPE_UNKNOWN;
         }
         region = regionHash;
-        final long rollBeganMs = operations.rollBeganMs();
-        final boolean isFound =
-            rollBeganMs != 0 && search(typeHead, typeTail, seatsAsked, rollBeganMs) == RefusalCode.NONE;
-        return isFound ? RefusalCode.NONE : search(typeHead, typeTail, seatsAsked, 0);
+        type = gameTypes.numberOf(typeHead, typeTail);
+        final int trial = versions.gameIn(VersionState.TRIAL, type);
+        if (trial != Slab.NONE && isTrialDue() && search(trial, seatsAsked) == RefusalCode.NONE)
+        {
+            return RefusalCode.NONE;
+        }
+        final RefusalCode refusal = search(versions.gameIn(VersionState.CURRENT, type), seatsAsked);
+        final boolean hasOnlyTrial = refusal == RefusalCode.CLIENT_OUTDATED || refusal == RefusalCode.GAME_TYPE_UNKNOWN;
+        return trial != Slab.NONE && hasOnlyTrial ? nearer(refusal, search(trial, seatsAsked)) : refusal;
     }
 
-    private RefusalCode search(
-        final long typeHead, final long typeTail, final int seatsAsked, final long startedSinceMs)
+    /** Spreads the share evenly, beginning with the first instance. */
+    private boolean isTrialDue()
+    {
+        final int trial = versions.in(VersionState.TRIAL);
+        final long share = versions.get(trial, VersionDirectory.SHARE);
+        return versions.get(trial, VersionDirectory.CHANCES) * share % 100 < share;
+    }
+
+    /** @param deployed a game of a deployed version, or NONE for the own games of the nodes. */
+    private RefusalCode search(final int deployed, final int seatsAsked)
+    {
+        final long rollBeganMs = operations.rollBeganMs();
+        final boolean isFound = rollBeganMs != 0 && search(deployed, seatsAsked, rollBeganMs) == RefusalCode.NONE;
+        return isFound ? RefusalCode.NONE : search(deployed, seatsAsked, 0);
+    }
+
+    private RefusalCode search(final int deployed, final int seatsAsked, final long startedSinceMs)
     {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
         nodes.seekLeastLoaded(byLoad);
         while (byLoad.slot() != Slab.NONE && refusal != RefusalCode.NONE)
         {
             final Node candidate = nodes.at(byLoad.slot());
-            final GameOffer offer = offerOf(candidate, typeHead, typeTail);
-            if (offer != null && candidate.hasStartedSince(startedSinceMs) &&
+            if (candidate.isUp() && !candidate.isDraining() && candidate.hasStartedSince(startedSinceMs) &&
                 (region == 0 || candidate.region() == region))
             {
-                refusal = nearer(refusal, consider(candidate, offer.seatsFor(seatsAsked)));
+                refusal = nearer(refusal, deployed == Slab.NONE ?
+                    considerOwn(candidate, seatsAsked) : considerDeployed(candidate, deployed, seatsAsked));
             }
             byLoad.advance();
         }
-        type = gameTypes.numberOf(typeHead, typeTail);
         if (refusal == RefusalCode.NONE && !hasRoomForResults.test(instances.table().slab().count() + 1))
         {
             return RefusalCode.FEED_FULL;
@@ -102,6 +144,11 @@ public final class Placement
     /** Returns the requested number of seats, or for 0 the default of the game; 0 if no node has the game. */
     int seatsOf(final long typeHead, final long typeTail, final int seatsAsked)
     {
+        final int live = versions.mainGameOf(gameTypes.numberOf(typeHead, typeTail));
+        if (live != Slab.NONE && seatsAsked == 0)
+        {
+            return versions.seatsFor(live, 0);
+        }
         for (Node next = nodes.first(); next != null && seatsAsked == 0; next = nodes.next(next))
         {
             final GameOffer offer = next.isUp() ? next.registration().offerOf(typeHead, typeTail) : null;
@@ -113,14 +160,29 @@ public final class Placement
         return seatsAsked;
     }
 
-    private static GameOffer offerOf(final Node candidate, final long typeHead, final long typeTail)
+    private RefusalCode considerOwn(final Node candidate, final int seatsAsked)
     {
-        return candidate.isUp() && !candidate.isDraining() ?
-            candidate.registration().offerOf(typeHead, typeTail) : null;
+        final GameOffer offer = candidate.registration().offerOf(gameTypes.head(type), gameTypes.tail(type));
+        return offer == null ? RefusalCode.GAME_TYPE_UNKNOWN :
+            consider(candidate, nodeVersions.ownGame(candidate, type), offer.seatsFor(seatsAsked));
     }
 
-    private RefusalCode consider(final Node candidate, final int seatsOffered)
+    private RefusalCode considerDeployed(final Node candidate, final int deployed, final int seatsAsked)
     {
+        return !nodeVersions.takes(candidate, deployed) ? RefusalCode.GAME_TYPE_UNKNOWN :
+            !nodeVersions.hasLoaded(candidate, versions.versionOf(deployed)) ? RefusalCode.GAME_NODES_FULL :
+            consider(candidate, deployed, versions.seatsFor(deployed, seatsAsked));
+    }
+
+    private RefusalCode consider(final Node candidate, final int gameOffered, final int seatsOffered)
+    {
+        for (int i = 0; i < players.size(); i++)
+        {
+            if (!clientTypes.isChoice(players.getInt(i), gameOffered))
+            {
+                return RefusalCode.CLIENT_OUTDATED;
+            }
+        }
         if (seatsOffered == 0)
         {
             return RefusalCode.SEATS_OUT_OF_RANGE;
@@ -131,6 +193,7 @@ public final class Placement
             return RefusalCode.GAME_NODES_FULL;
         }
         node = candidate;
+        game = gameOffered;
         seats = seatsOffered;
         return RefusalCode.NONE;
     }
@@ -147,20 +210,22 @@ public final class Placement
             case NONE -> 0;
             case GAME_NODES_FULL -> 1;
             case SEATS_OUT_OF_RANGE -> 2;
-            default -> 3;
+            case CLIENT_OUTDATED -> 3;
+            default -> 4;
         };
     }
 
-    /** Returns the selected node. */
-    public Node node()
+    /** Adds the instance on the selected node, with the selected version. */
+    public int open(final long nowMs, final boolean isLayer)
     {
-        return node;
-    }
-
-    /** Returns the number of the game type. */
-    public int type()
-    {
-        return type;
+        final int instance = instances.open(node, type, seats, nowMs);
+        instances.versions().pin(instance, instances.id(instance), game, isLayer);
+        if (versions.gameIn(VersionState.TRIAL, type) != Slab.NONE)
+        {
+            final int trial = versions.in(VersionState.TRIAL);
+            versions.table.put(trial, VersionDirectory.CHANCES, versions.get(trial, VersionDirectory.CHANCES) + 1);
+        }
+        return instance;
     }
 
     /** Returns the number of seats for the instance. */

@@ -11,6 +11,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.Causes;
 import io.muster.codecs.seat.RoomLimits;
+import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
@@ -27,6 +28,7 @@ import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -47,6 +49,7 @@ public final class SeatRequests
     private final RoomDirectory rooms;
     private final RoomCodes codes;
     private final GameTypeDirectory gameTypes;
+    private final ClientTypes clientTypes;
     private final FeatureLevel level;
     private final NodeDirectory nodes;
     private final Placement placement;
@@ -74,6 +77,7 @@ public final class SeatRequests
         rooms = directories.rooms();
         this.codes = codes;
         gameTypes = directories.gameTypes();
+        clientTypes = directories.clientTypes();
         level = directories.settings().level();
         nodes = directories.nodes();
         this.placement = placement;
@@ -155,7 +159,7 @@ public final class SeatRequests
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
             if (instances.type(instance) == type && hasSeats(instance) && refusalOfNode(instance) == RefusalCode.NONE &&
-                refusalOfBlocks(user, instance, true) == RefusalCode.NONE)
+                refusalOfBlocks(user, instance, true) == RefusalCode.NONE && fits(user, instance, true))
             {
                 return instance;
             }
@@ -166,7 +170,7 @@ public final class SeatRequests
 
     private void create(final int user, final boolean isUnlisted, final boolean hasCode)
     {
-        final RefusalCode refusal = rate.mayCreate(user, clock.nowMs()) ? place() : RefusalCode.RATE_LIMITED;
+        final RefusalCode refusal = rate.mayCreate(user, clock.nowMs()) ? place(user) : RefusalCode.RATE_LIMITED;
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
@@ -174,26 +178,42 @@ public final class SeatRequests
         }
 
         rate.count(user, clock.nowMs());
-        final int instance = open();
+        final int instance = placement.open(clock.nowMs(), false);
         if (level.hasRooms())
         {
             final long code = hasCode ? codes.draw(user, instances.id(instance)) : Keyword.NONE;
-            rooms.setOptions(instance, wanted.key(placement.seats()), code, isUnlisted);
+            // The versions of a game may have other defaults, and join or create must find the rooms of all.
+            final int seatsMax = instances.versions().gameOf(instance) == InstanceDirectory.NONE ?
+                placement.seats() : placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats());
+            rooms.setOptions(instance, wanted.key(seatsMax), code, isUnlisted);
         }
         gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted, Keyword.NONE);
         offer(user, instance, wanted.joinData());
     }
 
-    private RefusalCode place()
+    private RefusalCode place(final int user)
     {
+        final IntArrayList all = placement.newPlayers();
+        for (int i = 0; i < companions.seats(); i++)
+        {
+            all.addInt(i == 0 ? user : companions.get(i - 1));
+        }
         final RefusalCode refusal = placement.find(wanted.typeHead(), wanted.typeTail(), wanted.seats());
         return refusal == RefusalCode.NONE && placement.seats() < companions.seats() ?
             RefusalCode.PARTY_TOO_LARGE : refusal;
     }
 
-    private int open()
+    /** True if the clients of a user and its companions can read an instance. @param isChosen by the master. */
+    private boolean fits(final int user, final int instance, final boolean isChosen)
     {
-        return instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
+        final int game = instances.versions().gameOf(instance);
+        boolean fits = true;
+        for (int i = 0; i < companions.seats(); i++)
+        {
+            final int member = i == 0 ? user : companions.get(i - 1);
+            fits &= isChosen ? clientTypes.isChoice(member, game) : clientTypes.mayJoin(member, game);
+        }
+        return fits;
     }
 
     /** Returns a pseudorandom seed that is equal on all replicas. Game nodes use it only below level 6. */
@@ -245,7 +265,7 @@ public final class SeatRequests
     {
         companions = party;
         final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(instance) == RefusalCode.NONE &&
-            refusalOfBlocks(user, instance, true) == RefusalCode.NONE;
+            refusalOfBlocks(user, instance, true) == RefusalCode.NONE && fits(user, instance, true);
         if (isJoined)
         {
             offer(user, instance, playerBytes);
@@ -268,7 +288,9 @@ public final class SeatRequests
     {
         final RefusalCode refusal = refusalOfJoin(instanceId);
 
-        return refusal == RefusalCode.NONE ? refusalOfBlocks(user, instances.byId(instanceId), false) : refusal;
+        final int instance = instances.byId(instanceId);
+        return refusal != RefusalCode.NONE ? refusal :
+            fits(user, instance, false) ? refusalOfBlocks(user, instance, false) : RefusalCode.CLIENT_OUTDATED;
     }
 
     /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
@@ -319,7 +341,7 @@ public final class SeatRequests
     {
         final RefusalCode blocked = refusalOfBlocks(user, instance, false);
         final RefusalCode refusal = rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) :
-            blocked != RefusalCode.NONE ? blocked :
+            blocked != RefusalCode.NONE ? blocked : !fits(user, instance, false) ? RefusalCode.CLIENT_OUTDATED :
             isSpectator ? refusalOfSpectator(instance) : refusalOfPlayer(instance);
         if (refusal != RefusalCode.NONE)
         {
@@ -392,7 +414,8 @@ public final class SeatRequests
         {
             return RefusalCode.PARTY_TOO_LARGE;
         }
-        return rooms.isLocked(instance) ? RefusalCode.INSTANCE_LOCKED : refusalOfNode(instance);
+        return rooms.isLocked(instance) || instances.versions().isOldLayer(instance) ?
+            RefusalCode.INSTANCE_LOCKED : refusalOfNode(instance);
     }
 
     private boolean hasSeats(final int instance)

@@ -168,6 +168,12 @@ public final class Slab
         return live.count() >= recordsMax;
     }
 
+    /** Returns the number of records that can be added. */
+    public int room()
+    {
+        return Math.max(0, recordsMax - live.count());
+    }
+
     /** Returns the size of a record in bytes, links included. */
     public int recordBytes()
     {

@@ -8,7 +8,10 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.NodeVersions;
 import io.muster.master.engine.log.LogClock;
+
+import static io.muster.master.engine.slab.Slab.NONE;
 
 /** Selects the node of a standby: the primary's region comes first, then another zone, then the lowest load. */
 final class StandbyPlacement
@@ -76,6 +79,24 @@ final class StandbyPlacement
         {
             return node.nodeId() == instances.nodeId(instance) ? RefusalCode.ALREADY_THERE : RefusalCode.NODE_DRAINING;
         }
+        final int game = instances.versions().gameOf(instance);
+        final RefusalCode code = game == NONE ? refusalOfOwnGame(instance, node) : refusalOfVersion(game, node);
+        return code != RefusalCode.NONE || loadOf(node) < node.registration().capacity() ?
+            code : RefusalCode.GAME_NODES_FULL;
+    }
+
+    /** A node that is still loading the version counts as full, since that passes too. */
+    private RefusalCode refusalOfVersion(final int game, final Node node)
+    {
+        final NodeVersions loads = directories.nodeVersions();
+        final int version = directories.versions().versionOf(game);
+        return !loads.takes(node, game) ? RefusalCode.GAME_TYPE_UNKNOWN :
+            loads.hasFailed(node, version) ? RefusalCode.GAME_VERSION_MISSING :
+            loads.hasLoaded(node, version) ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
+    }
+
+    private RefusalCode refusalOfOwnGame(final int instance, final Node node)
+    {
         final GameTypeDirectory types = directories.gameTypes();
         final int type = instances.type(instance);
         final GameOffer offer = node.registration().offerOf(types.head(type), types.tail(type));
@@ -83,7 +104,7 @@ final class StandbyPlacement
         {
             return offer == null ? RefusalCode.GAME_TYPE_UNKNOWN : RefusalCode.SEATS_OUT_OF_RANGE;
         }
-        return loadOf(node) < node.registration().capacity() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
+        return RefusalCode.NONE;
     }
 
     /** False for a node that has probably failed, although its lease has not expired yet. */

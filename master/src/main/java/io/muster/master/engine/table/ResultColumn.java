@@ -7,6 +7,7 @@ import io.muster.master.engine.slab.Slab;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
 
 /**
  * A column of the results of queries: a field of the records, or a value that is computed from them.
@@ -39,6 +40,13 @@ public record ResultColumn(
     {
         return new ResultColumn(name, CellKind.NUMBER, bytes, bytes, null,
             (into, index, slot, nowMs) -> Cells.putNumber(into, index, number.of(slot, nowMs), bytes));
+    }
+
+    /** Returns a column of keywords. */
+    public static ResultColumn keyword(final String name, final IntToLongFunction word)
+    {
+        return new ResultColumn(name, CellKind.KEYWORD, Long.BYTES, Long.BYTES, null,
+            (into, index, slot, nowMs) -> Cells.putNumber(into, index, word.applyAsLong(slot), Long.BYTES));
     }
 
     /** Returns the column that shows a field; not for game types, whose names are in another table. */

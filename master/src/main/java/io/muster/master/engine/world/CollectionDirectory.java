@@ -53,6 +53,27 @@ final class CollectionDirectory
     /** Adds or changes a collection. Returns the reason for a refusal, or NONE. */
     RefusalCode on(final DeclareCollectionDecoder command)
     {
+        return declare(command, 0, true);
+    }
+
+    /**
+     * Declares a collection of a version. Its limit never falls, since instances of other versions still save.
+     *
+     * @param setsRights false to keep the rights of players to an existing collection.
+     */
+    void declare(final DeclareCollectionDecoder command, final boolean setsRights)
+    {
+        final int known = byName(command.collection());
+        declare(command, known == Slab.NONE ? 0 : slab.get(known, BYTES_MAX), setsRights || known == Slab.NONE);
+    }
+
+    int roomFor(final DeclareCollectionDecoder command)
+    {
+        return byName(command.collection()) == Slab.NONE ? slab.room() : Integer.MAX_VALUE;
+    }
+
+    private RefusalCode declare(final DeclareCollectionDecoder command, final long bytesMin, final boolean setsRights)
+    {
         final long name = command.collection();
         final int bytesMax = command.bytesMax();
         if (!Keyword.isKeyword(name) || name == StoreLimits.RATINGS || name == StoreLimits.FRIENDS ||
@@ -67,9 +88,9 @@ final class CollectionDirectory
         }
 
         final int collection = known == Slab.NONE ? open(name) : known;
-        final boolean isChanged = put(collection, BYTES_MAX, bytesMax) |
+        final boolean isChanged = put(collection, BYTES_MAX, Math.max(bytesMin, bytesMax)) | (setsRights &&
             put(collection, IS_PUBLIC, command.isPublic() == BooleanType.TRUE ? 1 : 0) |
-            put(collection, IS_WRITABLE, command.isWritable() == BooleanType.TRUE ? 1 : 0);
+            put(collection, IS_WRITABLE, command.isWritable() == BooleanType.TRUE ? 1 : 0));
         if (isChanged || known == Slab.NONE)
         {
             publish(collection);

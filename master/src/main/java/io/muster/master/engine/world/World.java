@@ -116,6 +116,18 @@ public final class World implements Feature
         count(collections.on(command));
     }
 
+    /** Declares a collection of a version. @param setsRights false to keep those of an existing collection. */
+    public void declare(final DeclareCollectionDecoder declaration, final boolean setsRights)
+    {
+        collections.declare(declaration, setsRights);
+    }
+
+    /** Returns the number of collections that can be added; {@link Integer#MAX_VALUE} if this one exists. */
+    public int roomFor(final DeclareCollectionDecoder declaration)
+    {
+        return collections.roomFor(declaration);
+    }
+
     private void count(final RefusalCode code)
     {
         if (code != RefusalCode.NONE)

@@ -1,4 +1,4 @@
-package io.muster.master.engine.match;
+package io.muster.master.engine.directory;
 
 import io.muster.codecs.BytesRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
@@ -13,9 +13,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Byte strings of any length, as chains of records. */
-final class StoredBytes
+public final class StoredBytes
 {
-    /** Records of 232 bytes for queues, tickets and attributes of players. Near it new matches get no backfill. */
+    /** Records of 232 bytes for queues, versions, tickets and attributes. Near it new matches get no backfill. */
     private static final int RECORDS_MAX = 65_536;
     private static final TableDefinition BYTES =
         new TableDefinition("bytes", BytesRecordDecoder.TEMPLATE_ID, BytesRecordDecoder.BLOCK_LENGTH)
@@ -40,14 +40,16 @@ final class StoredBytes
      * The use of a string, with the share of the table beyond which it is not stored. So queues always have room. New
      * ones are appended.
      */
-    enum BytesPurpose
+    public enum BytesPurpose
     {
         DEFINITION(100),
         ROUTE(100),
         COMMAND(90),
         REGION(80),
         ATTRIBUTES(80),
-        TICKET(50);
+        TICKET(50),
+        VERSION_DECLARATIONS(90),
+        VERSION_DEFINITIONS(90);
 
         private final int percent;
 
@@ -63,15 +65,20 @@ final class StoredBytes
         byOwner = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, OWNER);
     }
 
+    public boolean hasRoom(final BytesPurpose purpose, final int length)
+    {
+        return table.slab().count() + length / PART.bytes() < table.slab().recordsMax() * purpose.percent / 100;
+    }
+
     /**
      * Appends to the string of an owner.
      *
      * @return false if there is no room; then nothing has changed.
      */
-    boolean append(final BytesPurpose purpose, final long id, final DirectBuffer bytes, final int length)
+    public boolean append(final BytesPurpose purpose, final long id, final DirectBuffer bytes, final int length)
     {
         final Slab slab = table.slab();
-        if (slab.count() + length / PART.bytes() >= slab.recordsMax() * purpose.percent / 100)
+        if (!hasRoom(purpose, length))
         {
             return false;
         }
@@ -89,7 +96,7 @@ final class StoredBytes
     }
 
     /** Returns the string of an owner, which is valid until the next call. It is empty if there is none. */
-    DirectBuffer read(final BytesPurpose purpose, final long id)
+    public DirectBuffer read(final BytesPurpose purpose, final long id)
     {
         final Slab slab = table.slab();
         int length = 0;
@@ -102,7 +109,7 @@ final class StoredBytes
         return view;
     }
 
-    void remove(final BytesPurpose purpose, final long id)
+    public void remove(final BytesPurpose purpose, final long id)
     {
         final long owner = ownerOf(purpose, id);
         for (int slot = byOwner.first(owner); slot != Slab.NONE; slot = byOwner.first(owner))
