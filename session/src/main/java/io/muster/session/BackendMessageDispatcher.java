@@ -46,6 +46,7 @@ import io.muster.codecs.UserPartyChangedDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
+import io.muster.codecs.VersionListedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.node.link.ClusterRules;
@@ -123,6 +124,7 @@ final class BackendMessageDispatcher implements BackendListener
         features.world.onRules(rules);
         features.friends.onRules(rules);
         features.accountGuard.onRules(rules);
+        features.publisher.onRules(rules);
     }
 
     @Override
@@ -165,6 +167,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.friends.on(blocksWanted.wrapAndApplyHeader(buffer, offset, header));
             case FriendsChangedDecoder.TEMPLATE_ID ->
                 features.friends.on(friendsChanged.wrapAndApplyHeader(buffer, offset, header));
+            case VersionListedDecoder.TEMPLATE_ID ->
+                features.versions.on(new VersionListedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case QueueChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
             case UserPartyChangedDecoder.TEMPLATE_ID ->

@@ -19,6 +19,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.ReadChatDecoder;
+import io.muster.codecs.ReadVersionFileDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameAccountDecoder;
 import io.muster.codecs.ResumeDecoder;
@@ -62,6 +63,7 @@ final class PlayerMessageDispatcher implements InboundListener
     private final ReadChatDecoder readChat = new ReadChatDecoder();
     private final MarkChatReadDecoder markChatRead = new MarkChatReadDecoder();
     private final WatchRoomsDecoder watchRooms = new WatchRoomsDecoder();
+    private final ReadVersionFileDecoder readVersionFile = new ReadVersionFileDecoder();
     private final UnwatchRoomsDecoder unwatchRooms = new UnwatchRoomsDecoder();
     private final SessionFeatures features;
 
@@ -150,6 +152,8 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.watches.on(player, watchRooms.wrapAndApplyHeader(buffer, offset, header));
             case UnwatchRoomsDecoder.TEMPLATE_ID ->
                 features.watches.on(player, unwatchRooms.wrapAndApplyHeader(buffer, offset, header));
+            case ReadVersionFileDecoder.TEMPLATE_ID ->
+                features.versions.on(player, readVersionFile.wrapAndApplyHeader(buffer, offset, header));
             default -> forward(player, buffer, offset, length);
         }
     }

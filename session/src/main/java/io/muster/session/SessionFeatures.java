@@ -33,6 +33,7 @@ import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.SessionNodeList;
 import io.muster.session.ring.OutboundRings;
+import io.muster.session.version.PublicFiles;
 import io.muster.session.world.CallForwarder;
 import io.muster.session.world.WorldNodes;
 
@@ -71,6 +72,8 @@ final class SessionFeatures
     final ChannelReaders chatReaders;
     final ChatCalls chat;
     final OutageNotices outages;
+    final PublicFiles versions;
+    final PlayerPublisher publisher;
     private final Feature[] inOrder;
 
     SessionFeatures(
@@ -83,7 +86,7 @@ final class SessionFeatures
         final SessionCounters counters)
     {
         final int nodeId = sessionNodes.ownNodeId();
-        final PlayerPublisher publisher = new PlayerPublisher(
+        publisher = new PlayerPublisher(
             outbound, new RefusalPublisher(counters.refusals), settings.gateway.heartbeatMs, counters.outputsDropped);
         final PendingPlayerQueries pending = new PendingPlayerQueries(backend.queriesMax());
         final GameNodePublisher play = new GameNodePublisher(backend, nodeId, settings.gateway.connectionsMax);
@@ -123,11 +126,12 @@ final class SessionFeatures
         chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes, settings.visitorChat);
         accountGuard = new AccountGuard(clock, publisher, logins.names(), mutes, calls);
         outages = new OutageNotices(clock, players, publisher, world);
+        versions = new PublicFiles(publisher);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
-            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances };
+            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions };
     }
 
     void onRegistered()

@@ -25,12 +25,15 @@ import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
 import io.muster.node.tls.CertificateWatcher;
+import io.muster.node.version.VersionTransfer;
 import io.muster.session.backend.AeronBackend;
 import io.muster.session.gateway.Gateway;
 import io.muster.session.gateway.GatewaySettings;
 import io.muster.session.gateway.WebSite;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
+import io.muster.session.version.PublicFileSource;
+import io.muster.session.version.PublicFiles;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
@@ -48,6 +51,7 @@ public final class SessionNode implements Node
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private Capture capture;
+    private volatile PublicFiles versions;
 
     public SessionNode(final Settings settings)
     {
@@ -107,6 +111,9 @@ public final class SessionNode implements Node
             new SessionNodeList(node.nodeId, address),
             keys,
             new SessionCounters(counters, gateway.refusals()));
+        versions = agent.features().versions;
+        versions.fetchFrom(resources.add(new PublicFileSource(
+            new VersionTransfer(link.members.all(), node.status.tokenFile()), SessionNode::warn))::fetch);
         resources.add(statusPage(agent, threads)).metrics(certificate::writeTo).start();
         resources.add(threads.run(agent));
         resources.add(threads.restWhile(agent::isVacant));
@@ -156,6 +163,12 @@ public final class SessionNode implements Node
     public Counters counters()
     {
         return counters;
+    }
+
+    /** Returns the versions of the games that this node knows, for a process that embeds it; null before the start. */
+    public PublicFiles versions()
+    {
+        return versions;
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class CrashCommands
      * Cuts a text between two characters. A message may quote a player's input, so control characters, which a terminal
      * would obey, become blanks.
      */
-    private static String lineOf(final String text)
+    public static String lineOf(final String text)
     {
         final ByteBuffer bytes = ByteBuffer.allocate(CrashLimits.TEXT_BYTES_MAX);
         StandardCharsets.UTF_8.newEncoder().onMalformedInput(CodingErrorAction.REPLACE)

@@ -11,6 +11,7 @@ import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.version.VersionReports;
 import io.muster.node.link.ClusterRules;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,6 +27,7 @@ final class AgentCommands
     private static final int ZONES_LEVEL = 5;
 
     final SampleSwitch samples;
+    final VersionReports versions;
 
     private final CrashSender crashes;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -54,8 +56,13 @@ final class AgentCommands
     private boolean isDraining;
     private int reportedLeft;
 
-    AgentCommands(final List<GameType> types, final GameSettings settings, final CrashSender crashes)
+    AgentCommands(
+        final List<GameType> types,
+        final GameSettings settings,
+        final CrashSender crashes,
+        final VersionReports versions)
     {
+        this.versions = versions;
         zone = MessageConverter.keywordOf(settings.zone);
         region = settings.region;
         this.crashes = crashes;
@@ -93,6 +100,7 @@ final class AgentCommands
     {
         assets.onRules(rules);
         samples.on(rules);
+        versions.onRules(rules);
     }
 
     /** Discards all commands: the master has removed this node and its instances. */
@@ -100,6 +108,7 @@ final class AgentCommands
     {
         declarations.markSent();
         samples.linkDown();
+        versions.linkDown();
         collections.linkDown();
         leaderboards.linkDown();
         abandoned.clear();
@@ -174,7 +183,16 @@ final class AgentCommands
         return declarations.sendPending(master) && samples.sendPending(master) && collections.sendPending(master) &&
             leaderboards.sendPending(master) && sendZone(master) && sendCapacity(master) &&
             (!isLinkUp || assets.sendPending(master) && crashes.send(master)) && sendAbandoned(master) &&
-            sendBlocked(master);
+            sendBlocked(master) && sendVersions(master);
+    }
+
+    private boolean sendVersions(final MasterPort master)
+    {
+        while (!versions.commands().isEmpty() && master.send(versions.commands().peek()))
+        {
+            versions.commands().remove();
+        }
+        return versions.commands().isEmpty();
     }
 
     private void selectDeclarations()

@@ -1,20 +1,14 @@
 package io.muster.game.host;
 
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.DefineAssetEncoder;
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.game.GameType;
+import io.muster.game.version.Declarations;
 import io.muster.node.link.ClusterRules;
-import org.agrona.ExpandableArrayBuffer;
 
 import java.util.List;
 
 /** The declarations of all games' tradable assets. Each incarnation sends them once the master knows the command. */
 final class AssetDeclarations
 {
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final DefineAssetEncoder encoder = new DefineAssetEncoder();
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final List<String> assets;
 
     private int next;
@@ -40,9 +34,7 @@ final class AssetDeclarations
     {
         for (; isKnown && next < assets.size(); next++)
         {
-            encoder.wrapAndApplyHeader(buffer, 0, header).commandId(0).isTradable(BooleanType.TRUE)
-                .asset(assets.get(next));
-            if (!master.send(buffer, 0, encoder.limit()))
+            if (!master.send(Declarations.asset(assets.get(next))))
             {
                 return false;
             }

@@ -28,6 +28,7 @@ import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.StreamSwitchedDecoder;
 import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.VacateSeatDecoder;
+import io.muster.codecs.VersionListedDecoder;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.guard.StepLimits;
@@ -170,6 +171,11 @@ final class EventRouter implements LinkListener
             case BalancesReportedDecoder.TEMPLATE_ID -> store.receive(buffer, offset, length);
             case SamplesListedDecoder.TEMPLATE_ID ->
                 commands.samples.on(new SamplesListedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case VersionListedDecoder.TEMPLATE_ID ->
+            {
+                commands.versions.on(new VersionListedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                sendToAll(buffer, offset, length);
+            }
             case StreamSwitchedDecoder.TEMPLATE_ID ->
                 events.on(streamSwitched.wrapAndApplyHeader(buffer, offset, header));
             default -> counters.eventsUnknown.increment();
@@ -233,6 +239,11 @@ final class EventRouter implements LinkListener
             nodeDraining.wrapAndApplyHeader(buffer, offset, header).isDraining() == BooleanType.TRUE;
         counters.draining.setOrdered(isDraining ? 1 : 0);
         commands.setDraining(isDraining);
+        sendToAll(buffer, offset, length);
+    }
+
+    private void sendToAll(final DirectBuffer buffer, final int offset, final int length)
+    {
         for (int i = 0; i < workers.count(); i++)
         {
             send(workers.at(i), buffer, offset, length);

@@ -8,6 +8,7 @@ import io.muster.game.instance.MasterPublisher;
 import io.muster.game.saved.SaveChannel;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
+import io.muster.game.version.VersionReports;
 import io.muster.game.worker.WorkerChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -68,13 +69,14 @@ public final class GameAgent implements Agent
         final GameSettings settings,
         final HostEnvironment environment,
         final HostCounters counters,
-        final StepLimits stepLimits)
+        final StepLimits stepLimits,
+        final VersionReports versions)
     {
         this.clock = clock;
         this.counters = counters;
         workers = new WorkerPool(channels);
         commands = new AgentCommands(
-            types, settings, new CrashSender(environment.reports()::nextCrash));
+            types, settings, new CrashSender(environment.reports()::nextCrash), versions);
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         blockedSteps = new BlockedSteps(workers, commands, settings.limits.standbyTimeoutNs());
         store = environment.store();
@@ -99,6 +101,11 @@ public final class GameAgent implements Agent
     boolean runs(final GameType type)
     {
         return commands.samples.runs(type);
+    }
+
+    VersionReports versions()
+    {
+        return commands.versions;
     }
 
     /** True while this node takes no new instances, so that it can stop. Thread-safe. */
@@ -165,6 +172,7 @@ public final class GameAgent implements Agent
         }
         watchdog.check(nowNs);
         blockedSteps.check(nowNs);
+        commands.versions.poll(nowNs);
         return sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
             players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs) +
             (stop.hasBegun() ? 0 : resume.poll(master, nowNs)) +

@@ -5,6 +5,9 @@ import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.store.StoreClient;
+import io.muster.game.version.VersionLibrary;
+import io.muster.game.version.VersionReports;
+import io.muster.game.version.VersionSource;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.game.worker.WorkerChannel;
 import io.muster.node.status.Counters;
@@ -12,7 +15,6 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Creates and connects the game agent and the workers of a node. Starts no thread and reads no clock but the given one.
@@ -32,19 +34,19 @@ public final class GameHost implements AutoCloseable
         final Counters counters,
         final HostEnvironment environment)
     {
-        this(settings, types, List.of(), clock, counters, environment);
+        this(settings, types, new VersionLibrary(types), VersionSource.NONE, clock, counters, environment);
     }
 
-    /** @param savedTypes earlier versions of games, which only saved games use. */
+    /** @param library has the types, and receives the versions that the source loads. */
     public GameHost(
         final GameSettings settings,
         final List<GameType> types,
-        final List<GameType> savedTypes,
+        final VersionLibrary library,
+        final VersionSource source,
         final NanoClock clock,
         final Counters counters,
         final HostEnvironment environment)
     {
-        final List<GameType> allTypes = Stream.concat(types.stream(), savedTypes.stream()).toList();
         counted = new InstanceCounters(counters);
         stepLimits = new StepLimits(clock, settings.stepMaxNs, settings.stuckMaxNs);
         final List<WorkerChannel> channels = new ArrayList<>();
@@ -53,14 +55,15 @@ public final class GameHost implements AutoCloseable
             final WorkerChannel channel =
                 WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes, environment.saves());
             channels.add(channel);
-            workers.add(new WorkerAgent(i, clock, channel, allTypes, new InstanceHost(settings.limits, stepLimits,
+            workers.add(new WorkerAgent(i, clock, channel, library, new InstanceHost(settings.limits, stepLimits,
                 channel.commands(), channel.toPlayers(), environment.journals().get(),
                 new StoreClient(environment.store(), i), environment.events().newRecorder(), counted,
                 environment.reports()),
                 environment.loader(), environment.secrets(), counters));
         }
         agent = new GameAgent(
-            clock, channels, types, settings, environment, new HostCounters(counters, counted), stepLimits);
+            clock, channels, types, settings, environment, new HostCounters(counters, counted), stepLimits,
+            new VersionReports(library, source, settings.types.isBlank(), environment.reports()::onError));
     }
 
     public GameAgent agent()

@@ -17,6 +17,11 @@ import io.muster.game.store.SpoolThread;
 import io.muster.game.store.StoreEnvironment;
 import io.muster.game.store.StorePages;
 import io.muster.game.stream.EventSender;
+import io.muster.game.version.CapturedVersions;
+import io.muster.game.version.LoadedVersion;
+import io.muster.game.version.MasterFiles;
+import io.muster.game.version.VersionLibrary;
+import io.muster.game.version.VersionReports;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.Await;
 import io.muster.node.Node;
@@ -42,6 +47,7 @@ import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
+import io.muster.node.version.VersionTransfer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -103,8 +109,8 @@ public final class GameNode implements Node
         final NodeRegistration registration = new NodeRegistration(
             game.instancesMax, eventEndpoint, playEndpoint, new GamePart(gameTypes.offers()));
 
-        resources.add(gameTypes.watch(GameNode::warn));
         gameTypes.requireAll("game.durable", game.durableTypes);
+        final VersionLibrary library = openLibrary();
         capture = resources.add(
             new CaptureThread(captureSettings, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
         final NodeThreads threads = threadSource.open(node, counters, resources, onFailure);
@@ -127,7 +133,8 @@ public final class GameNode implements Node
             events,
             new SecureRandom(),
             log);
-        final GameHost host = new GameHost(game, gameTypes.types(), saves.loadVersions(gameTypes::hasVersion),
+        saves.loadVersions(library);
+        final GameHost host = new GameHost(game, gameTypes.types(), library, masterFiles(spool, threads),
             SystemNanoClock.INSTANCE, counters, environment);
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
@@ -153,9 +160,9 @@ public final class GameNode implements Node
         new StorePages(spool.channel())
             .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
-            .problem(log::problem).probes(probes(threads, log))
-            .text("game_types", () -> gameTypes.only(host.agent()::runs).names())
-            .text("game_seats", () -> gameTypes.only(host.agent()::runs).seats())
+            .problem(log::problem).probes(probes(threads, log, host.agent().versions()))
+            .text("game_types", () -> runningTypes(host.agent()).names())
+            .text("game_seats", () -> runningTypes(host.agent()).seats())
             .text("stop_saves_all", () -> String.valueOf(
                 host.agent().maySaveGames() && host.counted().instancesWithoutSnapshot.get() == 0))
             .text("slowest_instances", ticks::status)
@@ -164,6 +171,28 @@ public final class GameNode implements Node
                 .add(events.lostCount()))
             .start();
         return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
+    }
+
+    private VersionLibrary openLibrary()
+    {
+        final VersionLibrary library = resources.add(new VersionLibrary(gameTypes.types()));
+        resources.add(gameTypes.watch((types) -> library.addOwn(LoadedVersion.of(types)), GameNode::warn));
+        if (captureSettings.dir != null)
+        {
+            library.onFirstUse(resources.add(new CapturedVersions(captureSettings.dir, GameNode::warn))::add);
+        }
+        return library;
+    }
+
+    private MasterFiles masterFiles(final SpoolThread spool, final NodeThreads threads)
+    {
+        return new MasterFiles(new VersionTransfer(link.members.all(), node.status.tokenFile()),
+            (types) -> gameTypes.checkVersion(types, spool.channel().isServed), threads::wake);
+    }
+
+    private GameTypeRegistry runningTypes(final GameAgent agent)
+    {
+        return gameTypes.only(agent::runs).with(agent.versions().deployed());
     }
 
     @Override
@@ -227,9 +256,10 @@ public final class GameNode implements Node
         return spool;
     }
 
-    private NodeProbes probes(final NodeThreads threads, final HostLog log)
+    private NodeProbes probes(final NodeThreads threads, final HostLog log, final VersionReports versions)
     {
-        return new NodeProbes(threads.watch(), counters, new Load("instances", game.instancesMax), log::problem);
+        return new NodeProbes(threads.watch(), counters, new Load("instances", game.instancesMax),
+            () -> versions.isLoading() ? "loading the current version of the games" : log.problem());
     }
 
     private static void warn(final String sentence)

@@ -2,12 +2,12 @@ package io.muster.game.host;
 
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
-import io.muster.game.jar.JarVersion;
 import io.muster.game.jar.JarWatcher;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.samples.HeroHall;
 import io.muster.game.samples.RealmType;
 import io.muster.game.samples.TypedArenaType;
+import io.muster.game.version.Declarations;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
@@ -16,7 +16,9 @@ import io.muster.node.link.NodeRegistration.GameTypeOffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -109,10 +111,14 @@ public final class GameTypeRegistry
         return new GameTypeRegistry(types.stream().filter(isKept).toList(), jars);
     }
 
-    /** @throws CodedException SETTING_MALFORMED if a setting names a game type that this node does not run. */
+    /**
+     * Checks the names in a setting. A node without jars may get any game from a deployment.
+     *
+     * @throws CodedException SETTING_MALFORMED if a setting names a game type that this node does not run.
+     */
     void requireAll(final String setting, final Set<String> typeNames)
     {
-        for (final String name : typeNames)
+        for (final String name : jars.isEmpty() ? Set.<String>of() : typeNames)
         {
             if (!name.isEmpty() && types.stream().noneMatch((type) -> type.name().equals(name)))
             {
@@ -122,17 +128,60 @@ public final class GameTypeRegistry
         }
     }
 
-    /** True if new instances would use a version of a jar. */
-    boolean hasVersion(final long version)
+    /** @throws CodedException GAME_JAR_UNUSABLE unless this node can run the games of a version. */
+    void checkVersion(final List<GameType> games, final boolean hasSpool)
     {
-        return jars.stream().flatMap((jar) -> jar.versions().stream())
-            .anyMatch((type) -> JarVersion.checksumOf(type) == version);
+        checkVersion(games);
+        if (!hasSpool && games.stream().anyMatch((game) -> game.usesStore() && has(types, game)))
+        {
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(
+                "a game uses the store, but none of game.types did at the start; start the node without that setting");
+        }
     }
 
-    /** Starts to reload jars that are rebuilt. @param onReport receives messages for the operator. */
-    public JarWatcher watch(final Consumer<String> onReport)
+    /** @throws CodedException GAME_JAR_UNUSABLE unless the games of one jar can be a version. */
+    public static void checkVersion(final List<GameType> games)
     {
-        return new JarWatcher(jars, onReport);
+        try
+        {
+            final List<GameType> others = new ArrayList<>(GameJar.typesOnClassPath());
+            for (final GameType game : games)
+            {
+                if (has(others, game))
+                {
+                    throw new IllegalArgumentException("another game or a sample has the name " + game.name());
+                }
+                Declarations.checkLeaderboards(game);
+                others.add(game);
+            }
+            if (games.size() > NodeRegistration.GAME_TYPES_MAX)
+            {
+                throw new IllegalArgumentException("a jar has at most " + NodeRegistration.GAME_TYPES_MAX + " games");
+            }
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(ex.getMessage(), ex);
+        }
+    }
+
+    private static boolean has(final List<GameType> all, final GameType game)
+    {
+        return all.stream().anyMatch((type) -> type.name().equals(game.name()));
+    }
+
+    /** Returns this registry with the games of deployed versions, each in place of a game with its name. */
+    GameTypeRegistry with(final List<GameType> deployed)
+    {
+        final Map<String, GameType> all = new LinkedHashMap<>();
+        Stream.concat(types.stream(), deployed.stream()).forEach((type) -> all.put(type.name(), type));
+        return new GameTypeRegistry(List.copyOf(all.values()), jars);
+    }
+
+    /** Starts to reload jars that are rebuilt. The parameters are those of {@link JarWatcher}. */
+    public JarWatcher watch(final Consumer<List<GameType>> onLoaded, final Consumer<String> onReport)
+    {
+        return new JarWatcher(jars, onLoaded, onReport);
     }
 
     /** Returns the types as the node's registration lists them. */
@@ -161,7 +210,7 @@ public final class GameTypeRegistry
         try
         {
             GameTypeValidator.check(type);
-            LeaderboardDeclarations.check(type);
+            Declarations.checkLeaderboards(type);
         }
         catch (final IllegalArgumentException ex)
         {

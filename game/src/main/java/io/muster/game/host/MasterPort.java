@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.node.link.LinkProtocol;
 import io.muster.node.link.MasterLink;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** The connection to the master: {@link MasterLink} in a node, a fake in tests. */
 public interface MasterPort extends AutoCloseable
@@ -12,6 +13,12 @@ public interface MasterPort extends AutoCloseable
 
     /** As {@link MasterLink#send}. */
     boolean send(DirectBuffer buffer, int offset, int length);
+
+    /** Sends a command that is a whole array. */
+    default boolean send(final byte[] command)
+    {
+        return send(new UnsafeBuffer(command), 0, command.length);
+    }
 
     /** Returns the protocol of the link, which a node needs only if it saves games. */
     default LinkProtocol protocol()

@@ -1,13 +1,10 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.RefusalCode;
-import io.muster.game.GameType;
-import io.muster.game.jar.JarVersion;
 import io.muster.game.progress.WorkerProgress;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * All instances of one worker by id, with the wheels that schedule their ticks. It remembers the last ids that have
@@ -18,7 +15,7 @@ public final class InstanceRegistry
     /** Number of ended ids that are remembered. Packets for older ones are rejected with INSTANCE_UNKNOWN. */
     static final int ENDED_MAX = 4096;
 
-    private final TickWheel[] wheels;
+    private final TickWheels wheels;
     private final int instancesMax;
     private final boolean hasStandbys;
     private final InstanceCounters counters;
@@ -29,11 +26,8 @@ public final class InstanceRegistry
     private final long[] endedInOrder = new long[ENDED_MAX];
     private int endedNext;
 
-    /**
-     * @param wheels   one for each game type.
-     * @param progress records which instance is being called.
-     */
-    public InstanceRegistry(final TickWheel[] wheels, final InstanceHost host, final WorkerProgress progress)
+    /** @param progress records which instance is being called. */
+    public InstanceRegistry(final TickWheels wheels, final InstanceHost host, final WorkerProgress progress)
     {
         this.wheels = wheels;
         instancesMax = host.limits().instancesMax();
@@ -44,32 +38,9 @@ public final class InstanceRegistry
         byId = new Long2ObjectHashMap<>(instancesMax * 2, 0.55f);
     }
 
-    /** Returns the wheel of a game type, or null if this node does not run it. */
-    public TickWheel wheelOf(final long nameHead, final long nameTail)
+    public TickWheels wheels()
     {
-        for (final TickWheel wheel : wheels)
-        {
-            if (wheel.isOf(nameHead, nameTail))
-            {
-                return wheel;
-            }
-        }
-        return null;
-    }
-
-    /** Returns the wheel of a version of a game type; otherwise that for new instances, or null. */
-    public TickWheel wheelOf(final String gameType, final long version)
-    {
-        final List<TickWheel> named = Stream.of(wheels).filter((it) -> it.type().name().equals(gameType)).toList();
-        return named.stream().filter((wheel) -> JarVersion.checksumOf(wheel.type()) == version).findFirst()
-            .orElse(named.isEmpty() ? null : named.get(0));
-    }
-
-    /** Returns the version of a running game type that new instances get. */
-    public GameType presentOf(final GameType type)
-    {
-        return Stream.of(wheels).map(TickWheel::type).filter((it) -> it.name().equals(type.name())).findFirst()
-            .orElseThrow();
+        return wheels;
     }
 
     /** Returns a copy of the list of instances. */

@@ -313,9 +313,8 @@ public final class MasterPublisher
     /**
      * Sends the description and the room of an instance if there is room for the command. Returns true if so.
      *
-     * @param isLocked also if the game has not locked its room.
      */
-    boolean describe(final long instanceId, final GameRunner runner, final boolean isLocked)
+    boolean describe(final long instanceId, final GameRunner runner)
     {
         if (!hasRoom())
         {
@@ -325,7 +324,7 @@ public final class MasterPublisher
         final GameRoom room = runner.room();
         describeInstance.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
             .instanceId(instanceId)
-            .isLocked(isLocked || room.isLocked() ? BooleanType.TRUE : BooleanType.FALSE)
+            .isLocked(room.isLocked() ? BooleanType.TRUE : BooleanType.FALSE)
             .isUnlisted(room.isUnlisted() ? BooleanType.TRUE : BooleanType.FALSE)
             .spectatorsMax(runner.placesMax() - runner.setup().seatsMax());
         encode(description);

@@ -3,10 +3,8 @@ package io.muster.game.instance;
 import io.muster.codecs.InstanceStepDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.BalanceChange;
-import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
-import io.muster.game.jar.JarVersion;
 import io.muster.game.journal.CopiedState;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRunner;
@@ -60,13 +58,13 @@ public final class Replica
     /** Returns the checksum of the game's jar. */
     public long version()
     {
-        return JarVersion.checksumOf(instance.prepared.game());
+        return instance.wheel.version.checksum;
     }
 
     /** Returns the private copy of the game's jar, or null. */
     public Path jar()
     {
-        return JarVersion.fileOf(instance.prepared.game());
+        return instance.wheel.version.file();
     }
 
     /** Passes all later steps to a receiver, or with {@link InstanceSteps#NONE} to nobody. */
@@ -227,12 +225,6 @@ public final class Replica
             case LOAD -> accounts.onLoad(step.id(), step.number());
             default -> instance.applyEffects(nowNs);
         }
-    }
-
-    /** Admits no new players if the type for new instances has other declarations. Precedes {@link #takeOver}. */
-    public void lockIfOutdated(final GameType present)
-    {
-        instance.reports.isOutdated = !JarVersion.shapeOf(instance.type()).equals(JarVersion.shapeOf(present));
     }
 
     /**

@@ -9,8 +9,6 @@ import io.muster.game.runner.GameRunner;
  */
 final class RoomReports
 {
-    /** True if new clients may be unable to read the game, so that the master must send no player here. */
-    boolean isOutdated;
     private final long instanceId;
     private final GameRunner runner;
     private final InstanceHost host;
@@ -52,7 +50,7 @@ final class RoomReports
 
     private boolean send()
     {
-        final boolean isSent = host.master().describe(instanceId, runner, isOutdated);
+        final boolean isSent = host.master().describe(instanceId, runner);
         if (isSent && host.master().knowsRooms())
         {
             runner.room().markSent();

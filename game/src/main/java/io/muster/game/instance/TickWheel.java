@@ -1,12 +1,11 @@
 package io.muster.game.instance;
 
-import io.muster.codecs.GameTypes;
 import io.muster.game.AttributeSchema;
 import io.muster.game.GameType;
 import io.muster.game.progress.SlowestInstances;
 import io.muster.game.progress.WorkerProgress;
+import io.muster.game.version.LoadedVersion;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,10 +37,13 @@ public final class TickWheel
     /** Ticks over which their mean duration is smoothed. */
     private static final int MEAN_TICKS = 256;
 
+    public final LoadedVersion version;
+
+    /** The instances that are loading or following, and may be added later. */
+    public int reserved;
+
     private final GameType type;
     private final AttributeSchema schema;
-    private final long nameHead;
-    private final long nameTail;
     private final long slotsPerSecond;
     private final long startNs;
     private final Instance[][] slots = new Instance[SLOTS][SLOT_ROOM];
@@ -60,19 +62,20 @@ public final class TickWheel
      * @param clock    also measures the duration of ticks.
      * @param progress records which instance is being called.
      */
-    public TickWheel(
-        final GameType type, final NanoClock clock, final InstanceCounters counters, final WorkerProgress progress)
+    TickWheel(
+        final LoadedVersion version,
+        final GameType type,
+        final NanoClock clock,
+        final InstanceCounters counters,
+        final WorkerProgress progress)
     {
+        this.version = version;
         this.type = type;
         schema = new AttributeSchema(type);
         this.clock = clock;
         this.counters = counters;
         this.progress = progress;
-        instancesOfType = counters.instancesOf(type.name());
-        final UnsafeBuffer name = new UnsafeBuffer(GameTypes.bytesOf(type.name()));
-        nameHead = GameTypes.head(name, 0);
-        nameTail = GameTypes.tail(name, 0);
-        slotsPerSecond = (long)type.ticksPerSecond() * SLOTS;
+        instancesOfType = counters.instancesOf(type.name());        slotsPerSecond = (long)type.ticksPerSecond() * SLOTS;
         // The workers of a node have the same phase, so that their ticks share the wake-ups of the game agent.
         final long nowNs = clock.nanoTime();
         startNs = nowNs - Math.floorMod(nowNs, SECOND_NS);
@@ -90,10 +93,9 @@ public final class TickWheel
         return schema;
     }
 
-    /** True if this is the wheel of a game type, whose name is given as two longs. */
-    public boolean isOf(final long head, final long tail)
+    boolean isUnused()
     {
-        return nameHead == head && nameTail == tail;
+        return count == 0 && reserved == 0;
     }
 
     /** Adds an instance. Its next tick is due within one interval. */
@@ -106,6 +108,7 @@ public final class TickWheel
         {
             slots[slot] = Arrays.copyOf(slots[slot], counts[slot] * 2);
         }
+        version.use();
         instance.wheel = this;
         instance.wheelSlot = slot;
         instance.wheelIndex = counts[slot];

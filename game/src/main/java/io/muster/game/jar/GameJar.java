@@ -4,23 +4,22 @@ import io.muster.game.GameType;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** A jar with games, and its version for new instances. Owned by the thread that watches it. */
+/** A jar with games, and its newest version. Owned by the thread that watches it. */
 public final class GameJar
 {
     private final Path file;
-    private final Map<String, JarGameType> types = new LinkedHashMap<>();
-    /** Copies of all versions, since a running instance may use any of them. */
-    private final List<File> copies = new ArrayList<>();
+
+    /** The types as the node has registered them. */
+    private final List<GameType> declared;
+    private List<GameType> newest;
     private String loadedStamp;
     private String lastStamp;
 
@@ -30,7 +29,19 @@ public final class GameJar
         this.file = file;
         loadedStamp = stamp();
         lastStamp = loadedStamp;
-        GameJarLoader.load(file, copies::add).forEach((type) -> types.put(type.name(), new JarGameType(type)));
+        declared = GameJarLoader.load(file, file.toString());
+        newest = declared;
+    }
+
+    /**
+     * Returns the game types of a jar that does not change. Closing their {@link JarVersion} frees them.
+     *
+     * @param subject names the jar in messages.
+     * @throws CodedException GAME_JAR_UNUSABLE.
+     */
+    public static List<GameType> load(final Path file, final String subject)
+    {
+        return GameJarLoader.load(file, subject);
     }
 
     /**
@@ -43,16 +54,10 @@ public final class GameJar
         return GameJarLoader.onClassPath(Thread.currentThread().getContextClassLoader());
     }
 
-    /** Returns the game types. These objects remain when the jar is rebuilt. */
+    /** Returns the game types of the newest version. */
     public List<GameType> types()
     {
-        return List.copyOf(types.values());
-    }
-
-    /** Returns the game types of the present version, which a rebuilt jar does not change. */
-    public List<GameType> versions()
-    {
-        return types.values().stream().map(JarGameType::newest).toList();
+        return newest;
     }
 
     /**
@@ -61,7 +66,7 @@ public final class GameJar
      *
      * @param onReport receives a message for the operator: which version is in use, or why the previous one remains.
      */
-    void reloadIfChanged(final Consumer<String> onReport)
+    void reloadIfChanged(final Consumer<List<GameType>> onLoaded, final Consumer<String> onReport)
     {
         final String stamp = stamp();
         final boolean isComplete = stamp.equals(lastStamp);
@@ -73,8 +78,10 @@ public final class GameJar
         loadedStamp = stamp;
         try
         {
-            use(GameJarLoader.load(file, copies::add));
-            onReport.accept("new instances of " + String.join(", ", types.keySet()) + " use the new " + file);
+            newest = requireSameDeclarations(GameJarLoader.load(file, file.toString()));
+            onLoaded.accept(newest);
+            onReport.accept("new instances of " +
+                newest.stream().map(GameType::name).collect(Collectors.joining(", ")) + " use the new " + file);
         }
         catch (final CodedException ex)
         {
@@ -82,26 +89,40 @@ public final class GameJar
         }
     }
 
-    /** Deletes all private copies. To be called when no instance runs any more. */
-    public void deleteCopies()
+    /** The master and the players know the declarations of the node's start. */
+    private List<GameType> requireSameDeclarations(final List<GameType> types)
     {
-        copies.forEach(File::delete);
-    }
-
-    private void use(final List<GameType> versions)
-    {
-        for (final GameType version : versions)
+        for (final GameType type : types)
         {
-            final JarGameType type = types.get(version.name());
-            final String difference =
-                type == null ? "the game " + version.name() + " is new" : type.difference(version);
-            if (difference != null)
+            final String difference = declared.stream().filter((it) -> it.name().equals(type.name())).findFirst()
+                .map((before) -> differenceOf(declarationsOf(before), declarationsOf(type)))
+                .orElse("the game " + type.name() + " is new");
+            if (!difference.isEmpty())
             {
+                JarVersion.of(type).close();
                 throw ErrorCode.GAME_JAR_UNUSABLE.exception(
-                    file + " changes a declaration, which needs a restart: " + difference);
+                    file + " changes a declaration, which needs a restart or a deployment: " + difference);
             }
         }
-        versions.forEach((version) -> types.get(version.name()).setNewest(version));
+        return types;
+    }
+
+    private static String differenceOf(final List<String> before, final List<String> now)
+    {
+        return IntStream.range(0, before.size()).filter((i) -> !before.get(i).equals(now.get(i)))
+            .mapToObj((i) -> before.get(i) + " is " + now.get(i) + " now").findFirst().orElse("");
+    }
+
+    private static List<String> declarationsOf(final GameType type)
+    {
+        return List.of("seatsMin " + type.seatsMin(), "seatsMax " + type.seatsMax(),
+            "ticksPerSecond " + type.ticksPerSecond(), "inputBytesMax " + type.inputBytesMax(),
+            "playersMayCreate " + type.playersMayCreate(),
+            "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
+            "collections " + type.collections(), "usesStore " + type.usesStore(),
+            "leaderboards " + type.leaderboards(), "tradableAssets " + type.tradableAssets(),
+            "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax(),
+            "wantsStandby " + type.wantsStandby(), "isDurable " + type.isDurable());
     }
 
     /** Returns a text that changes whenever the file does; empty while there is none. */

@@ -1,11 +1,10 @@
 package io.muster.game.jar;
 
 import io.muster.codecs.Keyword;
-import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
-import io.muster.game.typed.TypedGameType;
 import io.muster.node.version.VersionFile;
+import org.agrona.CloseHelper;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -14,7 +13,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.CodeSource;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -33,11 +34,13 @@ public final class JarVersion extends URLClassLoader
         registerAsParallelCapable();
     }
 
+    private static final int PRELOADED_MAX = 2_000;
+
     private final JarFile classes;
     private final long checksum;
     private final long version;
 
-    JarVersion(final File jar) throws IOException
+    private JarVersion(final File jar) throws IOException
     {
         super(new URL[]{jar.toURI().toURL()}, GameType.class.getClassLoader());
         classes = new JarFile(jar, true, ZipFile.OPEN_READ, Runtime.version());
@@ -45,6 +48,23 @@ public final class JarVersion extends URLClassLoader
         try (CheckedInputStream in = new CheckedInputStream(new FileInputStream(jar), new CRC32C()))
         {
             checksum = in.transferTo(OutputStream.nullOutputStream()) << Integer.SIZE | in.getChecksum().getValue();
+        }
+    }
+
+    /** Returns the loader of a private copy of a jar. */
+    static JarVersion copyOf(final Path jar) throws IOException
+    {
+        final File copy = File.createTempFile("muster-game-", ".jar");
+        copy.deleteOnExit();
+        try
+        {
+            Files.copy(jar, copy.toPath(), StandardCopyOption.REPLACE_EXISTING);
+            return new JarVersion(copy);
+        }
+        catch (final IOException ex)
+        {
+            Files.deleteIfExists(copy.toPath());
+            throw ex;
         }
     }
 
@@ -77,10 +97,10 @@ public final class JarVersion extends URLClassLoader
         }
     }
 
-    /** Returns the checksum of the jar that a game or a game type comes from; 0 for one on the class path. */
-    public static long checksumOf(final Object gameOrType)
+    /** Returns the loader of a game type; null for one on the class path. */
+    public static JarVersion of(final GameType type)
     {
-        return gameOrType.getClass().getClassLoader() instanceof JarVersion version ? version.checksum : 0;
+        return type.getClass().getClassLoader() instanceof JarVersion loader ? loader : null;
     }
 
     /** Returns the name of the version that a game or a game type comes from; 0 for one on the class path. */
@@ -89,17 +109,42 @@ public final class JarVersion extends URLClassLoader
         return gameOrType.getClass().getClassLoader() instanceof JarVersion loader ? loader.version : Keyword.NONE;
     }
 
-    /** Returns the declarations of the newest version of a typed game as text; empty for a game of bytes. */
-    public static String shapeOf(final GameType type)
+    /** Returns the number by which standbys and saved games name this jar. */
+    public long checksum()
     {
-        return (type instanceof JarGameType ofJar ? ofJar.newest() : type) instanceof TypedGameType<?, ?> typed ?
-            typed.shape().text() : "";
+        return checksum;
     }
 
-    /** Returns the private copy of the jar that a game comes from; null for a game on the class path. */
-    public static Path fileOf(final Game game)
+    /** Returns the private copy of the jar. */
+    public Path file()
     {
-        return game.getClass().getClassLoader() instanceof JarVersion version ?
-            Path.of(version.classes.getName()) : null;
+        return Path.of(classes.getName());
+    }
+
+    /** Loads and verifies the classes in the package of a game type, which would otherwise delay a worker's games. */
+    public void preload(final GameType type)
+    {
+        final String folder = type.getClass().getPackageName().replace('.', '/');
+        classes.stream().map(JarEntry::getName).filter((name) -> name.startsWith(folder) && name.endsWith(".class"))
+            .limit(PRELOADED_MAX).forEach(this::preload);
+    }
+
+    private void preload(final String entry)
+    {
+        try
+        {
+            loadClass(entry.replaceFirst("\\.class$", "").replace('/', '.')).getDeclaredMethods();
+        }
+        catch (final ClassNotFoundException | LinkageError unusable)
+        {
+            // The game may never use this class.
+        }
+    }
+
+    /** Closes and deletes the private copy. To be called when no instance needs its classes any more. */
+    @Override
+    public void close()
+    {
+        CloseHelper.quietCloseAll(classes, super::close, () -> Files.delete(file()));
     }
 }

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -59,7 +58,7 @@ final class LinkCheck
      * @param loader finds the classes of the file and of the API.
      * @throws CodedException GAME_JAR_UNUSABLE, with the names of the classes, methods and fields that do not fit.
      */
-    static void check(final Path jar, final File file, final ClassLoader loader)
+    static void check(final String jar, final File file, final ClassLoader loader)
     {
         final LinkCheck check = new LinkCheck(loader);
         try (ZipFile zip = new ZipFile(file))

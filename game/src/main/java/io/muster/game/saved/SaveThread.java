@@ -1,9 +1,10 @@
 package io.muster.game.saved;
 
-import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.spool.DiskThread;
 import io.muster.game.spool.SpoolDirectory;
+import io.muster.game.version.LoadedVersion;
+import io.muster.game.version.VersionLibrary;
 import io.muster.node.disk.StopReport;
 import io.muster.node.error.CodedException;
 import io.muster.node.status.Counters;
@@ -11,11 +12,8 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 
 /** Runs the {@link SaveAgent} of a node, and loads the jars of its saved games. */
 public final class SaveThread implements AutoCloseable
@@ -23,7 +21,6 @@ public final class SaveThread implements AutoCloseable
     private static final int SEGMENT_BYTES = 4 << 20;
 
     private final DiskThread thread = new DiskThread();
-    private final List<GameJar> loaded = new ArrayList<>();
     private final SaveChannel channel;
     private final SpoolDirectory disk;
     private final SavedJars jars;
@@ -54,24 +51,22 @@ public final class SaveThread implements AutoCloseable
             wakeOthers, onFailure);
     }
 
-    /** Returns the game types of the jars that saved games need. @param isInstalled true for a version to skip. */
-    public List<GameType> loadVersions(final LongPredicate isInstalled)
+    /** Adds the versions that saved games need. The games of one that cannot be loaded are reported later. */
+    public void loadVersions(final VersionLibrary library)
     {
-        channel.recovered().stream().mapToLong((game) -> game.version).distinct()
-            .filter((version) -> version != 0 && !isInstalled.test(version)).forEach(this::load);
-        return loaded.stream().flatMap((jar) -> jar.versions().stream()).toList();
-    }
-
-    /** The games of a jar that cannot be loaded are reported when they fail to resume. */
-    private void load(final long version)
-    {
-        try
+        for (final long checksum : channel.recovered().stream().mapToLong((game) -> game.version).distinct().toArray())
         {
-            loaded.add(new GameJar(jars.fileOf(version)));
-        }
-        catch (final CodedException ex)
-        {
-            channel.log(ex.getMessage());
+            try
+            {
+                if (checksum != 0 && library.forCopy("", checksum) == null)
+                {
+                    library.add(LoadedVersion.of(new GameJar(jars.fileOf(checksum)).types()));
+                }
+            }
+            catch (final CodedException ex)
+            {
+                channel.log(ex.getMessage());
+            }
         }
     }
 
@@ -88,6 +83,5 @@ public final class SaveThread implements AutoCloseable
         thread.close();
         disk.close();
         report.write();
-        loaded.forEach(GameJar::deleteCopies);
     }
 }

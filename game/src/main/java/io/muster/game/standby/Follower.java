@@ -20,7 +20,6 @@ import io.muster.game.instance.LoadTask;
 import io.muster.game.instance.Replica;
 import io.muster.game.instance.SeatSeeds;
 import io.muster.game.instance.TickWheel;
-import io.muster.game.jar.JarVersion;
 import io.muster.game.journal.CopiedState;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.SeatOffer;
@@ -59,6 +58,7 @@ final class Follower
     private final StandbyContext context;
     private final boolean isSaved;
     private long version;
+    private boolean hasReserved;
     private long divergedTick;
     private CopiedState seed;
     private PreparedGame prepared;
@@ -152,16 +152,22 @@ final class Follower
 
     private RefusalCode prepare(final CopiedState state)
     {
-        wheel = context.instances.wheelOf(state.gameType(), version);
+        wheel = context.instances.wheels().forCopy(state.gameType(), version);
         if (wheel == null || !context.host.pool().budget().hasRoomForInstances())
         {
             return wheel == null ? RefusalCode.GAME_TYPE_UNKNOWN : RefusalCode.GAME_NODES_FULL;
         }
+        if (wheel.version.checksum != version)
+        {
+            return RefusalCode.GAME_VERSION_MISSING;
+        }
+        wheel.reserved += hasReserved ? 0 : 1;
+        hasReserved = true;
         seed = state;
         prepared = new PreparedGame(state.setupOf(wheel.type(), wheel.schema()));
-        if (prepared.failure() != null || JarVersion.checksumOf(prepared.game()) != version)
+        if (prepared.failure() != null)
         {
-            return prepared.failure() != null ? RefusalCode.INSTANCE_NOT_STARTED : RefusalCode.GAME_VERSION_MISSING;
+            return RefusalCode.INSTANCE_NOT_STARTED;
         }
         try
         {
@@ -269,9 +275,20 @@ final class Follower
         return replica != null ? replica.runner().failure() : prepared == null ? null : prepared.failure();
     }
 
+    /** Lets the worker free the version, once no instance has it. */
+    void releaseWheel()
+    {
+        if (hasReserved)
+        {
+            wheel.reserved--;
+            hasReserved = false;
+        }
+    }
+
     /** Frees the copy, and cancels its load. */
     void drop()
     {
+        releaseWheel();
         if (load != null)
         {
             load.cancel(true);

@@ -101,9 +101,9 @@ final class InstanceCopy
     Instance takeOver(final long nowNs)
     {
         context.instances.startCall(instanceId);
-        follower.replica.lockIfOutdated(context.instances.presentOf(follower.wheel.type()));
         follower.replica.takeOver(context.host.ports(), nowNs - follower.stepNs, nowNs);
         context.instances.add(follower.replica.instance, follower.wheel);
+        follower.releaseWheel();
         return follower.replica.instance;
     }
 

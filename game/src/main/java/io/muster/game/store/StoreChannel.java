@@ -28,7 +28,7 @@ public final class StoreChannel
     private final Runnable wake;
 
     /** False on a node that has neither a game that uses the store nor a spool, and so no {@link StoreAgent}. */
-    volatile boolean isServed;
+    public volatile boolean isServed;
     volatile boolean hasSpool;
     /** True while saved games may still continue the seats of an earlier process. No write is sent meanwhile. */
     volatile boolean isResuming;

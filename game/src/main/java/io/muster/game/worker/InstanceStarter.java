@@ -1,6 +1,6 @@
 package io.muster.game.worker;
 
-import io.muster.codecs.GameTypes;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.game.GameParameters;
@@ -54,9 +54,8 @@ final class InstanceStarter
     void on(final StartInstanceDecoder event)
     {
         final long instanceId = event.instanceId();
-        final int gameType = event.offset() + StartInstanceDecoder.gameTypeEncodingOffset();
-        final TickWheel wheel = instances.wheelOf(
-            GameTypes.head(event.buffer(), gameType), GameTypes.tail(event.buffer(), gameType));
+        final TickWheel wheel = instances.wheels().forNew(event.gameType(),
+            event.actingVersion() < StartInstanceDecoder.versionSinceVersion() ? Keyword.NONE : event.version());
         final int seatsMax = wheel != null && event.seatsMax() == 0 ? wheel.type().seatsMax() : event.seatsMax();
 
         final Origin origin =

@@ -89,6 +89,7 @@ final class LoadingInstances
             return false;
         }
         loading.add(instance);
+        wheel.reserved++;
         return true;
     }
 
@@ -112,6 +113,7 @@ final class LoadingInstances
         {
             if (loading.get(i).task.isDone())
             {
+                loading.get(i).wheel.reserved--;
                 return loading.remove(i);
             }
         }
@@ -125,6 +127,7 @@ final class LoadingInstances
         if (instance != null)
         {
             instance.task.cancel(true);
+            instance.wheel.reserved--;
             loading.remove(instance);
         }
         return instance != null;

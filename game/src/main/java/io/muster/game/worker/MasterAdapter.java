@@ -18,6 +18,7 @@ import io.muster.codecs.StartStandbyDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.TakeOverDecoder;
 import io.muster.codecs.VacateSeatDecoder;
+import io.muster.codecs.VersionListedDecoder;
 import io.muster.game.Account;
 import io.muster.game.Player;
 import io.muster.game.instance.Instance;
@@ -196,6 +197,7 @@ final class MasterAdapter implements MessageHandler
                 }
             }
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, index, header));
+            case VersionListedDecoder.TEMPLATE_ID -> instances.wheels().prune();
             case HandOverDecoder.TEMPLATE_ID -> on(handOver.wrapAndApplyHeader(buffer, index, header));
             default -> onStandbyEvent(buffer, index);
         }

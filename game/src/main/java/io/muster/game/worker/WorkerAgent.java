@@ -1,20 +1,20 @@
 package io.muster.game.worker;
 
-import io.muster.game.GameType;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.instance.TickWheel;
+import io.muster.game.instance.TickWheels;
 import io.muster.game.output.BufferPool;
 import io.muster.game.progress.SlowestInstances;
 import io.muster.game.progress.WorkerProgress;
 import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreClient;
+import io.muster.game.version.VersionLibrary;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -37,7 +37,7 @@ public final class WorkerAgent implements Agent
     private final WorkerProgress progress;
     private final MasterPublisher toMaster;
     private final BufferPool buffers;
-    private final TickWheel[] wheels;
+    private final TickWheels wheels;
     private final InstanceRegistry instances;
     private final MasterAdapter fromMaster;
     private final PlayAdapter fromPlayers;
@@ -56,7 +56,7 @@ public final class WorkerAgent implements Agent
         final int index,
         final NanoClock clock,
         final WorkerChannel channel,
-        final List<GameType> types,
+        final VersionLibrary library,
         final InstanceHost host,
         final Executor loader,
         final RandomGenerator secrets,
@@ -69,9 +69,7 @@ public final class WorkerAgent implements Agent
         progress = channel.progress();
         toMaster = host.master();
         buffers = host.pool();
-        wheels = types.stream()
-            .map((type) -> new TickWheel(type, clock, host.counters(), progress))
-            .toArray(TickWheel[]::new);
+        wheels = new TickWheels(library, clock, host.counters(), progress);
         instances = new InstanceRegistry(wheels, host, progress);
         standbys = new Standbys(host, instances, channel.toPlayers(), loader, channel.saves());
         fromMaster = new MasterAdapter(
@@ -115,8 +113,9 @@ public final class WorkerAgent implements Agent
     private long planTick(final long nowNs)
     {
         long untilNs = Long.MAX_VALUE;
-        for (final TickWheel wheel : wheels)
+        for (int i = 0; i < wheels.all.size(); i++)
         {
+            final TickWheel wheel = wheels.all.get(i);
             untilNs = Math.min(untilNs, wheel.untilNextTickNs(nowNs));
         }
         progress.planTick(nowNs + Math.min(untilNs, standbys.isEmpty() ? WINDOW_NS : 0));
@@ -155,8 +154,9 @@ public final class WorkerAgent implements Agent
     private int tick(final long nowNs)
     {
         int ticked = 0;
-        for (final TickWheel wheel : wheels)
+        for (int i = 0; i < wheels.all.size(); i++)
         {
+            final TickWheel wheel = wheels.all.get(i);
             final int now = wheel.tickDueSlot(nowNs, instances);
             if (now > 0)
             {
@@ -171,6 +171,7 @@ public final class WorkerAgent implements Agent
             planTick(nowNs);
         }
         tickLateness.publish(nowNs);
+        wheels.prune();
         if (nowNs - windowEndNs >= 0)
         {
             windowEndNs = nowNs + WINDOW_NS;
@@ -182,8 +183,9 @@ public final class WorkerAgent implements Agent
 
     private void publishSlowest()
     {
-        for (final TickWheel wheel : wheels)
+        for (int i = 0; i < wheels.all.size(); i++)
         {
+            final TickWheel wheel = wheels.all.get(i);
             wheel.endWindow(slowest);
         }
         slowest.publish();

@@ -21,7 +21,6 @@ import java.util.List;
 
 import static io.muster.game.GameParameters.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,6 +72,7 @@ class GameJarTest
         }
         """;
 
+    private final List<List<GameType>> loaded = new ArrayList<>();
     private final List<String> reports = new ArrayList<>();
 
     @TempDir
@@ -94,8 +94,8 @@ class GameJarTest
 
     private void reload(final GameJar jar)
     {
-        jar.reloadIfChanged(reports::add);
-        jar.reloadIfChanged(reports::add);
+        jar.reloadIfChanged(loaded::add, reports::add);
+        jar.reloadIfChanged(loaded::add, reports::add);
     }
 
     @Test
@@ -109,9 +109,9 @@ class GameJarTest
         reload(jar);
 
         assertEquals("first", running.toString());
-        assertEquals("second", type.newGame().toString());
-        assertNotSame(running.getClass(), type.newGame().getClass());
-        assertSame(type, jar.types().get(0));
+        assertEquals("first", type.newGame().toString());
+        assertEquals("second", jar.types().get(0).newGame().toString());
+        assertEquals(List.of(jar.types()), loaded);
         assertTrue(reports.get(0).startsWith("new instances of toy use the new "), reports::toString);
     }
 

@@ -9,6 +9,7 @@ import io.muster.game.instance.InstanceLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.OutputLimits;
+import io.muster.game.version.VersionLibrary;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
@@ -54,7 +55,7 @@ final class WorkerFixture
         final List<GameType> types = new ArrayList<>(List.of(others));
         types.add(scriptedGames);
         counted = new InstanceCounters(counters);
-        worker = new WorkerAgent(0, () -> nowNs, channel, types, new InstanceHost(
+        worker = new WorkerAgent(0, () -> nowNs, channel, new VersionLibrary(types), new InstanceHost(
             limits, channel.commands(), channel.toPlayers(), journal, counted, failures::add), loading::add,
             new Random(1), counters);
     }

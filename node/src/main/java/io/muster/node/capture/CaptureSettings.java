@@ -8,6 +8,9 @@ import java.util.concurrent.TimeUnit;
 /** The settings of a capture. */
 public final class CaptureSettings
 {
+    /** The interval at which a node sets the time of the versions in its capture that are still in use. */
+    public static final long VERSION_MARK_MS = 3_600_000;
+
     /** The directory of the files, or null if nothing is captured. No other process may write there. */
     public final Path dir;
     public final long bytesMax;

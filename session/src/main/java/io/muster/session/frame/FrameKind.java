@@ -16,6 +16,7 @@ import io.muster.codecs.MarkChatReadDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.ReadChatDecoder;
+import io.muster.codecs.ReadVersionFileDecoder;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SendChatDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
@@ -64,7 +65,7 @@ public enum FrameKind
             case ListFriendsDecoder.TEMPLATE_ID -> CALL;
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> HEARTBEAT;
             case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
-                UnwatchRoomsDecoder.TEMPLATE_ID -> QUERY;
+                UnwatchRoomsDecoder.TEMPLATE_ID, ReadVersionFileDecoder.TEMPLATE_ID -> QUERY;
             case SubmitTicketDecoder.TEMPLATE_ID, CancelTicketDecoder.TEMPLATE_ID,
                 AnswerMatchDecoder.TEMPLATE_ID -> TICKET;
             case FollowChatDecoder.TEMPLATE_ID, UnfollowChatDecoder.TEMPLATE_ID, SendChatDecoder.TEMPLATE_ID,

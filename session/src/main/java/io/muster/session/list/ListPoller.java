@@ -130,8 +130,9 @@ final class ListPoller
     }
 
     /**
-     * Handles a query without a result. Only a list that was never read is refused. Any other list keeps its rooms
-     * while the replicas are away, and is empty while no game node declares the names in its conditions.
+     * Handles a query without a result. Only a list that was never read, or whose types are outdated, is refused. Any
+     * other list keeps its rooms while the replicas are away, and is empty while no game node declares the names in its
+     * conditions.
      */
     void onFailure(final long queryId, final RefusalCode code)
     {
@@ -141,7 +142,7 @@ final class ListPoller
             return;
         }
 
-        if (list.version() == 0)
+        if (list.version() == 0 || code == RefusalCode.CLIENT_OUTDATED)
         {
             list.refusal = code;
         }

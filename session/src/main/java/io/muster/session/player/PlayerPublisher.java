@@ -3,6 +3,7 @@ package io.muster.session.player;
 import io.muster.codecs.AccountAcceptedEncoder;
 import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.AuthenticatedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -23,6 +24,7 @@ import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.codecs.frame.MusterFrames;
 import io.muster.codecs.world.LoginIds;
+import io.muster.node.link.ClusterRules;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
@@ -32,6 +34,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.nio.ByteOrder;
 
 import static io.muster.codecs.MessageHeaderEncoder.ENCODED_LENGTH;
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Sends messages to players. Owned by the session agent's thread; allocates nothing.
@@ -65,6 +68,7 @@ public final class PlayerPublisher
     private final OutboundRings outbound;
     private final RefusalPublisher refusals;
     private final int heartbeatMs;
+    private boolean checksTypes;
     private final AtomicCounter outputsDropped;
 
     public PlayerPublisher(
@@ -77,6 +81,11 @@ public final class PlayerPublisher
         this.refusals = refusals;
         this.heartbeatMs = heartbeatMs;
         this.outputsDropped = outputsDropped;
+    }
+
+    public void onRules(final ClusterRules rules)
+    {
+        checksTypes = rules.hasFairPlay();
     }
 
     /** Sends Welcome: the user is logged in. */
@@ -101,13 +110,14 @@ public final class PlayerPublisher
             .seat(event.seat())
             .seatsMax(event.seatsMax())
             .loginId(player.accountId == 0 ? 0 : LoginIds.of(event.keyGeneration()))
+            .checksTypes(checksTypes ? BooleanType.TRUE : BooleanType.FALSE)
             .resumed(event.resumed());
         GameTypes.put(
             outbound.buffer(),
             welcome.offset() + WelcomeEncoder.gameTypeEncodingOffset(),
             GameTypes.head(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()),
             GameTypes.tail(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()));
-        // For an earlier client the key overwrites loginId, and so keeps the offset of all earlier versions.
+        // For an earlier client the key overwrites the later fields, and so keeps the offset of all earlier versions.
         header.version(version).blockLength(blockLength);
         welcome.limit(welcome.offset() + blockLength);
         welcome.putKey(key, 0, key.length);

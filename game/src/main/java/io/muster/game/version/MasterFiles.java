@@ -1,0 +1,129 @@
+package io.muster.game.version;
+
+import io.muster.game.GameType;
+import io.muster.game.jar.GameJar;
+import io.muster.game.jar.JarVersion;
+import io.muster.game.runner.ConfigFiles;
+import io.muster.game.typed.TypedGameType;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.VersionFile;
+import io.muster.node.version.VersionTransfer;
+import io.muster.node.version.ZipFiles;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Fetches versions from the masters, and stores their files there. Each task has a thread of its own, since the static
+ * initializer of a game may never return.
+ */
+public final class MasterFiles implements VersionSource
+{
+    private final VersionTransfer masters;
+    private final Consumer<List<GameType>> check;
+    private final Runnable onDone;
+
+    /**
+     * @param check  throws a CodedException if this node cannot run some games.
+     * @param onDone wakes the game agent.
+     */
+    public MasterFiles(final VersionTransfer masters, final Consumer<List<GameType>> check, final Runnable onDone)
+    {
+        this.masters = masters;
+        this.check = check;
+        this.onDone = onDone;
+    }
+
+    @Override
+    public CompletableFuture<LoadedVersion> load(final long name)
+    {
+        return run((scratch) ->
+        {
+            masters.fetch(VersionFile.bundleOf(name), scratch);
+            final LoadedVersion version = LoadedVersion.of(GameJar.load(scratch, "the jar"));
+            try
+            {
+                check.accept(version.types);
+                version.types.forEach(JarVersion.of(version.types.get(0))::preload);
+                storePublic(version, scratch);
+                return version;
+            }
+            catch (final RuntimeException ex)
+            {
+                version.release();
+                throw ex;
+            }
+        });
+    }
+
+    @Override
+    public CompletableFuture<LoadedVersion> publish(final LoadedVersion version)
+    {
+        return run((scratch) ->
+        {
+            masters.store(VersionFile.bundleOf(version.name), version.file());
+            storePublic(version, scratch);
+            return version;
+        });
+    }
+
+    private void storePublic(final LoadedVersion version, final Path scratch)
+    {
+        final Map<String, byte[]> files = new TreeMap<>();
+        for (final GameType type : version.types)
+        {
+            ConfigFiles.check(type).forEach((name, json) -> files.put("config/" + name, json.getBytes(UTF_8)));
+            if (type instanceof TypedGameType<?, ?> typed)
+            {
+                files.put("types/" + type.name(), typed.shape().text().getBytes(UTF_8));
+            }
+        }
+        ZipFiles.write(scratch, files);
+        masters.store(VersionFile.publicOf(version.name), scratch);
+    }
+
+    /** @param task receives a temporary file. */
+    private CompletableFuture<LoadedVersion> run(final Function<Path, LoadedVersion> task)
+    {
+        final CompletableFuture<LoadedVersion> result =
+            CompletableFuture.supplyAsync(() -> withScratch(task), MasterFiles::startThread);
+        result.whenComplete((version, failure) -> onDone.run());
+        return result;
+    }
+
+    private static LoadedVersion withScratch(final Function<Path, LoadedVersion> task)
+    {
+        File scratch = null;
+        try
+        {
+            scratch = File.createTempFile("muster-version-", ".jar");
+            return task.apply(scratch.toPath());
+        }
+        catch (final IOException | UncheckedIOException ex)
+        {
+            throw ErrorCode.VERSION_NOT_STORED.exception("cannot write a temporary file: " + ex.getMessage(), ex);
+        }
+        finally
+        {
+            Optional.ofNullable(scratch).ifPresent(File::delete);
+        }
+    }
+
+    private static void startThread(final Runnable work)
+    {
+        final Thread thread = new Thread(work, "game-version");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}

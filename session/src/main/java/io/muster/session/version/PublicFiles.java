@@ -1,0 +1,127 @@
+package io.muster.session.version;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ReadVersionFileDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.VersionFileReadEncoder;
+import io.muster.codecs.VersionListedDecoder;
+import io.muster.codecs.VersionState;
+import io.muster.session.feature.Feature;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
+
+/** Serves the shapes and the public balance data of the versions that the master lists. */
+public final class PublicFiles implements Feature
+{
+    /** The versions whose files are in memory. Those of a further version replace the least recently read ones. */
+    private static final int CACHED_MAX = 16;
+
+    private static final int PART_BYTES = 30_000;
+
+    private final VersionFileReadEncoder result = new VersionFileReadEncoder();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final Set<Long> listed = ConcurrentHashMap.newKeySet();
+    private final Map<Long, CompletableFuture<Map<String, byte[]>>> cached =
+        new LinkedHashMap<>(2 * CACHED_MAX, 1, true);
+    private final PlayerPublisher publisher;
+    private LongFunction<CompletableFuture<Map<String, byte[]>>> source =
+        (version) -> CompletableFuture.completedFuture(Map.of());
+    private volatile long current;
+
+    public PublicFiles(final PlayerPublisher publisher)
+    {
+        this.publisher = publisher;
+    }
+
+    /** Sets the source of the files of a version by their paths, which are null after a failure. */
+    public void fetchFrom(final LongFunction<CompletableFuture<Map<String, byte[]>>> newSource)
+    {
+        source = newSource;
+    }
+
+    /** Returns the name of the current version, or 0. Thread-safe. */
+    public long current()
+    {
+        return current;
+    }
+
+    /** True if the master lists a version. Thread-safe. */
+    public boolean isListed(final long version)
+    {
+        return listed.contains(version);
+    }
+
+    /** The master lists all versions again. The page of the current one is served meanwhile. */
+    @Override
+    public void onRegistered()
+    {
+        listed.clear();
+    }
+
+    public void on(final VersionListedDecoder event)
+    {
+        if (event.state() == VersionState.CURRENT || event.version() == current)
+        {
+            current = event.state() == VersionState.CURRENT ? event.version() : Keyword.NONE;
+        }
+        if (event.state() == VersionState.GONE)
+        {
+            listed.remove(event.version());
+            cached.remove(event.version());
+        }
+        else
+        {
+            listed.add(event.version());
+        }
+    }
+
+    public void on(final Player player, final ReadVersionFileDecoder query)
+    {
+        final RefusalCode code = !player.state().isLoggedIn() ? RefusalCode.NOT_LOGGED_IN :
+            !listed.contains(query.version()) ? RefusalCode.VERSION_UNKNOWN : send(player, query);
+        if (code != RefusalCode.NONE)
+        {
+            publisher.queryRefused(player, code, query.queryId());
+        }
+    }
+
+    private RefusalCode send(final Player player, final ReadVersionFileDecoder query)
+    {
+        final Map<String, byte[]> files = filesOf(query.version());
+        final byte[] file = files == null ? null : files.get(query.path());
+        final int offset = query.partOffset();
+        if (file == null || offset < 0 || offset > file.length)
+        {
+            return files == null ? RefusalCode.MASTER_UNAVAILABLE :
+                file == null ? RefusalCode.VERSION_UNKNOWN : RefusalCode.QUERY_MALFORMED;
+        }
+        result.wrapAndApplyHeader(buffer, 0, header).queryId(query.queryId()).fileLength(file.length)
+            .putPart(file, offset, Math.min(PART_BYTES, file.length - offset));
+        return publisher.trySend(player, buffer, result.limit()) ? RefusalCode.NONE : RefusalCode.QUERIES_FULL;
+    }
+
+    /** Returns null while the files are being fetched. After a failure the next query fetches them again. */
+    private Map<String, byte[]> filesOf(final long version)
+    {
+        if (cached.size() == CACHED_MAX && !cached.containsKey(version))
+        {
+            cached.remove(cached.keySet().iterator().next());
+        }
+        final CompletableFuture<Map<String, byte[]>> files = cached.computeIfAbsent(version, source::apply);
+        if (files.isDone() && files.join() == null)
+        {
+            cached.remove(version);
+        }
+        return files.getNow(null);
+    }
+}
