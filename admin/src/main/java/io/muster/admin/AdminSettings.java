@@ -49,7 +49,7 @@ record AdminSettings(
             settings.text("admin.dataDir", "",
                 "has logs and captures for the web console, in master-0, session-1, game-1 and so on; empty: none"),
             settings.commaSeparated("admin.gameJars", "",
-                "comma-separated jars of game.jars, with which the web console replays instances"),
+                "comma-separated jars with which the web console replays an instance whose capture lacks its version"),
             settings.text("admin.backupDir", "backups", "has the backups for the web console and for /metrics"),
             settings.text("admin.timelineFile", "", "keeps the timeline across restarts; empty: only in memory"));
         settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),

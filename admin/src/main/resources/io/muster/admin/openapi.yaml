@@ -661,10 +661,10 @@ paths:
       operationId: getInstanceState
       summary: The state of an instance after a tick, from a replay of its journal in admin.dataDir.
       description: >-
-        The reply has `gameType`, `tick`, `firstTick`, `lastTick`, `seats` and `notes`. It has `exception` if the game
-        threw, and `difference` if the replay differs from the live run. A typed game adds `state`, with its hidden
-        fields: nodes with `name` and `value` as texts. A branch has `path` and `size`, and `children` if it is open.
-        More than 100 children are grouped in ranges, and no branch opens beyond 2,000 nodes.
+        The reply has `gameType`, `version`, `tick`, `firstTick`, `lastTick`, `seats` and `notes`. It has `exception` if
+        the game threw, and `difference` if the replay differs from the live run. A typed game adds `state`, with its
+        hidden fields: nodes with `name` and `value` as texts. A branch has `path` and `size`, and `children` if it is
+        open. More than 100 children are grouped in ranges, and no branch opens beyond 2,000 nodes.
       x-role: operator
       parameters:
         - {$ref: "#/components/parameters/id"}

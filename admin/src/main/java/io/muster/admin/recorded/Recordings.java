@@ -6,6 +6,7 @@ import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.capture.RecentMessages;
 import io.muster.replay.instance.InstanceProcess;
+import io.muster.replay.instance.VersionCheck;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.serve.ReplayQueries;
 import io.muster.replay.state.ReplayedMaster;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -32,7 +34,6 @@ public final class Recordings
 
     private final Semaphore readers = new Semaphore(READERS_MAX);
     private final String dataDir;
-    private final List<Path> jars;
     private final InstanceProcess instances;
     private ReplayedMaster master;
     private ReplayQueries queries;
@@ -41,13 +42,13 @@ public final class Recordings
      * Reads nothing yet.
      *
      * @param dataDir  empty if there is none; then all reads fail with API_NOT_CONFIGURED.
-     * @param gameJars separated by commas.
+     * @param gameJars separated by commas; for instances whose captures lack the bundle of their version.
      */
     public Recordings(final String dataDir, final String gameJars)
     {
         this.dataDir = dataDir;
-        jars = Stream.of(gameJars.split(",")).map(String::trim).filter((jar) -> !jar.isEmpty()).map(Path::of).toList();
-        instances = new InstanceProcess(jars);
+        instances = new InstanceProcess(
+            Stream.of(gameJars.split(",")).map(String::trim).filter((jar) -> !jar.isEmpty()).map(Path::of).toList());
     }
 
     /** Returns the statistics of the log, and the state at a position; see {@link ReplayQueries}. */
@@ -111,6 +112,12 @@ public final class Recordings
         return limited(() -> instances.moves(replayableCaptures(), parameters));
     }
 
+    /** Replays the newest instances with a new version, which can take minutes; see {@link VersionCheck}. */
+    public ObjectNode check(final Path bundle, final int instancesMax, final Consumer<String> progress)
+    {
+        return limited(() -> VersionCheck.run(replayableCaptures(), bundle, instancesMax, VersionCheck.TIME, progress));
+    }
+
     private List<Path> replayableCaptures()
     {
         final List<Path> captures = directories("game-\\d+").stream().filter(CaptureReader::isCapture).toList();
@@ -119,10 +126,6 @@ public final class Recordings
             throw ErrorCode.API_NOT_CONFIGURED.exception("admin.dataDir has no capture of a game node, such as " +
                 Path.of(dataDir, "game-1") + "; set capture.dir of the node, and mount it there");
         }
-        jars.stream().filter((jar) -> !Files.isReadable(jar)).findFirst().ifPresent((jar) ->
-        {
-            throw ErrorCode.API_NOT_CONFIGURED.exception("cannot read " + jar + " of admin.gameJars");
-        });
         return captures;
     }
 

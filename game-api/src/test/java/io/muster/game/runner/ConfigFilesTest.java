@@ -36,7 +36,10 @@ class ConfigFilesTest
     @TempDir
     private Path directory;
 
-    enum Rarity { COMMON, RARE }
+    enum Rarity
+    {
+        COMMON, RARE
+    }
 
     @Config
     record ShopPrices(boolean isOpen, long seed, List<Pack> packs, @Config.Public Map<Rarity, Float> weights)
@@ -119,7 +122,8 @@ class ConfigFilesTest
     /** Checks the file with classes of their own, as those of a version are. */
     private WeakReference<ClassLoader> check(final String json) throws Exception
     {
-        Files.writeString(Files.createDirectories(directory.resolve("muster/config")).resolve("shop-prices.json"), json);
+        final Path folder = Files.createDirectories(directory.resolve("muster/config"));
+        Files.writeString(folder.resolve("shop-prices.json"), json);
         final URL[] path =
             { directory.toUri().toURL(), ConfigFilesTest.class.getProtectionDomain().getCodeSource().getLocation() };
         try (URLClassLoader loader = new URLClassLoader(path, ConfigFilesTest.class.getClassLoader())

@@ -34,8 +34,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import static io.muster.game.journal.JournalException.Reason.FOREIGN;
 import static io.muster.game.journal.JournalException.Reason.GAME_UNKNOWN;
@@ -65,6 +67,7 @@ final class CallReplayer
     private int lastId;
     private GameType type;
     private GameRunner runner;
+    private Throwable loadFailure;
     private Boolean isGranted;
     private String lastCall = "none";
     private long count;
@@ -86,13 +89,7 @@ final class CallReplayer
     String replay(final DirectBuffer buffer, final int offset, final long tick)
     {
         final int templateId = header.wrap(buffer, offset).templateId();
-        if (runner != null)
-        {
-            runner.advance(tick);
-        }
-        count++;
-        lastId = templateId;
-        GameThread.beginStep();
+        begin(templateId, tick);
         return switch (templateId)
         {
             case GameBegunDecoder.TEMPLATE_ID -> on(begun.wrapAndApplyHeader(buffer, offset, header));
@@ -113,6 +110,25 @@ final class CallReplayer
             case GameTerminatedDecoder.TEMPLATE_ID -> call("terminate", runner::terminate);
             default -> throw new JournalException(FOREIGN, "message " + templateId + " does not belong to a journal");
         };
+    }
+
+    /** Counts a call that is about to be made, and gives it its tick and its budget. */
+    void begin(final int templateId, final long tick)
+    {
+        if (runner != null)
+        {
+            runner.advance(tick);
+        }
+        count++;
+        lastId = templateId;
+        GameThread.beginStep();
+    }
+
+    /** Returns the actions of the call that has just been made. The answer to an attempt to join is one. */
+    List<ReplayedAction> actions()
+    {
+        return Stream.concat(outputs.actions(), Stream.ofNullable(isGranted).map((it) ->
+            new ReplayedAction("answer", 0, 0, new byte[0], it ? "accepted" : "declined"))).toList();
     }
 
     /**
@@ -183,9 +199,10 @@ final class CallReplayer
 
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
-        if (prepared.failure() != null)
+        loadFailure = prepared.failure();
+        if (loadFailure != null)
         {
-            return "live: created and loaded, replay: threw " + prepared.failure();
+            return "live: created and loaded, replay: threw " + loadFailure;
         }
         runner = new GameRunner(setup, prepared.game(), outputs);
         message.wrapRandomKey(bytes);
@@ -353,6 +370,12 @@ final class CallReplayer
     GameRunner runner()
     {
         return runner;
+    }
+
+    /** Returns what the game threw in a call, or when it was created or loaded; or null. */
+    Throwable failure()
+    {
+        return runner == null ? loadFailure : runner.failure();
     }
 
     /** Returns the number of calls made. */

@@ -27,6 +27,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
 
 import static io.muster.game.journal.JournalException.Reason.GAP;
@@ -160,7 +161,7 @@ public final class JournalReplay
     }
 
     /** True if a message records an action of the game in the previous call; false if it is the next call. */
-    private static boolean isOutput(final int templateId)
+    static boolean isOutput(final int templateId)
     {
         return templateId == GameSaidDecoder.TEMPLATE_ID || templateId == GameStateSentDecoder.TEMPLATE_ID ||
             templateId == GameReleasedDecoder.TEMPLATE_ID || templateId == GameEndedDecoder.TEMPLATE_ID ||
@@ -319,7 +320,18 @@ public final class JournalReplay
     /** Returns the exception that has ended the replayed game, or null. */
     public Throwable failure()
     {
-        return calls.runner() == null ? null : calls.runner().failure();
+        return calls.failure();
+    }
+
+    /** Returns the actions of the game, if the last message was a call. */
+    public List<ReplayedAction> actions()
+    {
+        return calls.actions();
+    }
+
+    CapturedAccounts accounts()
+    {
+        return accounts;
     }
 
     /** Returns the replayed game, or null before its first call. */

@@ -19,8 +19,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Compares the actions of a game in a replay with those of the live run. It queues the actions of a call until the
@@ -105,6 +107,19 @@ final class OutputVerifier implements GameListener
     {
         outputs.clear();
         thrown = null;
+    }
+
+    /** Returns the actions of the last call that have not been compared. */
+    Stream<ReplayedAction> actions()
+    {
+        return outputs.stream().map((it) ->
+        {
+            final byte[] bytes = new byte[it.payload.capacity()];
+            it.payload.getBytes(0, bytes);
+            final String kind = it.kind == Kind.RELEASED ? "release" :
+                it.kind == Kind.ENDED ? "end" : it.kind.name().toLowerCase(Locale.ROOT);
+            return new ReplayedAction(kind, it.seat, it.key, bytes, it.describe(seatsMax));
+        });
     }
 
     /** Returns the exception of the last call, or null. */

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -75,7 +76,8 @@ public final class InstanceCommand implements Callable<Integer>
     @Option(names = "--to-tick", paramLabel = "T", description = "last tick to replay (default: all)")
     private Long toTick;
 
-    @Option(names = "--games", paramLabel = "JAR", split = ",", description = "jars of games that are not Muster's")
+    @Option(names = "--games", paramLabel = "JAR", split = ",",
+        description = "jars to replay with, instead of the version that the instance ran")
     private List<Path> games = List.of();
 
     @Option(names = "--also", paramLabel = "CAPTURE",
@@ -94,8 +96,8 @@ public final class InstanceCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        final InstanceReplay replay =
-            new InstanceReplay(capture, instanceId == null ? 0 : instanceId, InstanceReplay.typesWith(games.stream()));
+        final InstanceReplay replay = new InstanceReplay(
+            List.of(capture), instanceId == null ? 0 : instanceId, ReplayTypes.ofJars(games, List.of()));
         if (instanceId == null)
         {
             ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --instance", "--to-tick", "--also", "--writes",
@@ -190,18 +192,21 @@ public final class InstanceCommand implements Callable<Integer>
         if (isJson)
         {
             final ArrayNode all = mapper.createArrayNode();
-            list.instances().forEach((it) -> all.addObject().put("instance", it.id).put("gameType", it.gameType)
-                .put("seats", it.seatsMax).put("firstTick", it.firstTick).put("lastTick", it.lastTick)
+            list.instances().forEach((it) -> all.addObject().put("instance", it.id).put("gameType", it.game.name())
+                .put("version", it.game.versionName())
+                .put("seats", it.game.seatsMax()).put("firstTick", it.firstTick).put("lastTick", it.lastTick)
                 .put("steps", it.steps).put("hasBeginning", it.hasBeginning).put("over", it.isOver));
             out.println(all);
         }
         else
         {
             out.printf(Locale.ROOT,
-                "%10s  %-16s  %5s  %10s  %10s  %10s%n", "instance", "game", "seats", "from tick", "to tick",
-                "steps");
-            list.instances().forEach((it) -> out.printf(Locale.ROOT, "%10d  %-16s  %5d  %,10d  %,10d  %,10d%s%s%n",
-                it.id, it.gameType, it.seatsMax, it.firstTick, it.lastTick, it.steps,
+                "%10s  %-16s  %5s  %10s  %10s  %10s  %s%n", "instance", "game", "seats", "from tick", "to tick",
+                "steps", "version");
+            list.instances().forEach((it) -> out.printf(Locale.ROOT,
+                "%10d  %-16s  %5d  %,10d  %,10d  %,10d  %s%s%s%n",
+                it.id, it.game.name(), it.game.seatsMax(), it.firstTick, it.lastTick, it.steps,
+                Objects.requireNonNullElse(it.game.versionName(), "-"),
                 it.isOver ? "  over" : "", it.hasBeginning ? "" : "  its first steps are missing"));
         }
         if (list.corruption() != null)
@@ -262,6 +267,7 @@ public final class InstanceCommand implements Callable<Integer>
         final ObjectNode root = mapper.createObjectNode()
             .put("instance", instanceId)
             .put("gameType", rerun.type().name())
+            .put("version", replay.version())
             .put("firstTick", replay.firstTick())
             .put("lastTick", rerun.tick())
             .put("calls", rerun.calls())

@@ -2,7 +2,6 @@ package io.muster.replay.instance;
 
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.GameBegunDecoder;
-import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameTerminatedDecoder;
 import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -19,8 +18,7 @@ final class InstanceList
     static final class JournaledInstance
     {
         final long id;
-        String gameType = "";
-        int seatsMax;
+        RecordedGame game = RecordedGame.UNKNOWN;
         long firstTick = -1;
         long lastTick;
         long steps;
@@ -35,15 +33,19 @@ final class InstanceList
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GameTickedDecoder any = new GameTickedDecoder();
-    private final GameBegunDecoder begun = new GameBegunDecoder();
-    private final GameStateDecoder state = new GameStateDecoder();
     private final TreeMap<Long, JournaledInstance> found = new TreeMap<>();
     private String corruption;
 
     /** @param isSalvaged true to continue after corrupt bytes. */
     InstanceList(final Path capture, final boolean isSalvaged)
     {
-        try (CaptureReader reader = new CaptureReader(capture, isSalvaged))
+        this(new CaptureReader(capture, isSalvaged));
+    }
+
+    /** Reads to the end, and closes the reader. */
+    InstanceList(final CaptureReader reader)
+    {
+        try (reader)
         {
             while (reader.next())
             {
@@ -64,27 +66,9 @@ final class InstanceList
         instance.firstTick = instance.firstTick < 0 ? any.tick() : instance.firstTick;
         instance.lastTick = any.tick();
         instance.steps++;
-        switch (header.templateId())
-        {
-            case GameBegunDecoder.TEMPLATE_ID ->
-            {
-                begun.wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
-                instance.gameType = begun.gameType();
-                instance.seatsMax = begun.seatsMax();
-                instance.hasBeginning = true;
-            }
-            case GameStateDecoder.TEMPLATE_ID ->
-            {
-                state.wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
-                instance.gameType = state.gameType();
-                instance.seatsMax = state.seatsMax();
-            }
-            case GameTerminatedDecoder.TEMPLATE_ID -> instance.isOver = true;
-            default ->
-            {
-                // A call or an output.
-            }
-        }
+        instance.game = JournalTicks.isStart(reader) ? RecordedGame.of(reader) : instance.game;
+        instance.hasBeginning |= header.templateId() == GameBegunDecoder.TEMPLATE_ID;
+        instance.isOver |= header.templateId() == GameTerminatedDecoder.TEMPLATE_ID;
     }
 
     /** Returns the instances, ordered by id. */

@@ -3,7 +3,6 @@ package io.muster.replay.instance;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.game.GameType;
 import io.muster.game.journal.JournalReplay;
 import io.muster.game.typed.TypedGame;
 import io.muster.node.error.CodedException;
@@ -11,7 +10,6 @@ import io.muster.node.error.ErrorCode;
 
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,14 +29,14 @@ final class InstanceQueries
     private static final int MOVES_BEFORE = 40;
 
     private final List<Path> captures;
-    private final Collection<GameType> types;
+    private final ReplayTypes types;
     private long instanceId;
     private List<JournalPart> parts = List.of();
     /** The last replay for a state. Another seat or another branch of the same tick needs no new replay. */
     private InstanceReplay shown;
     private long shownTick;
 
-    InstanceQueries(final List<Path> captures, final Collection<GameType> types)
+    InstanceQueries(final List<Path> captures, final ReplayTypes types)
     {
         this.captures = captures;
         this.types = types;
@@ -170,7 +168,7 @@ final class InstanceQueries
 
     private InstanceReplay replayFrom(final long tick)
     {
-        return new InstanceReplay(captures.get(0), instanceId, types).salvage().fromTick(tick).once(parts);
+        return new InstanceReplay(captures, instanceId, types).salvage().fromTick(tick).once(parts);
     }
 
     private InstanceReplay run(final InstanceReplay replay)
@@ -183,13 +181,14 @@ final class InstanceQueries
         {
             // The node may have deleted files since they were read.
             parts = List.of();
-            throw ex.error() != ErrorCode.NO_GAME ? ex : ErrorCode.NO_GAME.exception(InstanceProcess.detailOf(ex) +
-                " of the admin process; add its jar to the setting admin.gameJars");
+            throw ex.error() != ErrorCode.NO_GAME ? ex : ErrorCode.NO_GAME.exception(ChildProcess.detailOf(ex) +
+                (replay.version() == null ? " of the admin process" : "") +
+                "; add its jar to the setting admin.gameJars");
         }
         if (replay.rerun().game() == null)
         {
-            throw ErrorCode.INSTANCE_DIFFERS.exception("the game in admin.gameJars cannot continue instance " +
-                instanceId + ", which may have run another version: " + replay.difference());
+            throw ErrorCode.INSTANCE_DIFFERS.exception("the game cannot continue instance " + instanceId +
+                ", which may have run another version than that in admin.gameJars: " + replay.difference());
         }
         return replay;
     }
@@ -197,7 +196,8 @@ final class InstanceQueries
     private ObjectNode describe(final InstanceReplay replay)
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode().put("instance", instanceId)
-            .put("gameType", replay.rerun().type().name()).put("firstTick", firstTick()).put("lastTick", lastTick());
+            .put("gameType", replay.rerun().type().name()).put("version", replay.version())
+            .put("firstTick", firstTick()).put("lastTick", lastTick());
         replay.notes().forEach(json.putArray("notes")::add);
         return replay.difference() == null ? json : json.put("difference", replay.difference());
     }

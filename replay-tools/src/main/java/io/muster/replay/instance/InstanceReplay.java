@@ -7,7 +7,6 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.GameType;
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.StepStopped;
-import io.muster.game.jar.GameJar;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
 import io.muster.game.typed.TypedGame;
@@ -22,14 +21,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Replays one instance from the capture of its game node, in the caller's thread. In a unit test, or under a debugger:
@@ -47,7 +44,8 @@ public final class InstanceReplay
     private final List<String> notes = new ArrayList<>();
     private final List<Path> captures = new ArrayList<>();
     private final long instanceId;
-    private final Collection<GameType> types;
+    private final ReplayTypes choice;
+    private Collection<GameType> types;
     private long fromTick;
     private long toTick = Long.MAX_VALUE;
     private LongPredicate isEnd = (tick) -> false;
@@ -70,34 +68,23 @@ public final class InstanceReplay
     /** The tick in which the live run was stopped, or -1; null until it is needed. */
     private Long stoppedTick;
 
-    /** Uses the games on the class path. */
+    /** Uses the version that the instance ran, from the capture; without it, the games on the class path. */
     public InstanceReplay(final Path capture, final long instanceId)
     {
-        this(capture, instanceId,
-            ServiceLoader.load(GameType.class).stream().map(ServiceLoader.Provider::get).toList());
+        this(List.of(capture), instanceId, ReplayTypes.ofJars(List.of(), List.of()));
     }
 
-    /** @param types must include the game of the instance. */
+    /** @param types are used instead of the version that the instance ran. */
     public InstanceReplay(final Path capture, final long instanceId, final Collection<GameType> types)
     {
-        this.instanceId = instanceId;
-        this.types = types;
-        also(capture);
+        this(List.of(capture), instanceId, ReplayTypes.of(types));
     }
 
-    /** Returns the games on the class path and in jars. @throws CodedException OPTION_INVALID, GAME_JAR_UNUSABLE. */
-    static Collection<GameType> typesWith(final Stream<Path> jars)
+    InstanceReplay(final List<Path> captures, final long instanceId, final ReplayTypes choice)
     {
-        final List<GameType> all = new ArrayList<>(GameJar.typesOnClassPath());
-        jars.forEach((jar) ->
-        {
-            if (!Files.isReadable(jar))
-            {
-                throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
-            }
-            all.addAll(new GameJar(jar).types());
-        });
-        return all;
+        this.instanceId = instanceId;
+        this.choice = choice;
+        captures.forEach(this::also);
     }
 
     /** Adds the capture of another game node on which the instance has run. */
@@ -216,6 +203,11 @@ public final class InstanceReplay
         messages = 0;
         stoppedTick = null;
         partFromTick = Arrays.stream(part.ticks().starts()).filter((tick) -> tick < fromTick).max().orElse(0);
+        types = choice.typesOf(part.ticks().game(), captures, (note) ->
+        {
+            notes.remove(note);
+            notes.add(0, note);
+        });
         rerun = new JournalReplay(types, storeSteps);
         read(this::take);
         if (messages == 0 && isPassed)
@@ -412,7 +404,13 @@ public final class InstanceReplay
         return failure() == null && rerun.game() instanceof final TypedGame<?> typed ? typed.fields() : Map.of();
     }
 
-    /** Returns remarks about missing steps. */
+    /** Returns the name of the version that the instance ran, or null if the journal names none. */
+    public String version()
+    {
+        return part.ticks().game().versionName();
+    }
+
+    /** Returns remarks about missing steps, and about a replay with another version. */
     public List<String> notes()
     {
         return notes;

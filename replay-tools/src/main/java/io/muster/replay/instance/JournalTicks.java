@@ -20,6 +20,7 @@ final class JournalTicks
     private final GameInputDecoder input = new GameInputDecoder();
     private final LongArrayList starts = new LongArrayList();
     private final LongArrayList moves = new LongArrayList();
+    private RecordedGame game = RecordedGame.UNKNOWN;
     private long last;
     private boolean hasCalls;
 
@@ -38,6 +39,7 @@ final class JournalTicks
         hasCalls |= JournalReplay.isCall(template);
         if (isStart(reader))
         {
+            game = starts.isEmpty() ? RecordedGame.of(reader) : game;
             starts.addLong(last);
         }
         else if (template == GameInputDecoder.TEMPLATE_ID &&
@@ -47,6 +49,11 @@ final class JournalTicks
         {
             moves.addLong(last);
         }
+    }
+
+    RecordedGame game()
+    {
+        return game;
     }
 
     long[] starts()

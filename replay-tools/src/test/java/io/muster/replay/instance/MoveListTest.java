@@ -200,7 +200,7 @@ class MoveListTest
 
     private InstanceQueries queries()
     {
-        return new InstanceQueries(List.of(dir), List.of(new DuelType()));
+        return new InstanceQueries(List.of(dir), ReplayTypes.of(List.of(new DuelType())));
     }
 
     @Test
@@ -251,7 +251,8 @@ class MoveListTest
         duel(() -> strike(0, 3));
 
         assertContains(assertThrows(CodedException.class, () -> queries().state(Map.of("id", "2"))), "M0242", "" + dir);
-        assertContains(assertThrows(CodedException.class, () -> new InstanceQueries(List.of(dir), List.of())
+        assertContains(assertThrows(CodedException.class,
+            () -> new InstanceQueries(List.of(dir), ReplayTypes.of(List.of()))
             .moves(Map.of("id", "1"))), "M0244", "duel", "admin.gameJars");
     }
 }
