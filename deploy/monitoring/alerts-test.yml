@@ -482,3 +482,11 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterResultsMissed",alertstate="firing",severity="ticket"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_standbys_missing{cluster="good",code="NONE"}', values: 0x60}
+      - {series: 'muster_standbys_missing{cluster="bad",code="SNAPSHOT_MISSING"}', values: 4x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterStandbysMissing",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

@@ -288,6 +288,13 @@ groups:
         annotations:
           summary: A game node cannot write its saved games, so its durable games stand still
           runbook: docs/operating/monitoring.md#mustergamesunsaved
+      - alert: MusterStandbysMissing
+        expr: muster_standbys_missing > 0
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: Instances stay without their standbys, although another game node is up
+          runbook: docs/operating/monitoring.md#musterstandbysmissing
       - alert: MusterDrainStuck
         expr: >-
           muster_draining == 1 and (muster_game_instances > 0 or muster_session_users > 0)

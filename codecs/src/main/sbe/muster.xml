@@ -4567,6 +4567,13 @@
             <data name="contents" id="10" type="documentBytes"/>
         </group>
     </sbe:message>
+    <sbe:message name="GameCountRecord" id="990" semanticType="master>master" sinceVersion="6" description="The games that have left their game nodes during an operation, or during the stop that it has prepared">
+        <field name="operationId" id="1" type="int64"/>
+        <field name="nodeId" id="2" type="int32" description="The game node that has stopped for the operation, until its last game has resumed or ended; else 0"/>
+        <field name="ended" id="3" type="int32" description="Games that were not over"/>
+        <field name="finished" id="4" type="int32" description="Games that have ended by themselves"/>
+        <field name="moved" id="5" type="int32" description="Games that continue on another node"/>
+    </sbe:message>
 
     <!-- Versions of the games. The log has their names and definitions; the masters keep their files beside it. -->
     <sbe:message name="ChangeVersion" id="970" semanticType="master,console>master" sinceVersion="6" description="Sent to the ingress of the cluster; the reply is VersionChanged. A repetition changes nothing">

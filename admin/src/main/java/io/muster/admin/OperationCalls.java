@@ -196,7 +196,8 @@ final class OperationCalls
                 requireStopped(request.caller(), body.path("target").asText());
             }
             plan(request.caller(), body);
-            return ApiReply.of(body.objectNode().put("possible", true));
+            final ObjectNode reply = body.objectNode().put("possible", true);
+            return ApiReply.of(body.path("games").asBoolean() ? reply.set("games", direct.forecast(body)) : reply);
         }
         catch (final CodedException refusal)
         {

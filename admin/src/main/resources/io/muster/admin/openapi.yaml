@@ -411,7 +411,9 @@ paths:
           in: path
           required: true
           description: The kind of the operation.
-          schema: {type: string, enum: [promote, demote, kick, close-instance, start, stop, restart, replace, drill]}
+          schema:
+            type: string
+            enum: [promote, demote, kick, close-instance, start, stop, restart, replace, drill, roll, drain]
           example: demote
         - name: target
           in: query
@@ -421,6 +423,15 @@ paths:
           in: query
           description: As for the operation replace.
           schema: {type: string, maxLength: 64}
+        - name: games
+          in: query
+          description: Adds `games`, the instances that cannot move. It has the counts `ends`, `saved` and `stays`, and
+            `sentences` with their ids and the causes. The options below are those of the operation.
+          schema: {type: boolean, default: false}
+        - {name: now, in: query, description: No drain., schema: {type: boolean}}
+        - {name: graceMs, in: query, description: The longest drain., schema: {type: integer, minimum: 0}}
+        - {name: move, in: query, description: A drain moves the instances., schema: {type: boolean}}
+        - {name: atDeadline, in: query, description: Of a drain., schema: {type: string, enum: [keep, stop, cancel]}}
       responses: *record
   /v1/monitor:
     get:

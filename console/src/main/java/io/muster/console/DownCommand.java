@@ -1,10 +1,14 @@
 package io.muster.console;
 
+import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.GameForecast;
 import io.muster.node.disk.StopReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +42,15 @@ public final class DownCommand implements MusterCommand
     public Integer call()
     {
         final long beginMs = System.currentTimeMillis() / 1_000 * 1_000;
-        final List<LocalNode> gameNodes = BackgroundCluster.find(options.requireData()).nodes(ProcessKind.GAME);
+        final LocalCluster cluster = BackgroundCluster.find(options.requireData());
+        final List<LocalNode> gameNodes = cluster.nodes(ProcessKind.GAME);
+        if (gameNodes.stream().flatMap((node) -> cluster.status(node).stream())
+            .anyMatch((it) -> it.number(NodeStatus.INSTANCES) > 0 && !it.text("stop_saves_all").equals("true")))
+        {
+            GameForecast.print(() -> GameForecast.of(cluster, Cluster.change("down", "all", "")),
+                spec.commandLine().getOut()::println);
+            spec.commandLine().getOut().flush();
+        }
         final long stopped = options.notice()
             .during(() -> "waiting for the nodes to stop", () -> BackgroundCluster.stop(options.requireData()));
         for (final LocalNode node : gameNodes)

@@ -14,6 +14,7 @@ import io.muster.node.metrics.MetricsText;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,6 +37,7 @@ public final class ClusterMonitor implements AutoCloseable
     private final RateSampler sampler = new RateSampler();
     private final RateHistory history = new RateHistory();
     private final AtomicReference<ObjectNode> state = new AtomicReference<>(JSON.createObjectNode());
+    private final AtomicReference<Map<String, List<Long>>> lone = new AtomicReference<>(Map.of());
     private final AtomicInteger unwatchedS = new AtomicInteger();
     private final AtomicReference<LocalCluster> cluster;
     private final LocalCluster masters;
@@ -92,7 +94,7 @@ public final class ClusterMonitor implements AutoCloseable
         return timeline.events();
     }
 
-    /** Adds the metrics of operations, drains and elections. A scrape does not count as an open console. */
+    /** Adds the metrics of operations, drains, standbys and elections. A scrape is no open console. */
     public void writeTo(final MetricsText text)
     {
         operations.writeTo(text);
@@ -100,6 +102,10 @@ public final class ClusterMonitor implements AutoCloseable
             text.metric("muster_drain_left", "players, instances or tickets that a draining node still has").add(
             node.path("draining").asBoolean() ? node.path("load").asLong() + node.at("/status/tickets").asLong() : 0,
             "target", node.path("name").asText()));
+        final String help = "instances that have lacked their standby for a minute, although another game node is up";
+        final Map<String, List<Long>> byCode = lone.get();
+        (byCode.isEmpty() ? Map.of("NONE", List.of()) : byCode).forEach((code, ids) ->
+            text.metric("muster_standbys_missing", help).add(ids.size(), "code", code));
         text.metric("muster_election_gap_seconds", "longest wait of a command in the latest election, or NaN")
             .add(timeline.electionGapMs() / 1e3);
     }
@@ -140,6 +146,7 @@ public final class ClusterMonitor implements AutoCloseable
     {
         final RateSample sample = sampler.sample(now);
         history.add(sample);
+        lone.set(now.lone());
         timeline.onReading(now, sample);
         final ObjectNode json = JSON.createObjectNode().put("timeMs", now.timeMs()).put("position", now.position())
             .put("replica", now.newest().name()).put("leader", now.leader().map(ProcessReading::name).orElse(null))

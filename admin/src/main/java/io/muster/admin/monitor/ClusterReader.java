@@ -31,10 +31,12 @@ final class ClusterReader implements AutoCloseable
     private static final List<String> HIDDEN_FROM_VIEWER = List.of("by", "reason", "parameters", "cancelledBy", "key");
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final LoneInstances loneInstances = new LoneInstances();
     private final OperationCounts counts;
     private List<ObjectNode> rows = List.of();
     private List<ObjectNode> operations = List.of();
     private List<ObjectNode> crashes = List.of();
+    private Map<String, List<Long>> lone = Map.of();
 
     ClusterReader(final OperationCounts counts)
     {
@@ -58,7 +60,7 @@ final class ClusterReader implements AutoCloseable
         readRecords(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER).stream().filter(pages::containsKey)
             .sorted(Comparator.comparingLong((master) -> -pages.get(master).path(NodeStatus.POSITION).asLong()))
                 .toList()));
-        return new ClusterReading(nowMs, processes(cluster, pages), latencies, operations, crashes);
+        return new ClusterReading(nowMs, processes(cluster, pages), latencies, operations, crashes, lone);
     }
 
     private void readRecords(final Replicas replicas)
@@ -73,8 +75,13 @@ final class ClusterReader implements AutoCloseable
             operations = List.copyOf(byId.values());
             rows = records.all("nodes", "");
             counts.onReading(operations, (id) -> records.byId("operations", id));
-            // Last, since a master of an earlier build refuses the query.
+            // Last, since a master of an earlier build refuses these queries.
             crashes = records.find("crashes", "", "newest", CRASHES);
+            final boolean hasPeers = rows.stream()
+                .filter((row) -> row.path("kind").asText().equals("game") && row.path("up").asBoolean()).count() > 1;
+            lone = loneInstances.onReading(
+                hasPeers ? records.find("standbys", "code>0", null, LoneInstances.ROWS_MAX) : List.of(),
+                System.currentTimeMillis());
         }
         catch (final CodedException ignore)
         {

@@ -17,19 +17,21 @@ import java.util.Optional;
  * @param latencies the histogram of control latency of each session node, by its name.
  * @param operations the active and the latest ones, newest first.
  * @param crashes the latest crashed instances, newest first.
+ * @param lone the instances that stay without their standby although another game node is up, by the cause.
  */
 record ClusterReading(
     long timeMs,
     List<ProcessReading> processes,
     Map<String, BucketCounts> latencies,
     List<ObjectNode> operations,
-    List<ObjectNode> crashes)
+    List<ObjectNode> crashes,
+    Map<String, List<Long>> lone)
 {
-    /** Creates a reading without crashes. */
+    /** Creates a reading without crashes and lone instances. */
     ClusterReading(final long timeMs, final List<ProcessReading> processes, final Map<String, BucketCounts> latencies,
         final List<ObjectNode> operations)
     {
-        this(timeMs, processes, latencies, operations, List.of());
+        this(timeMs, processes, latencies, operations, List.of(), Map.of());
     }
 
     List<ProcessReading> masters()

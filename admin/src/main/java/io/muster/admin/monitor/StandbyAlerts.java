@@ -1,18 +1,23 @@
 package io.muster.admin.monitor;
 
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
 import io.muster.console.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The alerts about instances that would not survive their game node. */
 final class StandbyAlerts
 {
+    private static final int NAMED_MAX = 5;
+
     private StandbyAlerts()
     {
     }
 
-    /** Each new instance lacks its standby for a moment, so only the lack of another node counts. */
+    /** Each new instance lacks its standby for a moment, so only a lack that lasts counts. */
     static List<ClusterAlert> of(final ClusterReading cluster)
     {
         final List<ProcessReading> games = cluster.processes().stream()
@@ -31,6 +36,14 @@ final class StandbyAlerts
                 alerts.add(new ClusterAlert(name, false, "A standby on " + name + " has differed from its primary",
                     "A game is not deterministic. The node's log names the tick and the field, with M1100."));
             }
+        }
+        if (games.size() > 1)
+        {
+            cluster.lone().forEach((code, ids) -> alerts.add(new ClusterAlert(
+                "", false, "Instances stay without their standbys: " + code, "They would end with their node: " +
+                ids.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", ")) +
+                (ids.size() > NAMED_MAX ? " and more" : "") + ". The cause: " +
+                RefusalSentences.of(RefusalCode.valueOf(code)) + ". ./muster find standbys lists them.")));
         }
         return alerts;
     }

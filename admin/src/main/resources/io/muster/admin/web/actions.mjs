@@ -3,7 +3,7 @@
 
 import { call, changed, hasRole, read, world } from './lib/api.mjs';
 import {
-    activeOperations, events, isActive, isDown, isInService, lagOf, masters, nodes, processOf, targetOf
+    activeOperations, events, gameCounts, isActive, isDown, isInService, lagOf, masters, nodes, processOf, targetOf
 } from './lib/cluster.mjs';
 import { ask, inform } from './lib/dialog.mjs';
 import { bytes, capitalized, plural, span } from './lib/format.mjs';
@@ -14,6 +14,7 @@ import { withQuery } from './lib/route.mjs';
 import { toast } from './lib/toast.mjs';
 
 const CHECK_MS = 500;
+const FORECAST_MS = 5_000;
 const RESULT_UNKNOWN = 'The operation may have begun; see Operations.';
 
 /** Sends a request, and reports its operation until that has ended. */
@@ -39,7 +40,7 @@ function progressOf({ data, problem }, isCancellation)
     const operation = isActive(data) && world.cluster && read('/v1/operations/' + data.id, CHECK_MS).data || data;
     return {
         kind: isActive(operation) ? 'busy' : ['done', 'cancelled'].includes(operation.state) ? 'ok' : 'bad',
-        text: [`${operation.name}: ${operation.state}`, operation.code, operation.phase,
+        text: [`${operation.name}: ${operation.state}`, operation.code, operation.phase, gameCounts(operation),
             operation.restarted?.length && 'restarted: ' + operation.restarted.join(' '),
             operation.down?.length && 'no reply: ' + operation.down.join(' ')].filter(Boolean).join(', ')
     };
@@ -62,6 +63,14 @@ function serverCheck(text, kind, target, by)
     const { data, problem } = read(withQuery('/v1/checks/' + kind, { target, by }), CHECK_MS);
     const refusal = problem ?? (data?.possible === false && data);
     return refusal ? [false, capitalized(refusal.detail), refusal.code] : [data?.possible, text];
+}
+
+/** Names the games that cannot leave a game node. The server reads all its instances, so this is asked less often. */
+function gamesAtRisk(process, kind, options)
+{
+    const query = { target: process.name, games: true, ...options };
+    const games = process.kind === 'game' && read(withQuery('/v1/checks/' + kind, query), FORECAST_MS).data?.games;
+    return games ? games.sentences : [];
 }
 
 const leaderCheck = () => [Boolean(world.cluster.leader), 'A master leads', world.cluster.leader];
@@ -125,6 +134,7 @@ const drain = name => askBefore(({ spreadS = '30', deadlineS = '3600', atDeadlin
     return {
         title: 'Drain ' + name,
         notice: noticeOf(node),
+        warnings: gamesAtRisk(node, 'drain', { atDeadline }),
         fields: [node.kind === 'session' && select('spreadS', 'Move players over', seconds([30, 5, 300])),
             select('deadlineS', 'Deadline', seconds([3_600, 600, 86_400])),
             select('atDeadline', 'At the deadline', [['keep', 'keep the rest'], ['stop', 'end the rest'], ['cancel']]),
@@ -151,7 +161,9 @@ const stopping = kind => name => askBefore(({ graceS = '30', by: chosen }) =>
     const by = kind === 'replace' ? chosen ?? peers[0] : undefined;
     return {
         title: `${capitalized(kind)} ${name}`,
-        notice: noticeOf(process) + (process.kind === 'game' ? ' Those that outlast the grace time are ended.' : ''),
+        notice: process.kind === 'game' && !isLast(process) ?
+            'Its instances move. Those that cannot are saved, or end after the grace time.' : noticeOf(process),
+        warnings: gamesAtRisk(process, kind, { by }),
         fields: [by && select('by', 'By', peers.map(peer => [peer])),
             !isMaster && select('graceS', 'Grace time', seconds([30, 2, 600, 3_600]))],
         checks: [leaderCheck(), idleCheck(name), serverCheck('The admin API permits it', kind, name, by)],

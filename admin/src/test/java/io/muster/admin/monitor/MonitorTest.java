@@ -1,6 +1,7 @@
 package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -123,7 +124,7 @@ class MonitorTest
         final List<ObjectNode> crashes = List.of(crash("arena", 0), crash("arena", 899_000), crash("chess", 900_000));
 
         assertEquals(List.of("The game arena has crashed"),
-            alerts(new ClusterReading(0, atLevel(5).processes(), Map.of(), List.of(), crashes)));
+            alerts(new ClusterReading(0, atLevel(5).processes(), Map.of(), List.of(), crashes, Map.of())));
     }
 
     private static ObjectNode crash(final String game, final long ageMs)
@@ -180,6 +181,24 @@ class MonitorTest
         assertEquals(List.of(), alerts(atLevel(5, node("game-2", true, Map.of("instances_alone", 1)))));
         assertEquals(List.of("A standby on game-2 has differed from its primary"),
             alerts(atLevel(5, node("game-2", true, Map.of("standbys_diverged_total", 1)))));
+    }
+
+    @Test
+    void shouldWarnOfAnInstanceThatStaysWithoutItsStandby()
+    {
+        final ObjectNode row = new ObjectMapper().createObjectNode()
+            .put("id", 7).put("phase", "alone").put("code", "SNAPSHOT_MISSING").put("wanted", true);
+        final List<ObjectNode> rows = List.of(row, row.deepCopy().put("id", 8).put("wanted", false));
+        final LoneInstances instances = new LoneInstances();
+        instances.onReading(rows, 0);
+        instances.onReading(List.of(), 1);
+        instances.onReading(rows, 2);
+
+        assertEquals(Map.of(), instances.onReading(rows, LoneInstances.PATIENCE_MS), "it had a standby in between");
+        final Map<String, List<Long>> lone = instances.onReading(rows, 2 + LoneInstances.PATIENCE_MS);
+        assertEquals(Map.of("SNAPSHOT_MISSING", List.of(7L)), lone);
+        assertEquals(List.of("Instances stay without their standbys: SNAPSHOT_MISSING"), alerts(new ClusterReading(
+            0, atLevel(5, node("game-2", true, Map.of())).processes(), Map.of(), List.of(), List.of(), lone)));
     }
 
     @Test

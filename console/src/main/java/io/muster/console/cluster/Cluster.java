@@ -28,6 +28,9 @@ public interface Cluster extends Operations
     /** Begins an operation. @param change from {@link #change}, with the options of its kind. */
     BegunOperation begin(ObjectNode change);
 
+    /** Returns the {@link io.muster.console.operate.GameForecast} of a change of nodes, and changes nothing. */
+    JsonNode forecast(ObjectNode change);
+
     /** Begins the addition of a shard. @param arguments the body of {@code POST /v1/store/shards}. */
     BegunOperation addShard(ObjectNode arguments);
 

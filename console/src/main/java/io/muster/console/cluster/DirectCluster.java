@@ -22,6 +22,7 @@ import io.muster.console.local.ProcessKind;
 import io.muster.console.master.MasterPage;
 import io.muster.console.master.MasterPages;
 import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.GameForecast;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
@@ -273,6 +274,12 @@ public final class DirectCluster implements Cluster
     public List<Operation> find(final String where, final int rowsMax)
     {
         return operations.find(where, rowsMax);
+    }
+
+    @Override
+    public JsonNode forecast(final ObjectNode change)
+    {
+        return GameForecast.of(processes(), change);
     }
 
     @Override

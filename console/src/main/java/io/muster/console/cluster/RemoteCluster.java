@@ -106,6 +106,13 @@ record RemoteCluster(AdminClient api, WaitNotice notice) implements Cluster
     }
 
     @Override
+    public JsonNode forecast(final ObjectNode change)
+    {
+        return send("GET /v1/checks/{kind}", change.deepCopy()
+            .retain("kind", "target", "by", "now", "graceMs", "move", "atDeadline").put("games", true)).path("games");
+    }
+
+    @Override
     public long position()
     {
         return search(new RecordSearch("operations", "", "newest", 1)).position();

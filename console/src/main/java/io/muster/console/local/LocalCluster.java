@@ -311,10 +311,10 @@ public final class LocalCluster implements AutoCloseable
         return status(node).filter((status) -> status.text("stop_saves_all").equals("true")).isPresent();
     }
 
-    /** The same for a node of which only the status page is known. */
-    public boolean savesAllGames(final String statusHost, final int statusPort)
+    /** Returns the status of a node of which only that page is known. */
+    public Optional<JsonNode> statusAt(final String statusHost, final int statusPort)
     {
-        return savesAllGames(LocalNode.elsewhere(NodeSpec.elsewhere(ProcessKind.GAME, 0, 0, statusHost, statusPort)));
+        return page(LocalNode.elsewhere(NodeSpec.elsewhere(ProcessKind.GAME, 0, 0, statusHost, statusPort)), "/status");
     }
 
     /** Sends SIGKILL. The node ends at once, as after a power failure of its machine. */

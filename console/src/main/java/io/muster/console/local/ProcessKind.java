@@ -32,7 +32,7 @@ public enum ProcessKind
         new Numbering(20, List.of(5, 6)), new Service(true, 10, 0), new DrainTexts(
             "A game node takes no new instances or players, and waits until its instances end.",
             "Let the instances of {node} end? It takes no new ones.",
-            "instances ended",
+            "instances moved or ended",
             "Its {instances} instances move or are saved; those without a snapshot end, at the latest after --grace.")),
 
     /** Makes matches. */

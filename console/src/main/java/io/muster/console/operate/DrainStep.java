@@ -4,6 +4,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Drains a session node or a game node before its process stops. */
 public final class DrainStep
@@ -12,6 +13,7 @@ public final class DrainStep
     private final OperationProgress progress;
     private String by = OperationRequest.operator();
     private boolean savesGames;
+    private Consumer<Operation> listener = (drain) -> {};
 
     /** @param progress receives how many players or instances are left. */
     public DrainStep(final OperationClient client, final OperationProgress progress)
@@ -34,6 +36,13 @@ public final class DrainStep
         return this;
     }
 
+    /** Sets the receiver of the ended drain. */
+    public DrainStep onEnded(final Consumer<Operation> newListener)
+    {
+        listener = newListener;
+        return this;
+    }
+
     /**
      * Drains a node until it is empty, at most until the deadline. A node that is down has nothing to drain.
      *
@@ -49,6 +58,7 @@ public final class DrainStep
             return 0;
         }
         final Operation ended = client.awaitEnd(drain.get(), this::show);
+        listener.accept(ended);
         if (ended.state().equals("cancelled"))
         {
             throw new CodedException(

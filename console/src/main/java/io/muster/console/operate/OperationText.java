@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -59,6 +60,16 @@ public final class OperationText
         final String phase = operation.text("phase");
         return operation.state() + (code.isEmpty() ? "" : ", " + RefusalSentences.of(RefusalCode.valueOf(code))) +
             (phase.isEmpty() ? "" : ", " + phase);
+    }
+
+    /** Returns a sentence with the games that the masters have counted for an operation, if there are any. */
+    public static Optional<String> games(final Operation operation)
+    {
+        final long ended = operation.number("gamesEnded");
+        final long moved = operation.number("gamesMoved");
+        final long finished = operation.number("gamesFinished");
+        return ended + moved + finished <= 0 ? Optional.empty() : Optional.of("Games: " + ended + " ended by " +
+            operation + ", " + moved + " moved, " + finished + " finished by themselves.");
     }
 
     /** Returns sentences about the processes that have restarted or stopped, unless that was the operation's aim. */

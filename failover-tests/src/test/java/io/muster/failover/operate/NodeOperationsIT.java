@@ -6,6 +6,9 @@ import io.muster.console.cluster.KnownSettings;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
+import io.muster.failover.node.TestCluster;
+import io.muster.failover.node.TestPlayer;
+import io.muster.failover.shared.Puppet;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import static io.muster.failover.operate.Operator.COMMAND_S;
 import static io.muster.failover.operate.Operator.QUICKLY;
@@ -31,7 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class NodeOperationsIT
 {
     @RegisterExtension
-    private static final OperatedCluster CLUSTER = new OperatedCluster();
+    private static final OperatedCluster CLUSTER = new OperatedCluster().withPuppet();
 
     private Operator operator;
 
@@ -142,6 +148,53 @@ class NodeOperationsIT
 
         operator.run("roll " + game + QUICKLY);
         assertEquals("10s", setting(game, "link.newLeaderTimeout"));
+    }
+
+    @Test
+    void shouldNameAndCountTheGamesThatAnOperationEnds() throws IOException
+    {
+        try (TestCluster players = new TestCluster(cluster()))
+        {
+            final TestPlayer ada = seated(players, "Ada", Puppet.NAME);
+            final TestPlayer bob = seated(players, "Bob", "lobby");
+            final String forecast = ": 1 instance of puppet will end, since the game has no snapshot: ";
+            final long ended = ada.player().instanceId();
+            final String rolled = whilePolling(players, () -> operator.run("roll game" + QUICKLY));
+            assertTrue(rolled.matches("(?s)Order: [^\n]*\ngame-\\d" + forecast + ended + "\n.*" +
+                "Games: 1 ended by roll op-\\d+, [12] moved, 0 finished by themselves.*"), rolled);
+            assertTrue(bob.isSeated() && !ada.isSeated());
+
+            final long id = seated(players, "Cy", Puppet.NAME).player().instanceId();
+            final int nodeId = operator.awaitApi().get("/v1/instances?where=id=" + id).at("/items/0/node").asInt();
+            final String node = nodeId == ProcessKind.GAME.idOf(1) ? "game-1" : "game-2";
+            final String drain = operator.runRemote("drain " + node + " --move --detach --yes");
+            assertTrue(drain.contains("puppet cannot move and will stay, since the game has no snapshot"), drain);
+            operator.run("drain " + node + " --cancel");
+            final Operator.CommandOutput restart = whilePolling(
+                players, () -> operator.execute(operator.remote("restart " + node + " --now --yes --json")));
+            assertTrue(restart.err().contains(node + forecast + id), restart::toString);
+            assertEquals(1, new ObjectMapper().readTree(restart.out()).path("gamesEnded").asInt(), restart::toString);
+        }
+    }
+
+    private static TestPlayer seated(final TestCluster players, final String name, final String game)
+    {
+        final TestPlayer player = players.login(name);
+        player.player().create(game, 0);
+        players.await(player::isSeated, player);
+        return player;
+    }
+
+    /** Players that are not polled would lose their connections, and abandon their games. */
+    private static <T> T whilePolling(final TestCluster players, final Supplier<T> command)
+    {
+        final CompletableFuture<T> result = CompletableFuture.supplyAsync(command);
+        while (!result.isDone())
+        {
+            final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+            players.await(() -> result.isDone() || System.nanoTime() - untilNs > 0);
+        }
+        return result.join();
     }
 
     private String setting(final LocalNode node, final String name)

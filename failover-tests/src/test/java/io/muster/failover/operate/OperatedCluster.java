@@ -2,6 +2,7 @@ package io.muster.failover.operate;
 
 import io.muster.console.local.FileTrees;
 import io.muster.console.local.PortBlock;
+import io.muster.failover.shared.PuppetJar;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -17,8 +18,16 @@ import java.nio.file.Path;
  */
 final class OperatedCluster implements BeforeEachCallback, AfterEachCallback, AfterAllCallback
 {
+    private boolean hasPuppet;
     private PortBlock ports;
     private Operator operator;
+
+    /** Adds a game without a snapshot. */
+    OperatedCluster withPuppet()
+    {
+        hasPuppet = true;
+        return this;
+    }
 
     /** Returns the operator of the cluster of the present test. */
     Operator operator()
@@ -33,7 +42,8 @@ final class OperatedCluster implements BeforeEachCallback, AfterEachCallback, Af
         {
             ports = PortBlock.claim();
             operator = new Operator(Files.createTempDirectory("muster-operated-"));
-            operator.up(ports);
+            operator.up(ports, Operator.PATIENT,
+                hasPuppet ? new Path[]{PuppetJar.writeTo(operator.folder())} : new Path[0]);
         }
     }
 

@@ -165,6 +165,8 @@ public final class GameNode implements Node
             .text("game_seats", () -> runningTypes(host.agent()).seats())
             .text("stop_saves_all", () -> String.valueOf(
                 host.agent().maySaveGames() && host.counted().instancesWithoutSnapshot.get() == 0))
+            .text("saves_games", () -> String.valueOf(host.agent().maySaveGames()))
+            .text("games_without_snapshot", host.counted()::gamesWithoutSnapshot)
             .text("slowest_instances", ticks::status)
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .metrics((text) -> text.metric("muster_game_events_lost_total", "events of games that were dropped")
@@ -220,7 +222,7 @@ public final class GameNode implements Node
     {
         if (!hasFailed)
         {
-            saves.onStop();
+            saves.onStop(agent.maySaveGames() ? 0 : counters.value("instances"));
             agent.saveGames();
             threads.wake();
             Await.within(SAVE_WAIT_MS, () -> agent.areGamesSaved() || hasFailed);

@@ -4,7 +4,11 @@ import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** The counters of all workers of one game node together. */
 public final class InstanceCounters
@@ -42,6 +46,7 @@ public final class InstanceCounters
     public final AtomicCounter ticksSkipped;
     final DurationHistogram tickDurations;
     private final Counters counters;
+    private final Map<String, AtomicInteger> withoutSnapshot = new ConcurrentHashMap<>();
 
     public InstanceCounters(final Counters counters)
     {
@@ -85,5 +90,22 @@ public final class InstanceCounters
     AtomicLong instancesOf(final String gameType)
     {
         return counters.sample("muster_game_type_instances", "instances by game type", "game", gameType);
+    }
+
+    /** Counts an instance that is added or removed, if its game has no snapshot. */
+    void countSnapshot(final Instance instance, final int change)
+    {
+        if (!instance.hasSnapshot)
+        {
+            instancesWithoutSnapshot.getAndAdd(change);
+            withoutSnapshot.computeIfAbsent(instance.type().name(), (name) -> new AtomicInteger()).addAndGet(change);
+        }
+    }
+
+    /** Returns the games that have an instance without a snapshot, separated by commas. Thread-safe. */
+    public String gamesWithoutSnapshot()
+    {
+        return withoutSnapshot.entrySet().stream().filter((game) -> game.getValue().get() > 0).map(Map.Entry::getKey)
+            .sorted().collect(Collectors.joining(","));
     }
 }

@@ -92,7 +92,7 @@ public final class InstanceRegistry
         byId.put(instance.id(), instance);
         wheel.add(instance);
         counters.instances.increment();
-        counters.instancesWithoutSnapshot.getAndAdd(instance.hasSnapshot ? 0 : 1);
+        counters.countSnapshot(instance, 1);
         counters.instancesAlone.getAndAdd(wantsStandby(instance) ? 1 : 0);
     }
 
@@ -109,7 +109,7 @@ public final class InstanceRegistry
         byId.remove(instance.id());
         instance.wheel.remove(instance);
         counters.instances.getAndAdd(-1);
-        counters.instancesWithoutSnapshot.getAndAdd(instance.hasSnapshot ? 0 : -1);
+        counters.countSnapshot(instance, -1);
         rememberEnded(instance.id(), code);
         master.instanceRemoved(instance.id());
     }

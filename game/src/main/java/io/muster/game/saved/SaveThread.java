@@ -70,10 +70,18 @@ public final class SaveThread implements AutoCloseable
         }
     }
 
-    /** Keeps the sentences from now on for the command that stops the node. */
-    public void onStop()
+    /**
+     * Keeps the sentences from now on for the command that stops the node.
+     *
+     * @param unsaved the number of instances if the node cannot save games, else 0.
+     */
+    public void onStop(final long unsaved)
     {
         report.begin();
+        if (unsaved > 0)
+        {
+            report.add("games that end unless a standby takes over, since this node saves none: " + unsaved);
+        }
     }
 
     /** Returns when the last changes are on the disk. */

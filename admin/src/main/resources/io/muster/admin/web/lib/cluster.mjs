@@ -41,3 +41,7 @@ export function events(operations = world.cluster.operations)
     }));
     return [...read('/v1/timeline').data?.items ?? [], ...ofOperations].sort((a, b) => b.timeMs - a.timeMs);
 }
+
+/** Describes the games that the masters have counted for an operation, if there are any. */
+export const gameCounts = ({ gamesEnded, gamesMoved, gamesFinished }) => gamesEnded + gamesMoved + gamesFinished > 0 &&
+    `games: ${gamesEnded} ended, ${gamesMoved} moved, ${gamesFinished} finished by themselves`;

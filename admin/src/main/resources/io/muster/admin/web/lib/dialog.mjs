@@ -40,8 +40,8 @@ export const inform = (title, body) =>
 
 /**
  * Asks for a confirmation. `questionOf` receives the values of the fields, and is called again with each new state.
- * It returns: title, notice (for players), fields, checks [[true, false or undefined while pending, text, value]],
- * steps, keeps, command, typed (a name that must be typed), and run.
+ * It returns: title, notice (for players), warnings, fields, checks [[true, false or undefined while pending, text,
+ * value]], steps, keeps, command, typed (a name that must be typed), and run.
  */
 export function ask(questionOf)
 {
@@ -66,10 +66,11 @@ const checkLine = ([holds, text, value]) => html`<li class="${holds === false &&
 
 function view(question, values)
 {
-    const { title, notice, fields, steps, keeps, typed, command } = question;
+    const { title, notice, warnings = [], fields, steps, keeps, typed, command } = question;
     const checks = isLive() ? question.checks : [[false, 'This page is live']];
     const items = lines => lines.map(line => html`<li>${line}</li>`);
     return html`${heading(title + '?')}<div class="ask-body"><p class="lead">${notice}</p>
+        ${warnings.length > 0 && html`<section><h3>Games that cannot move</h3><ul>${items(warnings)}</ul></section>`}
         <div class="fields">${fields}</div>
         <section class="checks"><h3>${checks.some(([holds]) => holds === false) ? 'Not possible now' : 'Preconditions'}
         ${quiet('checked every second')}</h3><ul>${checks.map(checkLine)}</ul></section>

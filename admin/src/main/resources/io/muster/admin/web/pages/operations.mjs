@@ -1,6 +1,6 @@
 // Lists running and ended operations.
 
-import { activeOperations, titleOf } from '../lib/cluster.mjs';
+import { activeOperations, gameCounts, titleOf } from '../lib/cluster.mjs';
 import { capitalized, number, plural, span, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { button, copyable, emptyState, head, meter, state } from '../lib/parts.mjs';
@@ -33,7 +33,8 @@ export const view = () => html`${head(title,
         ['Began', operation => when(operation.beganMs), 'num']
     ])}`;
 
-const resultOf = ({ code, phase, leader, moved, away, lost }) => [code, phase, leader && `${leader} leads`,
+const resultOf = ({ code, phase, leader, moved, away, lost, ...counts }) => [code, phase, leader && `${leader} leads`,
+    gameCounts(counts),
     moved + away + lost && `${number(moved)} moved, ${number(away)} reconnecting, ${number(lost)} lost`]
     .filter(Boolean).join(', ');
 

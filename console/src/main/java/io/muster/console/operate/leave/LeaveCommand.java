@@ -1,10 +1,13 @@
 package io.muster.console.operate.leave;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.DurationConverter;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.NodeStatus;
 import io.muster.console.master.MasterPages;
+import io.muster.console.operate.GameForecast;
 import io.muster.console.operate.OperationRequest;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -21,6 +24,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Prepares the stop of this machine's node, as a hook of its supervisor. */
@@ -94,7 +98,14 @@ public final class LeaveCommand implements MusterCommand
         if (memberId.isEmpty())
         {
             final int statusPort = settings.count("node.statusPort", 0, 0, 65_535, "the port of its status page");
-            final boolean savesGames = statusPort != 0 && cluster.savesAllGames(statusHostOf(settings), statusPort);
+            final Optional<JsonNode> status =
+                statusPort == 0 ? Optional.empty() : cluster.statusAt(statusHostOf(settings), statusPort);
+            final boolean savesGames = status.filter((it) -> it.path("stop_saves_all").asBoolean()).isPresent();
+            if (status.filter((it) -> it.path(NodeStatus.INSTANCES).asLong() == 0).isEmpty())
+            {
+                GameForecast.print(() -> GameForecast.ofLeaving(cluster, nodeId, status), out::println);
+                out.flush();
+            }
             options.notice().whileRunning(node::obstacle, () -> node.drain(nodeId, savesGames));
         }
         else

@@ -10,6 +10,7 @@ import io.muster.console.operate.DrainStep;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationProgress;
 import io.muster.console.operate.OperationTarget;
+import io.muster.console.operate.OperationText;
 import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
@@ -63,7 +64,8 @@ final class LeavingNode
     void drain(final int nodeId, final boolean savesGames)
     {
         final DrainStep step =
-            new DrainStep(new OperationClient(cluster), OperationProgress.NONE).savingGames(savesGames);
+            new DrainStep(new OperationClient(cluster), OperationProgress.NONE).savingGames(savesGames)
+                .onEnded((drain) -> OperationText.games(drain).ifPresent(out));
         final OperationTarget target = new OperationTarget(TargetKind.NODE, nodeId);
         while (true)
         {

@@ -5,6 +5,7 @@ import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.GameForecast;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationProgress;
 import io.muster.node.error.CodedException;
@@ -74,13 +75,16 @@ public final class NodeChange
     {
         final boolean isRestart = kind == OperationKind.RESTART;
         final NodeOperation stop = NodeOperation.stop(kind, control, node, drain, build);
+        options.forecast(() ->
+            GameForecast.of(control.cluster(), options.change(isRestart ? "restart" : "stop", node.name(), null)
+                .put("graceMs", drain == null ? 0 : drain.deadline().toMillis())));
         if (!options.confirm((isRestart ? "Restart " : "Stop ") + node + "? " + consequence()))
         {
             out.println("Nothing was changed.");
             return;
         }
-        run(stop);
-        out.println(isRestart ? node + " is ready." : node + " has stopped. Next: ./muster start " + node);
+        final String result = run(stop).text("phase");
+        out.println(isRestart ? node + " is ready." : result + ". Next: ./muster start " + node);
     }
 
     LocalNode node()
@@ -117,13 +121,14 @@ public final class NodeChange
             .replaceAll((name) -> status.map((values) -> values.number(name.group(1))).orElse(0L).toString());
     }
 
-    private void run(final NodeOperation change)
+    private Operation run(final NodeOperation change)
     {
-        final Operation ended = options.operations(control).run(change.request(), change.steps());
+        final Operation ended = options.run(control, change);
         options.onEnded(ended);
         if (!ended.isDone())
         {
             throw new CodedException(ErrorCode.ENDED_OTHERWISE, ended + " was cancelled");
         }
+        return ended;
     }
 }

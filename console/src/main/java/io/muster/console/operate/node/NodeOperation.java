@@ -83,7 +83,9 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
             }
             progress.phase("stop " + node);
             control.stop(node);
-            return node + " has stopped";
+            final long saved = steps.savedGames(node);
+            return node + " has stopped" + (saved == 0 ? "" :
+                "; saved games that end after master.reclaim if another game node serves: " + saved);
         });
     }
 

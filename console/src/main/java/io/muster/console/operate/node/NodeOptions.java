@@ -1,7 +1,9 @@
 package io.muster.console.operate.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.BegunOperation;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
@@ -9,9 +11,13 @@ import io.muster.console.command.ProgressLine;
 import io.muster.console.host.ClusterFile;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.operate.Confirmation;
+import io.muster.console.operate.GameForecast;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationText;
+import io.muster.console.operate.Operations;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.util.function.Supplier;
 
 /** Options of the commands that start and stop nodes. */
 public final class NodeOptions
@@ -75,6 +82,54 @@ public final class NodeOptions
         return isConfirmed;
     }
 
+    /** Names the games that a change cannot move, also with {@code --yes}, and then asks. */
+    private boolean confirm(final Cluster remote, final ObjectNode change, final String question)
+    {
+        if (!change.path("target").asText().matches("((master|session|match|world)(-\\d+)?,?)+"))
+        {
+            forecast(() -> remote.forecast(change));
+        }
+        return confirm(question);
+    }
+
+    /** Prints the sentences of a {@link GameForecast}. */
+    public void forecast(final Supplier<JsonNode> forecast)
+    {
+        GameForecast.print(forecast, text()::println);
+        text().flush();
+    }
+
+    /** Carries out a change with the host agents, and returns its ended operation. */
+    Operation run(final HostedNodes control, final NodeOperation change)
+    {
+        final OperationClient client = operations(control);
+        final Operation begun = client.begin(change.request());
+        return countingGames(client, begun, () -> client.run(begun, change.steps()));
+    }
+
+    /** Waits for the end of an operation, and prints its counts of games. One that fails may have ended games too. */
+    Operation countingGames(final Operations client, final Operation begun, final Supplier<Operation> rest)
+    {
+        try
+        {
+            final Operation ended = rest.get();
+            OperationText.games(ended).ifPresent(text()::println);
+            return ended;
+        }
+        catch (final CodedException failure)
+        {
+            try
+            {
+                OperationText.games(client.find(begun.id())).ifPresent(text()::println);
+            }
+            catch (final CodedException unread)
+            {
+                failure.addSuppressed(unread);
+            }
+            throw failure;
+        }
+    }
+
     public ClusterOption clusterOption()
     {
         return cluster;
@@ -102,9 +157,10 @@ public final class NodeOptions
     int request(final ObjectNode change, final String question)
     {
         final Cluster remote = cluster.cluster();
-        if (question == null || confirm(question))
+        if (question == null || confirm(remote, change, question))
         {
-            onEnded(remote.begin(change).finish(new ProgressLine(text())));
+            final BegunOperation begun = remote.begin(change);
+            onEnded(countingGames(remote, begun.operation(), () -> begun.finish(new ProgressLine(text()))));
         }
         text().println(result.path("phase").asText("Nothing was changed") + ".");
         return finish();

@@ -1,6 +1,8 @@
 package io.muster.console.operate.node;
 
 import io.muster.codecs.OperationKind;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
@@ -29,6 +31,7 @@ final class NodeSteps
 {
     private static final long LEADER_CHANGE_MS = 15_000;
     private static final long POLL_MS = 100;
+    private static final long RESUME_MS = 30_000;
     /** Status pages are updated ten times a second, and not at the same moment. */
     private static final long CATCH_UP_MS = 300;
 
@@ -174,6 +177,25 @@ final class NodeSteps
         progress.phase("restart " + node);
         control.restart(node, build);
         awaitReady(node);
+        // Only then have the masters counted the saved games that do not resume.
+        Await.within(RESUME_MS, () -> savedGames(node) == 0);
+    }
+
+    /** Returns the number of instances that wait for a game node which has stopped; 0 if no master replies. */
+    long savedGames(final LocalNode node)
+    {
+        final LocalCluster cluster = control.cluster();
+        try
+        {
+            return node.spec().kind() != ProcessKind.GAME ? 0 :
+                new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)))
+                    .byId("nodes", node.spec().nodeId()).filter((row) -> row.path("suspended").asBoolean())
+                    .map((row) -> row.path("load").asLong()).orElse(0L);
+        }
+        catch (final CodedException ex)
+        {
+            return 0;
+        }
     }
 
     /**

@@ -4,6 +4,8 @@ import io.muster.console.command.DurationConverter;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.host.HostRequest;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.GameForecast;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationIdConverter;
@@ -47,6 +49,7 @@ import java.util.stream.Collectors;
 public final class RollCommand implements MusterCommand
 {
     private static final long CANCEL_MS = 150_000;
+    private static final String GAMES = "Instances that can neither move nor be saved end after the time of --grace.";
 
     @Spec
     private CommandSpec spec;
@@ -83,7 +86,8 @@ public final class RollCommand implements MusterCommand
         description = "end a roll, and restart its nodes with the earlier build")
     private Long abortedId;
 
-    @Option(names = "--dry-run", description = "only check the build, and print the order of the nodes")
+    @Option(names = "--dry-run",
+        description = "only check the build, and print the order of the nodes and the games that cannot move")
     private boolean isDryRun;
 
     private PrintWriter out;
@@ -131,7 +135,7 @@ public final class RollCommand implements MusterCommand
         return options.request(grace.addTo(options.change("roll", nodes, build), false)
             .put("settleMs", settleOf(NodeOperation.SETTLE).toMillis())
             .put("timeoutMs", Duration.ofNanos(timeoutNs).toMillis()),
-            "Restart " + nodes + "? Instances that do not end within the time of --grace are ended.");
+            "Restart " + nodes + "? " + GAMES);
     }
 
     private Duration settleOf(final Duration standard)
@@ -149,15 +153,23 @@ public final class RollCommand implements MusterCommand
         final List<LocalNode> nodes = plan.nodes(control.cluster());
         out.println("Order: " + nodes.stream().map(LocalNode::name).collect(Collectors.joining(", ")) +
             ". The leader hands over before its restart.");
-        out.flush();
-        if (isDryRun ||
-            !options.confirm("Restart these nodes? Instances that do not end within the time of --grace are ended."))
+        forecast(plan);
+        if (isDryRun || !options.confirm("Restart these nodes? " + GAMES))
         {
             out.println("Nothing was changed.");
             return;
         }
-        final NodeOperation roll = roll(plan);
-        report(options.operations(control).run(roll.request(), roll.steps()));
+        report(options.run(control, roll(plan)));
+    }
+
+    private void forecast(final RollPlan plan)
+    {
+        final String left = plan.nodes(control.cluster()).stream()
+            .filter((node) -> node.spec().kind() == ProcessKind.GAME)
+            .filter((node) -> resumedId == null || !plan.isDone(control, node))
+            .map(LocalNode::name).collect(Collectors.joining(","));
+        options.forecast(() -> GameForecast.of(
+            control.cluster(), options.change("roll", left, null).put("graceMs", plan.grace().toMillis())));
     }
 
     private OperationClient client()
@@ -193,7 +205,9 @@ public final class RollCommand implements MusterCommand
         final RollPlan plan = parsed.withTimes(settleOf(parsed.settle()), graceOf(parsed));
         if (earlier.isActive())
         {
-            report(options.operations(control).resume(resumedId, roll(plan).steps()));
+            final OperationClient client = options.operations(control);
+            forecast(plan);
+            report(options.countingGames(client, earlier, () -> client.resume(resumedId, roll(plan).steps())));
         }
         else
         {

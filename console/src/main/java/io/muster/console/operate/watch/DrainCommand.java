@@ -1,5 +1,6 @@
 package io.muster.console.operate.watch;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.DurationConverter;
@@ -10,6 +11,7 @@ import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.DrainOptions;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationText;
 import io.muster.console.operate.Operations;
 import io.muster.console.operate.node.NodeChange;
 import io.muster.console.operate.node.NodeOptions;
@@ -150,16 +152,20 @@ public final class DrainCommand implements MusterCommand
 
     private void drain(final Cluster client, final DrainedNode node)
     {
+        if (node.kind() == ProcessKind.GAME)
+        {
+            options.forecast(() -> client.forecast(change(node)));
+        }
         if (isForced)
         {
             Confirmation.requireName(name, confirmed, "no other node may be left for new players or instances");
         }
-        else if (!options.confirm(node.question()))
+        else if (!options.confirm(node.question(moves)))
         {
             out().println("Nothing was changed.");
             return;
         }
-        final Operation begun = begin(client, node);
+        final Operation begun = client.begin(change(node)).operation();
         if (isDetached)
         {
             print(client, begun, node);
@@ -176,12 +182,12 @@ public final class DrainCommand implements MusterCommand
         }
     }
 
-    private Operation begin(final Cluster client, final DrainedNode node)
+    private ObjectNode change(final DrainedNode node)
     {
-        return client.begin(Cluster.change("drain", String.valueOf(node.id()), options.reason())
+        return Cluster.change("drain", String.valueOf(node.id()), options.reason())
             .put("deadlineMs", TimeUnit.NANOSECONDS.toMillis(deadlineNs)).put("atDeadline", atDeadline)
             .put("spreadMs", TimeUnit.NANOSECONDS.toMillis(spreadNs))
-            .put("joins", allowsJoins).put("keep", isKept).put("force", isForced).put("move", moves)).operation();
+            .put("joins", allowsJoins).put("keep", isKept).put("force", isForced).put("move", moves);
     }
 
     private Operation lastOf(final Operations client, final DrainedNode node)
@@ -192,6 +198,7 @@ public final class DrainCommand implements MusterCommand
 
     private void print(final Cluster client, final Operation operation, final DrainedNode node)
     {
+        OperationText.games(operation).ifPresent(options.text()::println);
         out().println(options.isJson() ? JsonFileOption.pretty(operation.row()) : DrainText.result(operation, node));
         if (!options.isJson() && node.kind() == ProcessKind.GAME &&
             (operation.isActive() || operation.state().equals("failed")))

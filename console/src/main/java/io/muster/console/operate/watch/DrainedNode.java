@@ -46,9 +46,10 @@ record DrainedNode(String name, long id, ProcessKind kind)
         return kind == ProcessKind.SESSION;
     }
 
-    String question()
+    String question(final boolean moves)
     {
-        return kind.drainTexts().question().replace("{node}", name);
+        return moves && kind == ProcessKind.GAME ? "Move the instances of " + name + "? It takes no new ones." :
+            kind.drainTexts().question().replace("{node}", name);
     }
 
     /** Returns the words that follow the number of the drain's progress. */

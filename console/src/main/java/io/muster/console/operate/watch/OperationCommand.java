@@ -67,6 +67,7 @@ public final class OperationCommand implements MusterCommand
         }
         out.println(isJson ? JsonFileOption.pretty(operation.row()) : OperationText.describe(operation) + ": " +
             OperationText.result(operation));
+        OperationText.games(operation).filter((games) -> !isJson).ifPresent(out::println);
         if (!isCancelled && !operation.isActive())
         {
             operation.requireDone();

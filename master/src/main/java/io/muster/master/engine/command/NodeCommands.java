@@ -184,6 +184,10 @@ public final class NodeCommands
     /** Declares a node down and sends it the reason. The node then registers again. */
     public void declareDown(final Node node, final RefusalCode code)
     {
+        if (code == RefusalCode.NODE_STOPPED)
+        {
+            drains.onStop(node);
+        }
         goDown(node, false);
         nodeEvents.nodeDown(node, code);
     }

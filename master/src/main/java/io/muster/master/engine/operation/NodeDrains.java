@@ -158,6 +158,15 @@ public final class NodeDrains
         }
     }
 
+    /** Handles a node that deregisters, before its instances are closed. */
+    public void onStop(final Node node)
+    {
+        if (node.kind() == NodeKind.GAME)
+        {
+            operations.games().onStop(node);
+        }
+    }
+
     /** Lets a node take new players and instances again. Those that were moved stay where they are. */
     void cancel(final int operation)
     {

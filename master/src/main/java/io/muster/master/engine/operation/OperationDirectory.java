@@ -114,6 +114,7 @@ public final class OperationDirectory
     private final Slab slab;
     private final UniqueIndex byKey;
     private final GroupIndex byState;
+    private final GameCounts games;
 
     /** @param tables receives the table of operations. */
     public OperationDirectory(final Tables tables, final FeatureLevel level)
@@ -128,6 +129,13 @@ public final class OperationDirectory
         show("leader", LEADER, (slot) -> slab.get(slot, LEADER) == 0 ? "" : "master-" + (slab.get(slot, LEADER) - 1));
         show("code", CODE, (slot) -> slab.get(slot, CODE) == 0 ? "" :
             RefusalCode.get((int)slab.get(slot, CODE)).name());
+        games = new GameCounts(tables, this, table);
+    }
+
+    /** Returns the part that counts the games of operations. */
+    public GameCounts games()
+    {
+        return games;
     }
 
     private void show(final String name, final Field insteadOf, final IntFunction<String> text)
@@ -269,6 +277,7 @@ public final class OperationDirectory
         {
             id++;
         }
+        games.remove(table.find(id));
         table.remove(table.find(id));
     }
 

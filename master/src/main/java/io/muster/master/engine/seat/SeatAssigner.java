@@ -7,6 +7,7 @@ import io.muster.codecs.seat.Causes;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
@@ -43,6 +44,7 @@ public final class SeatAssigner implements Feature
     /** The ticket of a user that no match has placed. */
     static final DirectBuffer NO_TICKET = new UnsafeBuffer(new byte[0]);
 
+    private final NodeDirectory nodes;
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final RoomDirectory rooms;
@@ -70,6 +72,7 @@ public final class SeatAssigner implements Feature
         rooms = directories.rooms();
         level = directories.settings().level();
         this.fences = fences;
+        nodes = directories.nodes();
         users = directories.users();
         instances = directories.instances();
         userEvents = events.users();
@@ -338,7 +341,7 @@ public final class SeatAssigner implements Feature
         if (rooms.spectators(instance) == 0)
         {
             gameEvents.stopInstance(instance);
-            remove(instance);
+            remove(instance, SeatReason.ABANDONED);
         }
         else
         {
@@ -435,7 +438,7 @@ public final class SeatAssigner implements Feature
             keeper.onSeatLost(user, instances.id(instance), reason);
             user = next;
         }
-        remove(instance);
+        remove(instance, reason);
     }
 
     private DirectBuffer operatorText(final int instance, final SeatReason reason)
@@ -443,8 +446,13 @@ public final class SeatAssigner implements Feature
         return reason == rooms.endReason(instance) ? operations.reasonOf(rooms.endedBy(instance)) : CauseText.NONE;
     }
 
-    private void remove(final int instance)
+    private void remove(final int instance, final SeatReason reason)
     {
+        if (instances.isRunning(instance))
+        {
+            operations.games().onClosed(
+                nodes.byId(instances.nodeId(instance)), rooms.isOver(instance) ? rooms.endReason(instance) : reason);
+        }
         features.onInstanceClosed(instance);
         instances.close(instance);
     }

@@ -114,6 +114,7 @@ final class Pairs
         final Node former = primaryOf(record);
         final Node standby = standbyOf(record);
         operations.endMove(standbys.get(record, MOVE), RefusalCode.NONE, clock);
+        operations.games().onMoved(former);
         durables.remove(instance);
         instances.move(instance, standby);
         standbys.put(record, FORMER, former.isUp() ? former.nodeId() : standbys.get(record, FORMER));

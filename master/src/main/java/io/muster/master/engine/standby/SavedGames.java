@@ -101,6 +101,7 @@ public final class SavedGames
             from.setSavedIncarnation(0);
             suspensions.setStopped(from, false);
             instances.visitOnNode(from, resume);
+            standbys.onResumed(from);
         }
         events.instancesResumed(from);
     }

@@ -52,8 +52,7 @@ final class StandbyDirectory
     static final Field COMMANDS =
         STANDBYS.internal("commands", StandbyRecordDecoder.commandCountEncodingOffset(), Long.BYTES);
     static final Field TO = STANDBYS.internal("to", StandbyRecordDecoder.toNodeIdEncodingOffset(), Integer.BYTES);
-    static final Field IS_WANTED =
-        STANDBYS.internal("wanted", StandbyRecordDecoder.isWantedEncodingOffset(), Byte.BYTES);
+    static final Field IS_WANTED = STANDBYS.flag("wanted", StandbyRecordDecoder.isWantedEncodingOffset());
     static final Field ATTEMPTS =
         STANDBYS.internal("attempts", StandbyRecordDecoder.attemptsEncodingOffset(), Byte.BYTES);
 

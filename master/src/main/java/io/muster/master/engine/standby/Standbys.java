@@ -18,6 +18,7 @@ import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.operation.GameCounts;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -63,6 +64,7 @@ public final class Standbys implements Feature
     private final StandbyPlacement placement;
     private final Pairs pairs;
     private final Moves moves;
+    private final GameCounts counts;
     private final SavedGames savedGames;
     private final IntConsumer endPair = this::endPair;
     private final SeatAssigner seats;
@@ -81,6 +83,7 @@ public final class Standbys implements Feature
         nodes = directories.nodes();
         instances = directories.instances();
         level = directories.settings().level();
+        counts = operations.games();
         this.seats = seats;
         this.suspensions = suspensions;
         this.clock = clock;
@@ -242,6 +245,7 @@ public final class Standbys implements Feature
     /** Ends all pairs of a node that stops. A standby elsewhere takes over if it can, since its node keeps running. */
     void endPairsOf(final Node node)
     {
+        counts.onStop(node);
         while (standbys.byNode.count(node.nodeId()) > 0)
         {
             fail(standbys.byNode.first(node.nodeId()), RefusalCode.NODE_DRAINING);
@@ -274,6 +278,12 @@ public final class Standbys implements Feature
         seats.onTakenOver(instance);
     }
 
+    /** Handles a node whose saved games have all resumed or ended. */
+    void onResumed(final Node node)
+    {
+        counts.release(node);
+    }
+
     /** Game nodes learn of each other only in pairs, but each must close its connection to a lost node. */
     @Override
     public void onNodeLost(final Node lost)
@@ -281,6 +291,10 @@ public final class Standbys implements Feature
         if (lost.kind() != NodeKind.GAME || !standbys.table.isInLevel())
         {
             return;
+        }
+        if (lost.load() == 0)
+        {
+            counts.release(lost);
         }
         while (standbys.byNode.count(lost.nodeId()) > 0)
         {
