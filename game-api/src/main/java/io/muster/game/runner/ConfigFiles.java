@@ -5,9 +5,6 @@ import io.muster.game.GameType;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -95,31 +92,21 @@ public final class ConfigFiles
 
     private static String textOf(final Class<?> record, final String file)
     {
-        // The file of a jar has priority over one on the class path of the process.
-        final URL url = record.getClassLoader() instanceof URLClassLoader jar &&
-            jar.findResource("muster/" + file) != null ? jar.findResource("muster/" + file) :
-            record.getResource("/muster/" + file);
-        if (url == null)
+        try (InputStream in = record.getResourceAsStream("/muster/" + file))
         {
-            throw new IllegalArgumentException(file + ": the file is missing; " + record.getSimpleName() +
-                " needs it, and a jar has it as muster/" + file);
-        }
-
-        try
-        {
-            // A cached connection would keep the jar open for ever.
-            final URLConnection connection = url.openConnection();
-            connection.setUseCaches(false);
-            try (InputStream in = connection.getInputStream())
+            if (in == null)
             {
-                final byte[] bytes = in.readNBytes(Config.BYTES_MAX + 1);
-                if (bytes.length > Config.BYTES_MAX)
-                {
-                    throw new IllegalArgumentException(file + ": the file is larger than 1 MiB");
-                }
-
-                return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+                throw new IllegalArgumentException(file + ": the file is missing; " + record.getSimpleName() +
+                    " needs it, and a jar has it as muster/" + file);
             }
+
+            final byte[] bytes = in.readNBytes(Config.BYTES_MAX + 1);
+            if (bytes.length > Config.BYTES_MAX)
+            {
+                throw new IllegalArgumentException(file + ": the file is larger than 1 MiB");
+            }
+
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         }
         catch (final IOException ex)
         {

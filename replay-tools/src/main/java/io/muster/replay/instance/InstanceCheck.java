@@ -139,7 +139,7 @@ final class InstanceCheck
         return skipped == null;
     }
 
-    /** What the new version does in the call that crashed is no finding, unless it throws something else. */
+    /** Dismisses a finding in the call that crashed live, unless the new version throws something else. */
     private void onLiveCrash(final String live)
     {
         final Finding finding = comparison.finding();

@@ -4,6 +4,7 @@ import io.muster.codecs.Keyword;
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 
@@ -82,15 +83,23 @@ final class ReplayTypes
     Collection<GameType> typesOf(final RecordedGame game, final List<Path> captures, final Consumer<String> onNote)
     {
         LoadedTypes chosen = withGame(named, game);
-        if (chosen == null && loadBundle(game.version(), captures))
+        try
         {
-            return bundle;
+            if (chosen == null && loadBundle(game.version(), captures))
+            {
+                return bundle;
+            }
         }
-        if (chosen == null)
+        catch (final CodedException unusable)
         {
-            fallback = fallback == null ? fallbackLoader.get() : fallback;
-            chosen = withGame(fallback, game);
+            // In a test of the game's own project, the classes on the class path hide those of the bundle.
+            if (fallbackWith(game) == null)
+            {
+                throw unusable;
+            }
         }
+
+        chosen = chosen == null ? fallbackWith(game) : chosen;
         if (game.version() == Keyword.NONE)
         {
             return chosen == null ? List.of() : chosen.types;
@@ -107,6 +116,12 @@ final class ReplayTypes
             onNote.accept(ran + ", but this replay uses " + chosen.source);
         }
         return chosen.types;
+    }
+
+    private LoadedTypes fallbackWith(final RecordedGame game)
+    {
+        fallback = fallback == null ? fallbackLoader.get() : fallback;
+        return withGame(fallback, game);
     }
 
     private static LoadedTypes withGame(final List<LoadedTypes> all, final RecordedGame game)
