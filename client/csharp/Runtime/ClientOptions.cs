@@ -33,5 +33,16 @@ namespace Muster
 
         /// <summary>Decides on the certificate of a node. Without it, the system's authorities are trusted.</summary>
         public RemoteCertificateValidationCallback? ValidateCertificate { get; set; }
+
+        internal List<(string Name, string Shape)> Games { get; } = new();
+
+        /// <summary>
+        /// Adds one of up to four games in which the player may get a seat without asking: from a party or a transfer.
+        /// </summary>
+        public ClientOptions WithGame<TState>(Game<TState> game) where TState : class
+        {
+            Games.Add((game.Name, game.ShapeText));
+            return this;
+        }
     }
 }

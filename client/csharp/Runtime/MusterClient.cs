@@ -59,6 +59,16 @@ namespace Muster
 
         public event Action<Outages>? OutagesChanged;
 
+        /// <summary>
+        /// Raised if the client cannot read a version of a game. With a handler, <see cref="Rooms.CurrentAsync"/> keeps
+        /// a seat that does not fit.
+        /// </summary>
+        public event Action<OutdatedTypes>? Outdated
+        {
+            add => _session.Versions.Outdated += value;
+            remove => _session.Versions.Outdated -= value;
+        }
+
         /// <summary>Ends with the first login, or fails with its <see cref="RefusalException"/>.</summary>
         public Task LoggedIn => _session.Welcomed.Task;
 
@@ -106,6 +116,13 @@ namespace Muster
         /// call continues with the following event.
         /// </summary>
         public void Poll() => _session.Poll();
+
+        /// <summary>
+        /// Reads the public part of balance data as JSON: of the version of the player's seat, or else of that for new
+        /// rooms.
+        /// </summary>
+        public Task<string> ConfigAsync<TState>(Game<TState> game, string name) where TState : class =>
+            _session.Versions.ConfigAsync(_session.Versions.Use(game), name);
 
         /// <summary>Drops the connection as a failing network would, to test a game.</summary>
         public void Interrupt() => _session.Interrupt();

@@ -3,7 +3,9 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Text;
 using System.Threading.Tasks;
+using Games;
 using Muster.Protocol;
+using Muster.Typed;
 
 namespace Muster.Driver
 {
@@ -11,6 +13,9 @@ namespace Muster.Driver
     internal sealed partial class Player
     {
         private readonly List<string> _texts = new();
+        private readonly List<OutdatedTypes> _outdated = new();
+        private Game<Tavern.State> _types = null!;
+        private int? _stones;
         private ChatReader _named = null!;
         private List<long>? _incoming;
         private GuildAction? _action;
@@ -26,6 +31,18 @@ namespace Muster.Driver
                 "rooms.spectate" => await TakeAsync(_client.Rooms.SpectateAsync(Game, a)),
                 "rooms.travel" => await TakeAsync(_client.Rooms.EnterAsync(Game, Number(a))),
                 "rooms.watch" => Done(() => _watch = _client.Rooms.Watch(Game.Name)),
+                "types.hash" => Shape.HashOf(a),
+                "types.misfit" => ShapeWith(a).Mismatch(ShapeWith(b), "")?.Split(' ')[0],
+                "types.use" => Done(() => UseTypes(a)),
+                "types.find" => await _client.Rooms.FindAsync(_types),
+                "types.watch" => await FailureOfAsync(_client.Rooms.Watch(_types)),
+                "types.match" => await _client.Tickets.MatchAsync(_types, new TicketOptions(), "none"),
+                "types.stones" => await DoneAsync(_client.Rooms.CreateAsync(_types)) ?? _stones,
+                "types.leave" => await DoneAsync(_client.Rooms.LeaveAsync()),
+                "types.config" => await _client.ConfigAsync(Game, a),
+                "types.outdated" => _outdated.Where(it => it.Version.Length > 0 && it.IsOfSeat == (a == "true"))
+                    .TakeLast(1).Select(it => new object[] { it.Game, it.IsOfSeat, it.Reason.Split(' ')[0] }),
+                "types.restartWith" => await RestartWithAsync(a),
                 "rooms.has" => _watch.Rooms.Any(it => it.Id == Number(a)),
                 "rooms.unwatch" => Done(_watch.Dispose),
                 "tickets.listen" =>
@@ -127,6 +144,35 @@ namespace Muster.Driver
 
         private static List<long> Having(IReadOnlyDictionary<long, FriendRelation> all, FriendRelation relation) =>
             all.Where(it => it.Value == relation).Select(it => it.Key).ToList();
+
+        private static Shape ShapeWith(string field) =>
+            Shape.Parse($"record 3 state - record 1 {field.Replace(',', ' ')} inputs - record 0 events - record 0");
+
+        private static Task<object?> FailureOfAsync(RoomWatch watch)
+        {
+            var failure = new TaskCompletionSource<object?>();
+            watch.Failed += failure.SetException;
+            return failure.Task;
+        }
+
+        private void UseTypes(string field)
+        {
+            _client.Seated -= TakeSeat;
+            string shape = Game.ShapeText.Replace("tiles -", field.Replace(',', ' '));
+            _types = new Game<Tavern.State>(Game.Name, Game.TicksPerSecond, shape, (value, earlier) =>
+            {
+                _stones = value["stones"].AsList<int>(null, (it, _) => it.AsInt()).Count;
+                return Game.ReadState(value, earlier);
+            }, Game.ReadEvent);
+        }
+
+        private async Task<object?> RestartWithAsync(string field)
+        {
+            Dispose();
+            await ConnectAsync();
+            UseTypes(field);
+            return await _client.Rooms.CurrentAsync(_types);
+        }
 
         private async Task<object?> JoinNamedAsync(string name)
         {

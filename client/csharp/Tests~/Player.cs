@@ -244,7 +244,7 @@ namespace Muster.Driver
         private Task<object?> LogInAsync(Auth auth)
         {
             _client?.Dispose();
-            _options = new ClientOptions(auth, _url) { Storage = this };
+            _options = new ClientOptions(auth, _url) { Storage = this }.WithGame(Game);
             if (_certificate != null)
             {
                 using X509Certificate2 trusted = X509Certificate2.CreateFromPem(File.ReadAllText(_certificate));
@@ -259,6 +259,7 @@ namespace Muster.Driver
             _client = new MusterClient(_options);
             _client.StateChanged += (state, cause) => _ended = state == ConnectionState.Closed ? cause?.Code : null;
             _client.StateChanged += (state, _) => _wasDisconnected |= state == ConnectionState.Reconnecting;
+            _client.Outdated += _outdated.Add;
             _client.Tickets.StatusChanged += status => _ticket = status.State;
             _client.Tickets.Ended += refusal => _ticket = refusal.Code;
             await _client.LoggedIn;

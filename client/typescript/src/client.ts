@@ -11,10 +11,11 @@ import { Login, type Auth, type Storage } from './login.js';
 import { Party } from './party.js';
 import { Refusal } from './refusal.js';
 import { Room, type Game } from './room.js';
-import { nameOf, RoomList } from './room-lists.js';
+import { RoomList } from './room-lists.js';
 import { Session, type ConnectionState } from './session.js';
 import { Store } from './store.js';
 import { encodeAttributes, Tickets, type TicketAttributes, type TicketStatus } from './tickets.js';
+import { nameOf, Versions, type Outdated } from './versions.js';
 
 export interface ConnectOptions {
     auth: Auth;
@@ -24,6 +25,9 @@ export interface ConnectOptions {
 
     /** The beginning of the keys in the storage, for a page with several clusters. */
     storageKey?: string;
+
+    /** Up to four typed games in which the player may get a seat without asking: from a party or a transfer. */
+    games?: Game<unknown, unknown, unknown>[];
 
     /** For Node.js before version 22, which has none of its own. */
     WebSocket?: typeof WebSocket;
@@ -46,6 +50,9 @@ export interface ClientEvents {
     /** Each new seat, also one without a request: from a party, a ticket, or a transfer. Call its method `as`. */
     room: [room: Room];
     outages: [outages: Messages['Outages']];
+
+    /** The client cannot read a version of a game. With a listener, `room(game)` keeps a seat that does not fit. */
+    outdated: [outdated: Outdated];
 }
 
 /**
@@ -60,7 +67,7 @@ export async function connect(urls: string | string[], options: ConnectOptions):
     }
     const session =
         new Session([urls].flat(), Socket, new Login(options.auth, options.storage, options.storageKey ?? 'muster'));
-    const client = new Client(session);
+    const client = new Client(session, options.games ?? []);
     await session.welcomed.promise;
     return client;
 }
@@ -81,18 +88,23 @@ export class Client extends Entries {
     readonly closed: Promise<Refusal>;
 
     readonly #session: Session;
-    readonly #events = new Emitter<ClientEvents>();
+    readonly #events: Emitter<ClientEvents>;
+    readonly #versions: Versions;
     readonly #rooms: { latest?: Room };
 
     /** @internal */
-    constructor(session: Session) {
+    constructor(session: Session, games: Game<unknown, unknown, unknown>[]) {
+        const events = new Emitter<ClientEvents>();
+        const versions = new Versions(session, games, outdated => events.emit('outdated', outdated));
         const rooms: { latest?: Room } = {};
         const ask: AskForSeat = async (game, name, values) => {
-            await session.request(name, values);
+            await versions.attempt(game, () => session.request(name, values));
             return roomOf(session, rooms.latest, game);
         };
         super(ask, false);
         this.#session = session;
+        this.#events = events;
+        this.#versions = versions;
         this.#rooms = rooms;
         this.closed = session.ended.promise;
         session.on('seat', seat => this.#events.emit('room', rooms.latest = new Room(session, seat)));
@@ -101,7 +113,7 @@ export class Client extends Entries {
         this.account = new Account(session);
         this.profiles = new Profiles(session);
         this.store = new Store(session);
-        this.tickets = new Tickets(session);
+        this.tickets = new Tickets(session, versions);
         this.party = new Party(session, ask, this.tickets);
         this.guild = new Guild(session);
         this.friends = new Friends(session);
@@ -145,12 +157,26 @@ export class Client extends Entries {
     /** Returns the room of a game in which the player has a seat, as after a reload; or undefined. */
     async room<S = undefined, I = object, E = object>(game: Game<S, I, E>): Promise<Room<S, I, E> | undefined> {
         const room = this.#session.seat?.gameType === nameOf(game) ? this.#rooms.latest : undefined;
-        return room && roomOf(this.#session, room, game);
+        this.#versions.announce(game);
+        return room && roomOf(this.#session, room, game, async reason => {
+            if (!this.#versions.isChecked || !this.#events.has('outdated')) {
+                return false;
+            }
+            const { seatVersion } = await this.#versions.of(game);
+            this.#events.emit('outdated', { game: room.game, version: seatVersion, isOfSeat: true, reason });
+            return true;
+        });
+    }
+
+    /** Reads the public part of balance data: of the version of the player's seat, or else of that for new rooms. */
+    async config<T = unknown>(game: Game<unknown, unknown, unknown>, name: string): Promise<T> {
+        const { version, seatVersion } = await this.#versions.of(game);
+        return JSON.parse(await this.#versions.read(seatVersion || version, `config/${name}`)) as T;
     }
 
     /** Returns the list of the rooms of a game. */
     rooms(game: Game<unknown, unknown, unknown>): RoomList {
-        return new RoomList(this.#session, nameOf(game));
+        return new RoomList(this.#session, this.#versions, game);
     }
 
     /** Watches a room without a seat. */
@@ -170,7 +196,7 @@ export class Client extends Entries {
         Promise<Room<S, I, E>> {
         const { queue, signal, onStatus } = options;
         signal?.throwIfAborted();
-        const seated = this.tickets.submit([queue].flat(), encodeAttributes(options));
+        const seated = this.tickets.submit([queue].flat(), encodeAttributes(options), game);
         const cancel = (): void => this.tickets.cancel();
         const stop = this.tickets.on('status', status => onStatus?.(status));
         signal?.addEventListener('abort', cancel);
@@ -198,13 +224,14 @@ export class Client extends Entries {
     }
 }
 
-/** A seat that the client cannot use is given up. */
-async function roomOf<S, I, E>(session: Session, room: Room | undefined, game: Game<S, I, E>): Promise<Room<S, I, E>> {
+/** A seat that the client cannot use is given up, unless `keeps` decides otherwise. */
+async function roomOf<S, I, E>(session: Session, room: Room | undefined, game: Game<S, I, E>,
+    keeps?: (reason: string) => Promise<boolean>): Promise<Room<S, I, E>> {
     if (!room) {
         throw new Refusal('NOT_SEATED');
     }
     return room.as(game).catch(async (refusal: Refusal) => {
-        if (refusal.code === 'TYPES_MISMATCH' && session.state !== 'closed') {
+        if (refusal.code === 'TYPES_MISMATCH' && session.state !== 'closed' && !await keeps?.(refusal.message)) {
             await room.leave();
         }
         throw refusal;

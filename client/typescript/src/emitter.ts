@@ -12,6 +12,11 @@ export class Emitter<Events extends { [K in keyof Events]: unknown[] }> {
     }
 
     /** @internal */
+    has(name: keyof Events): boolean {
+        return Boolean(this.#listeners.get(name)?.size);
+    }
+
+    /** @internal */
     emit<K extends keyof Events>(name: K, ...values: Events[K]): void {
         for (const listener of [...this.#listeners.get(name) ?? []]) {
             try {

@@ -4,7 +4,8 @@ import type { Bytes, Name, Values } from './codec.js';
 import { keywordOf } from './keyword.js';
 import { Refusal, type Code } from './refusal.js';
 import type { Game, Room } from './room.js';
-import { conditionsOf, nameOf, type RoomFilter } from './room-lists.js';
+import { conditionsOf, type RoomFilter } from './room-lists.js';
+import { nameOf } from './versions.js';
 
 const ATTEMPTS_MAX = 4;
 

@@ -18,3 +18,4 @@ export type { ListedRoom, ListOptions, RoomFilter, RoomList, RoomWatch } from '.
 export type { ConnectionState } from './session.js';
 export type { ListedDocument, Rating, Store, StoredDocument } from './store.js';
 export type { TicketAttributes, Tickets, TicketStatus } from './tickets.js';
+export type { Outdated } from './versions.js';

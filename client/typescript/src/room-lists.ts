@@ -5,8 +5,8 @@ import { decode, textOf, type Message, type Values } from './codec.js';
 import { Emitter } from './emitter.js';
 import { keywordOf, wordOf } from './keyword.js';
 import { Refusal } from './refusal.js';
-import type { Game } from './room.js';
 import type { Session } from './session.js';
+import { nameOf, type AnyGame, type Versions } from './versions.js';
 
 const ROOMS_MAX = 100;
 
@@ -36,10 +36,6 @@ export interface ListedRoom {
     tags: string[];
     label: string;
     labelBytes: Uint8Array;
-}
-
-export function nameOf(game: Game<unknown, unknown, unknown>): string {
-    return typeof game === 'string' ? game : game.name;
 }
 
 export function conditionsOf({ attributes = {}, tags = [] }: RoomFilter): Values<'FindRooms'>['conditions'] {
@@ -72,20 +68,41 @@ export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [
     readonly #stops: (() => void)[];
     #isSubscribed = false;
 
+    /** True while the types are compared after a refusal. */
+    #isPaused = false;
+    #refusals = 0;
+
     /** @internal */
-    constructor(session: Session, values: Values<'WatchRooms'>) {
+    constructor(session: Session, versions: Versions, game: AnyGame, values: Values<'WatchRooms'>) {
         super();
         const queryId = session.nextId();
         const subscribe = (): void => {
             this.#isSubscribed = false;
-            session.send('WatchRooms', { ...values, queryId });
+            if (!this.#isPaused) {
+                session.send('WatchRooms', { ...values, queryId, types: versions.announce(game) });
+            }
+        };
+        const onRefused = (refused: Message<'Refused'>): void => {
+            this.#isSubscribed = false;
+            if (!isTemporary(refused) && !this.#isPaused) {
+                this.#isPaused = true;
+                versions.recover(game, new Refusal(refused.code, refused.sentence), ++this.#refusals).then(() => {
+                    this.#isPaused = this.#stops.length === 0;
+                    subscribe();
+                }, (refusal: Refusal) => {
+                    if (this.#stops.length > 0) {
+                        this.close();
+                        this.emit('error', refusal);
+                    }
+                });
+            }
         };
         subscribe();
         this.#stops = [
             session.on('Welcome', subscribe),
             session.on('second', () => this.#isSubscribed || subscribe()),
             session.on('RoomsChanged', change => change.queryId === queryId && this.#onChanged(change)),
-            session.on('Refused', refused => refused.queryId === queryId && this.#onRefused(refused)),
+            session.on('Refused', refused => refused.queryId === queryId && onRefused(refused)),
             () => session.send('UnwatchRooms', { queryId })];
     }
 
@@ -95,6 +112,7 @@ export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [
 
     #onChanged({ isReset, hasMore, removed, rooms }: Message<'RoomsChanged'>): void {
         this.#isSubscribed = true;
+        this.#refusals = 0;
         if (isReset) {
             this.#byId.clear();
         }
@@ -105,20 +123,15 @@ export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [
             this.emit('change', this.rooms);
         }
     }
-
-    #onRefused(refused: Message<'Refused'>): void {
-        this.#isSubscribed = false;
-        if (!isTemporary(refused)) {
-            this.close();
-            this.emit('error', new Refusal(refused.code, refused.sentence));
-        }
-    }
 }
 
 /** The rooms of one game. */
 export class RoomList {
     /** @internal */
-    constructor(private readonly session: Session, private readonly gameType: string) {}
+    constructor(
+        private readonly session: Session, private readonly versions: Versions, private readonly game: AnyGame) {
+        versions.announce(game);
+    }
 
     /** Reads the list once, oldest first. */
     async find(options: ListOptions = {}): Promise<ListedRoom[]> {
@@ -126,7 +139,8 @@ export class RoomList {
         const rooms: ListedRoom[] = [];
         for (let hasMore = true; hasMore && rooms.length < values.roomsMax;) {
             const rest = { roomsMax: values.roomsMax - rooms.length, afterInstanceId: rooms.at(-1)?.id };
-            const page = await this.session.call('FindRooms', { ...values, ...rest }, 'RoomsFound');
+            const page = await this.versions.attempt(this.game,
+                types => this.session.call('FindRooms', { ...values, ...rest, types }, 'RoomsFound'));
             rooms.push(...page.rooms.map(roomOf));
             hasMore = page.hasMore && page.rooms.length > 0;
         }
@@ -134,11 +148,11 @@ export class RoomList {
     }
 
     watch(options: ListOptions = {}): RoomWatch {
-        return new RoomWatch(this.session, this.#valuesOf(options));
+        return new RoomWatch(this.session, this.versions, this.game, this.#valuesOf(options));
     }
 
     #valuesOf(options: ListOptions): Values<'WatchRooms'> & { roomsMax: number } {
         const { includesFull, roomsMax = ROOMS_MAX } = options;
-        return { gameType: this.gameType, includesFull, roomsMax, conditions: conditionsOf(options) };
+        return { gameType: nameOf(this.game), includesFull, roomsMax, conditions: conditionsOf(options) };
     }
 }

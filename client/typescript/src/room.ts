@@ -6,7 +6,7 @@ import type { Seat } from './seat.js';
 import type { Session } from './session.js';
 import { compare } from './typed/entities.js';
 import { Mirror } from './typed/mirror.js';
-import { mismatch, parseGame } from './typed/shape.js';
+import { gameMismatch, parseGame } from './typed/shape.js';
 import { Timeline } from './typed/timeline.js';
 
 const INPUT_BYTES_MAX = 4_096;
@@ -165,7 +165,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
             throw new Refusal('TYPES_MISMATCH', `The room is of the game ${this.game}`);
         }
         room.#follow(game);
-        if (this.#game) {
+        if (this.#game && typeof game !== 'string') {
             await this.#ready.promise;
         }
         this.#release();
@@ -246,8 +246,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
     #checkTypes(): void {
         const actual = this.#mirror.shape;
         const expected = this.#game && parseGame(this.#game.shape);
-        const difference = actual && expected && (['state', 'inputs', 'events'] as const)
-            .map(part => mismatch(expected[part], actual[part], part)).find(Boolean);
+        const difference = actual && expected && gameMismatch(expected, actual);
         if (difference) {
             this.#ready.reject(
                 new Refusal('TYPES_MISMATCH', `${difference}; generate the types of ${this.game} again`));

@@ -8,6 +8,7 @@ import { randomId } from './login.js';
 import { Deferred, Refusal, type Code } from './refusal.js';
 import type { Session } from './session.js';
 import { packUuids } from './uuids.js';
+import type { AnyGame, Versions } from './versions.js';
 
 const ATTRIBUTE_BYTES_MAX = 896;
 
@@ -29,6 +30,13 @@ export type TicketStatus =
 interface Ticket {
     values: Values<'SubmitTicket'> & { eventSeq: number };
     outcome: Deferred<void>;
+
+    /** Unknown for the ticket of a party, and for a restored one. */
+    game?: AnyGame;
+    attempts: number;
+
+    /** True while the ticket waits for the check of its game's types. No node has it then. */
+    isHeld?: boolean;
     isConfirmed?: boolean;
     isCancelled?: boolean;
     mayHaveMissedEnd?: boolean;
@@ -69,7 +77,7 @@ export class Tickets extends Emitter<{
     #ticket?: Ticket;
 
     /** @internal */
-    constructor(session: Session) {
+    constructor(session: Session, private readonly versions: Versions) {
         super();
         this.#session = session;
         session.on('Welcome', () => this.#restart());
@@ -78,7 +86,7 @@ export class Tickets extends Emitter<{
         session.on('TicketRestored', restored => this.#ticket || this.#open(restored));
         session.on('TicketStatus', status => this.#onStatus(status));
         session.on('MatchFound', match => this.emit('found', match));
-        session.on('TicketEnded', ({ eventSeq, code, text }) => this.#isAfterTicket(eventSeq) && this.#end(code, text));
+        session.on('TicketEnded', ended => this.#isAfterTicket(ended.eventSeq) && this.#onEnded(ended));
         session.on('userGone', ({ code, message }) => this.#end(code, message));
         session.on('seat', () => {
             if (this.#isAfterTicket(session.eventSeq)) {
@@ -95,7 +103,9 @@ export class Tickets extends Emitter<{
 
     /** Ends the ticket, unless a match comes first. */
     cancel(): void {
-        if (this.#ticket) {
+        if (this.#ticket?.isHeld) {
+            this.#end('TICKET_CANCELLED', '');
+        } else if (this.#ticket) {
             this.#ticket.isCancelled = true;
             this.#send();
         }
@@ -110,7 +120,8 @@ export class Tickets extends Emitter<{
     }
 
     /** Resolves when the player has a seat. @internal */
-    submit(queues: string[], attributes: Uint8Array, party: string[] = [], ticketId = randomId()): Promise<void> {
+    submit(queues: string[], attributes: Uint8Array, game?: AnyGame, party: string[] = [], ticketId = randomId()):
+        Promise<void> {
         if (this.#session.state === 'closed' || this.#ticket) {
             throw new Refusal(this.#ticket ? 'TICKET_OPEN' : 'NOT_LOGGED_IN');
         }
@@ -119,22 +130,42 @@ export class Tickets extends Emitter<{
             queues: queues.map(queue => ({ queue })), party: party.map(userId => ({ userId }))
         };
         encode('SubmitTicket', values);
-        return this.#open(values);
+        return this.#open(values, game);
     }
 
     /** Submits this player's part of the ticket of its party, in place of an earlier part. @internal */
     follow(queues: string[], attributes: Uint8Array, party: string[], ticketId: string): void {
         if (this.#ticket?.values.ticketId !== ticketId) {
             this.#end('TICKET_CANCELLED', 'The party has submitted another ticket');
-            void this.submit(queues, attributes, party, ticketId);
+            void this.submit(queues, attributes, undefined, party, ticketId);
         }
     }
 
-    #open(values: Ticket['values']): Promise<void> {
+    #open(values: Ticket['values'], game?: AnyGame): Promise<void> {
         const outcome = new Deferred<void>();
-        this.#ticket = { values: { ...values }, outcome };
-        this.#send();
+        this.#hold({ values: { ...values }, outcome, game, attempts: 1 }, game ? this.versions.check(game) : undefined);
         return outcome.promise;
+    }
+
+    /** Makes a ticket the open one, and sends it after a check. */
+    #hold(ticket: Ticket, check?: Promise<void>): void {
+        this.#ticket = ticket;
+        ticket.isHeld = Boolean(check);
+        check?.then(() => this.#ticket === ticket && this.#hold(ticket),
+            ({ code, message }: Refusal) => this.#ticket === ticket && this.#end(code, message));
+        this.#send();
+    }
+
+    /** After a deployment during the wait, a new ticket replaces the ended one if the types still fit. */
+    #onEnded({ eventSeq, code, text }: Message<'TicketEnded'>): void {
+        const { values: { queues, attributes }, outcome, game, attempts, isCancelled } = this.#ticket as Ticket;
+        if (code === 'CLIENT_OUTDATED' && game && !isCancelled) {
+            const values = { ticketId: randomId(), eventSeq, queues, attributes };
+            this.#hold({ values, outcome, game, attempts: attempts + 1 },
+                this.versions.recover(game, new Refusal(code, text), attempts));
+        } else {
+            this.#end(code, text);
+        }
     }
 
     #restart(): void {
@@ -179,7 +210,7 @@ export class Tickets extends Emitter<{
         const ticket = this.#ticket;
         if (ticket?.isCancelled) {
             this.#session.send('CancelTicket', ticket.values);
-        } else if (ticket && !ticket.isConfirmed) {
+        } else if (ticket && !ticket.isConfirmed && !ticket.isHeld) {
             this.#session.send('SubmitTicket', ticket.values);
         } else if (ticket?.answer !== undefined) {
             this.#session.send('AnswerMatch', { matchId: ticket.proposedMatchId, isAccepted: ticket.answer });

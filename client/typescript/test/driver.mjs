@@ -3,6 +3,7 @@
 import { ABSENT, connect } from '@muster/client';
 import { facetVerbs } from './facet-verbs.mjs';
 import { mirror } from './mirror.mjs';
+import { gameMismatch, hashOf as typesOf, parseGame } from './node_modules/@muster/client/dist/typed/shape.js';
 import swarm from './swarm.js';
 import tavern from './tavern.js';
 
@@ -18,6 +19,8 @@ const viewOf = ({ guests }) =>
     [...guests].sort(([a], [b]) => a - b).map(([seat, { x, hand }]) => `${seat}@${x}[${cardsOf(hand)}]`).join(' ');
 const hashOf = ({ tiles }) => tiles.reduce((hash, tile) => Math.imul(31, hash) + tile | 0, 0);
 const seatsOf = (rooms, id) => rooms.filter(it => it.id === id).map(it => `${it.seatsTaken}/${it.seatsMax}`);
+const shapeWith = field =>
+    parseGame(`record 3 state - record 1 ${field.replaceAll(',', ' ')} inputs - record 0 events - record 0`);
 const channelOf = id => id === 'inbox' ? 'INBOX' : { guild: id };
 
 /** Its methods are the verbs. */
@@ -38,6 +41,8 @@ class Player {
     #changes = [];
     #heard = [];
     #purse;
+    #types;
+    #outdated = [];
 
     constructor(url) {
         this.#url = url;
@@ -99,6 +104,25 @@ class Player {
     watch = () => void (this.#watch = this.#client.rooms(tavern).watch());
     watched = id => seatsOf(this.#watch.rooms, id);
     find = async id => seatsOf(await this.#client.rooms(tavern).find(), id);
+
+    'types.hash' = typesOf;
+    'types.misfit' = (own, actual) => gameMismatch(shapeWith(own), shapeWith(actual))?.split(' ')[0];
+    'types.use' = field =>
+        void (this.#types = { ...tavern, shape: tavern.shape.replace('tiles -', field.replace(',', ' ')) });
+    'types.find' = () => this.#client.rooms(this.#types).find();
+    'types.watch' = () => new Promise((_, reject) => this.#client.rooms(this.#types).watch().on('error', reject));
+    'types.match' = () => this.#client.match(this.#types, { queue: 'none' });
+    'types.stones' = async () => (await this.#client.create(this.#types)).state.stones.length;
+    'types.leave' = async () => (await this.#client.room(tavern.name)).leave();
+    'types.config' = async name => JSON.stringify(await this.#client.config(tavern, name));
+    'types.outdated' = (ofSeat = 'false') => this.#outdated.filter(it => it.version && String(it.isOfSeat) === ofSeat)
+        .slice(-1).flatMap(({ game, isOfSeat, reason }) => [game, isOfSeat, reason.split(' ')[0]]);
+    'types.restartWith' = async field => {
+        this['types.use'](field);
+        this.#client.close();
+        await this.#connect();
+        await this.#client.room(this.#types);
+    };
 
     walk = steps => Array.from({ length: steps }).forEach(() => this.#room.send('walk', { dx: 1 }));
     walkFar = () => this.#room.send('walk', { dx: 2 });
@@ -209,6 +233,7 @@ class Player {
         const whenAwake = send => this.#unsent ? this.#unsent.push(send) : send();
         this.#client?.close();
         this.#options = { auth, storage: { getItem: key => items.get(key) ?? null, setItem: items.set.bind(items) } };
+        this.#options.games = [tavern];
         this.#options.WebSocket = class extends WebSocket {
             send = frame => whenAwake(() => super.send(frame));
         };
@@ -221,6 +246,7 @@ class Player {
         this.#ended = undefined;
         this.#client.closed.then(({ code }) => this.#ended = code);
         Object.assign(this, facetVerbs(this.#client, room => this.#take(room)));
+        this.#client.on('outdated', it => this.#outdated.push(it));
         this.#client.on('connection', state => this.#wasDisconnected ||= state === 'reconnecting');
         // A seat that this player has asked for has its types by then.
         this.#client.on('room', room => setTimeout(() => this.#take(room.as(tavern)).catch(() => undefined)));

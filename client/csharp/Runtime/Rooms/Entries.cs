@@ -52,7 +52,7 @@ namespace Muster
         private protected async Task<Room<TState>> AskAsync<TState>(Game<TState> game, Message request)
             where TState : class
         {
-            await Session.RequestAsync(request);
+            await Session.Versions.AttemptAsync(Session.Versions.Use(game), _ => Session.RequestAsync(request));
             return await NewSeat.TakeAsync(Latest, game);
         }
 

@@ -40,7 +40,11 @@ namespace Muster
         /// <summary>
         /// Returns the room of a seat that was asked for. A seat that the client cannot use is given up.
         /// </summary>
-        internal static async Task<Room<TState>> TakeAsync<TState>(NewSeat? seat, Game<TState> game)
+        /// <param name="seat">Null if the player has none.</param>
+        /// <param name="game">The types for the room.</param>
+        /// <param name="isReported">True to keep such a seat if the application handles Outdated.</param>
+        internal static async Task<Room<TState>> TakeAsync<TState>(
+            NewSeat? seat, Game<TState> game, bool isReported = false)
             where TState : class
         {
             try
@@ -49,7 +53,10 @@ namespace Muster
             }
             catch (RefusalException refusal) when (refusal.Code == RefusalCode.TypesMismatch)
             {
-                await LeaveAsync(seat!._session, seat._seat);
+                if (!isReported || !await seat!._session.Versions.ReportSeatAsync(game.Name, refusal.Message))
+                {
+                    await LeaveAsync(seat!._session, seat._seat);
+                }
                 throw;
             }
         }

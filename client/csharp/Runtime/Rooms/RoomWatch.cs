@@ -1,6 +1,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using System.Threading.Tasks;
 using Muster.Protocol;
 
 namespace Muster
@@ -12,6 +13,11 @@ namespace Muster
         private readonly Session _session;
         private readonly WatchRooms _query;
         private bool _isSubscribed;
+        private bool _isDisposed;
+
+        /// <summary>True while the types are compared after a refusal.</summary>
+        private bool _isPaused;
+        private int _refusals;
 
         internal RoomWatch(Session session, string game, RoomFilter filter)
         {
@@ -41,6 +47,7 @@ namespace Muster
 
         public void Dispose()
         {
+            _isDisposed = true;
             _session.Received -= Receive;
             _session.SecondPassed -= Subscribe;
             _session.Connection.Send(new UnwatchRooms { CallId = _query.CallId });
@@ -48,8 +55,9 @@ namespace Muster
 
         private void Subscribe()
         {
-            if (!_isSubscribed)
+            if (!_isSubscribed && !_isPaused && !_isDisposed)
             {
+                _query.Types = _session.Versions.Announce(_query.GameType);
                 _session.Connection.Send(_query);
             }
         }
@@ -68,17 +76,35 @@ namespace Muster
             else if (message.CallId == _query.CallId && message is Refused refused)
             {
                 _isSubscribed = false;
-                if (!Calls.IsTemporary(refused.Code))
+                if (!Calls.IsTemporary(refused.Code) && !_isPaused)
+                {
+                    _ = RecoverAsync(new RefusalException(refused.Code, refused.Sentence));
+                }
+            }
+        }
+
+        private async Task RecoverAsync(RefusalException cause)
+        {
+            try
+            {
+                _isPaused = true;
+                await _session.Versions.RecoverAsync(_query.GameType, cause, ++_refusals);
+                _isPaused = false;
+                Subscribe();
+            }
+            catch (RefusalException refusal)
+            {
+                if (!_isDisposed)
                 {
                     Dispose();
-                    _session.Loop.Post(() => Failed?.Invoke(new RefusalException(refused.Code, refused.Sentence)));
+                    _session.Loop.Post(() => Failed?.Invoke(refusal));
                 }
             }
         }
 
         private void OnChanged(RoomsChanged change)
         {
-            _isSubscribed = true;
+            (_isSubscribed, _refusals) = (true, 0);
             if (change.IsReset)
             {
                 _byId.Clear();

@@ -14,8 +14,15 @@ namespace Muster
         }
 
         /// <summary>Returns the room of a game in which the player has a seat, as after a restart; or null.</summary>
-        public async Task<Room<TState>?> CurrentAsync<TState>(Game<TState> game) where TState : class =>
-            Session.Seat?.Grant.GameType == game.Name ? await Latest!.AsAsync(game) : null;
+        public async Task<Room<TState>?> CurrentAsync<TState>(Game<TState> game) where TState : class
+        {
+            Session.Versions.Announce(Session.Versions.Use(game));
+            return Session.Seat?.Grant.GameType == game.Name ? await NewSeat.TakeAsync(Latest, game, true) : null;
+        }
+
+        /// <summary>Gives up the player's seat, also one that has no room because its types do not fit.</summary>
+        public Task LeaveAsync() =>
+            Session.Seat == null ? Task.CompletedTask : NewSeat.LeaveAsync(Session, Session.Seat);
 
         /// <summary>Watches a room without a seat.</summary>
         public Task<Room<TState>> SpectateAsync<TState>(Game<TState> game, long roomId) where TState : class =>
@@ -32,6 +39,10 @@ namespace Muster
         public Task<Room<TState>> EnterAsync<TState>(Game<TState> game, long roomId, byte[]? joinData = null)
             where TState : class => AskAsync(game, new Travel { InstanceId = roomId, JoinData = OrEmpty(joinData) });
 
+        /// <summary>Reads the list of the rooms that fit the types of a game once, oldest first.</summary>
+        public Task<IReadOnlyList<RoomListing>> FindAsync<TState>(Game<TState> game, RoomFilter? filter = null)
+            where TState : class => FindAsync(Session.Versions.Use(game), filter);
+
         /// <summary>Reads the list of the rooms of a game once, oldest first.</summary>
         public async Task<IReadOnlyList<RoomListing>> FindAsync(string game, RoomFilter? filter = null)
         {
@@ -39,9 +50,10 @@ namespace Muster
             var rooms = new List<RoomListing>();
             for (bool hasMore = true; hasMore && rooms.Count < filter.RoomsMax;)
             {
-                RoomsFound page = await Session.CallAsync<RoomsFound>(new FindRooms
+                Task<RoomsFound> ReadAsync(long types) => Session.CallAsync<RoomsFound>(new FindRooms
                 {
                     GameType = game,
+                    Types = types,
                     IncludesFull = filter.IncludesFull,
                     RoomsMax = filter.RoomsMax - rooms.Count,
                     AfterInstanceId = rooms.LastOrDefault()?.Id ?? 0,
@@ -49,11 +61,16 @@ namespace Muster
                         new FindRoomsConditionsEntry { Field = it.Field, Test = it.Test, Low = it.Low,
                             High = it.High }),
                 });
+                RoomsFound page = await Session.Versions.AttemptAsync(game, ReadAsync);
                 rooms.AddRange(page.Rooms.Select(it => new RoomListing(it.Room)));
                 hasMore = page.HasMore && page.Rooms.Count > 0;
             }
             return rooms;
         }
+
+        /// <summary>Watches the rooms that fit the types of a game.</summary>
+        public RoomWatch Watch<TState>(Game<TState> game, RoomFilter? filter = null) where TState : class =>
+            Watch(Session.Versions.Use(game), filter);
 
         public RoomWatch Watch(string game, RoomFilter? filter = null) =>
             new(Session, game, filter ?? new RoomFilter());

@@ -39,6 +39,7 @@ namespace Muster
             (Login, Connection) = (new Login(options), new Connection(this, options));
             (_requests, Calls) = (new Requests(this), new Calls(this));
             (Welcomed, Ended) = (new Deferred<bool>(Loop), new Deferred<RefusalException>(Loop));
+            Versions = new Versions(this, options);
         }
 
         /// <summary>Raised for each new message. These events are for the facets, and do not pass the loop.</summary>
@@ -60,6 +61,8 @@ namespace Muster
         internal Connection Connection { get; }
 
         internal Calls Calls { get; }
+
+        internal Versions Versions { get; }
 
         internal Deferred<bool> Welcomed { get; }
 

@@ -48,14 +48,19 @@ namespace Muster
             Game<TState> game, TicketOptions options, params string[] queues)
             where TState : class
         {
-            await Submit(queues, options.Encode(), Array.Empty<long>(), Login.RandomId());
+            await Submit(
+                queues, options.Encode(), Array.Empty<long>(), Login.RandomId(), _session.Versions.Use(game));
             return await NewSeat.TakeAsync(_latest(), game);
         }
 
         /// <summary>Ends the ticket, unless a match comes first.</summary>
         public void Cancel()
         {
-            if (_ticket != null)
+            if (_ticket?.IsHeld == true)
+            {
+                End(RefusalCode.TicketCancelled, "");
+            }
+            else if (_ticket != null)
             {
                 _ticket.IsCancelled = true;
                 Send();
@@ -78,17 +83,18 @@ namespace Muster
             if (_ticket?.Request.TicketId != ticketId)
             {
                 End(RefusalCode.TicketCancelled, "The party has submitted another ticket");
-                _ = Submit(queues, attributes, party, ticketId);
+                _ = Submit(queues, attributes, party, ticketId, "");
             }
         }
 
-        private Task<bool> Submit(IEnumerable<string> queues, byte[] attributes, IEnumerable<long> party, long ticketId)
+        private Task<bool> Submit(
+            IEnumerable<string> queues, byte[] attributes, IEnumerable<long> party, long ticketId, string game)
         {
             if (_session.State == ConnectionState.Closed || _ticket != null)
             {
                 throw new RefusalException(_ticket != null ? RefusalCode.TicketOpen : RefusalCode.NotLoggedIn);
             }
-            return Open(new SubmitTicket
+            return Open(game, new SubmitTicket
             {
                 TicketId = ticketId,
                 EventSeq = _session.EventSeq,
@@ -98,7 +104,7 @@ namespace Muster
             });
         }
 
-        private void Restore(TicketRestored restored) => Open(new SubmitTicket
+        private void Restore(TicketRestored restored) => Open("", new SubmitTicket
         {
             TicketId = restored.TicketId,
             EventSeq = restored.EventSeq,
@@ -109,12 +115,53 @@ namespace Muster
             Party = restored.Party.ConvertAll(it => new SubmitTicketPartyEntry { UserId = it.UserId }),
         });
 
-        private Task<bool> Open(SubmitTicket request)
+        private Task<bool> Open(string game, SubmitTicket request)
         {
             _ = request.Encode();
-            _ticket = new Ticket(request, new Deferred<bool>(_session.Loop));
-            Send();
-            return _ticket.Outcome.Task;
+            var ticket = new Ticket(request, new Deferred<bool>(_session.Loop)) { Game = game, Attempts = 1 };
+            _ = HoldAsync(ticket, _session.Versions.CheckAsync(game));
+            return ticket.Outcome.Task;
+        }
+
+        /// <summary>Makes a ticket the open one, and sends it after a check.</summary>
+        private async Task HoldAsync(Ticket ticket, Task check)
+        {
+            try
+            {
+                _ticket = ticket;
+                await check;
+                ticket.IsHeld = false;
+                Send();
+            }
+            catch (RefusalException refusal)
+            {
+                if (_ticket == ticket)
+                {
+                    End(refusal.Code, refusal.Message);
+                }
+            }
+        }
+
+        /// <summary>
+        /// After a deployment during the wait, a new ticket replaces the ended one if the types still fit.
+        /// </summary>
+        private void OnEnded(TicketEnded ended, Ticket ticket)
+        {
+            if (ended.Code != RefusalCode.ClientOutdated || ticket.IsCancelled)
+            {
+                End(ended.Code, ended.Text);
+                return;
+            }
+            var request = new SubmitTicket
+            {
+                TicketId = Login.RandomId(),
+                EventSeq = ended.EventSeq,
+                Attributes = ticket.Request.Attributes,
+                Queues = ticket.Request.Queues,
+            };
+            _ = HoldAsync(new Ticket(request, ticket.Outcome) { Game = ticket.Game, Attempts = ticket.Attempts + 1 },
+                _session.Versions.RecoverAsync(
+                    ticket.Game, new RefusalException(ended.Code, ended.Text), ticket.Attempts));
         }
 
         private void Receive(Message message)
@@ -132,7 +179,7 @@ namespace Muster
                     break;
                 case MatchFound match: _session.Loop.Post(() => Found?.Invoke(match)); break;
                 case TicketEnded ended when ended.EventSeq > _ticket?.Request.EventSeq:
-                    End(ended.Code, ended.Text);
+                    OnEnded(ended, _ticket!);
                     break;
             }
         }
@@ -174,7 +221,7 @@ namespace Muster
             {
                 { IsCancelled: true, Request: var it } =>
                     new CancelTicket { TicketId = it.TicketId, EventSeq = it.EventSeq },
-                { IsConfirmed: false } => _ticket.Request,
+                { IsConfirmed: false, IsHeld: false } => _ticket.Request,
                 { Answer: bool answer } => new AnswerMatch { MatchId = _ticket.ProposedMatchId, IsAccepted = answer },
                 _ => null,
             };
@@ -191,6 +238,14 @@ namespace Muster
             internal SubmitTicket Request { get; }
 
             internal Deferred<bool> Outcome { get; }
+
+            /// <summary>Empty for the ticket of a party, and for a restored one.</summary>
+            internal string Game { get; set; } = "";
+
+            internal int Attempts { get; set; }
+
+            /// <summary>True while the ticket waits for the check of its game's types. No node has it then.</summary>
+            internal bool IsHeld { get; set; } = true;
 
             internal bool IsConfirmed { get; set; }
 

@@ -1,6 +1,7 @@
 using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
+using System.Text;
 
 namespace Muster.Typed
 {
@@ -11,8 +12,12 @@ namespace Muster.Typed
     {
         private readonly Dictionary<string, int> _indexes = new();
 
-        /// <summary>True for a field of format 2 that no client sees.</summary>
-        private bool _isSecret;
+        /// <summary>The names of the fields that no client sees.</summary>
+        private readonly HashSet<string> _secrets = new();
+
+        /// <summary>Creates a field without slots, which only the types of the client have.</summary>
+        private Shape(Shape element) =>
+            (Kind, Element, Names, Zeros) = ("blank", element, new List<string>(), new Slots(element.Slots));
 
         private Shape(string kind, Queue<string> words, Dictionary<string, Shape> types)
         {
@@ -34,7 +39,10 @@ namespace Muster.Typed
             for (int i = 0; Kind is "record" or "union" && i < Max; i++)
             {
                 (string name, string role, Shape shape) = (words.Dequeue(), words.Dequeue(), Next(words, types));
-                shape._isSecret |= role == "nobody" && shape.Kind == "hidden";
+                if (role == "nobody")
+                {
+                    _secrets.Add(name);
+                }
                 _indexes[name] = i;
                 Members.Add((name, shape, Slots));
                 Slots += shape.Slots;
@@ -54,6 +62,9 @@ namespace Muster.Typed
 
         /// <summary>Of a list, a map, or a value that may be absent.</summary>
         internal Shape? Element { get; }
+
+        /// <summary>The value of a field that only the types of the client have; otherwise null.</summary>
+        internal Slots? Zeros { get; }
 
         /// <summary>The constants of an enum.</summary>
         internal List<string> Names { get; }
@@ -75,6 +86,10 @@ namespace Muster.Typed
             return Next(words, types);
         }
 
+        /// <summary>Returns the number by which a client announces a shape: the low 40 bits of its FNV-1a.</summary>
+        internal static long HashOf(string text) => Encoding.UTF8.GetBytes(text).Aggregate(
+            0xE4_8422_2325L, (hash, next) => unchecked((hash ^ next) * 0x100_0000_01B3L) & 0xFF_FFFF_FFFFL);
+
         /// <summary>Returns the index of a field, or -1.</summary>
         internal int IndexOf(string name) => _indexes.TryGetValue(name, out int index) ? index : -1;
 
@@ -89,7 +104,7 @@ namespace Muster.Typed
         {
             if (Kind == "hidden")
             {
-                return _isSecret ? null : Shown.Mismatch(actual, path);
+                return Shown.Mismatch(actual, path);
             }
             actual = actual?.Shown;
             if (actual == null || actual.Kind.Replace("entities", "map") != Kind.Replace("entities", "map"))
@@ -99,9 +114,24 @@ namespace Muster.Typed
             string? lacking = Names.Find(name => !actual.Names.Contains(name));
             return lacking != null ? $"{path} has no constant {lacking} in the game" :
                 Element != null ? Element.Mismatch(actual.Element, path) :
-                Members.Select(member => member.Shape.Mismatch(
-                    actual.Members.Find(it => it.Name == member.Name).Shape, $"{path}.{member.Name}".TrimStart('.')))
+                Members.Select(member => Mismatch(member.Name, member.Shape, actual, path))
                     .FirstOrDefault(difference => difference != null);
+        }
+
+        /// <summary>
+        /// Types of format 1 declare a field that no client sees. If the game lacks that field, it reads as zero.
+        /// </summary>
+        private string? Mismatch(string field, Shape shape, Shape actual, string path)
+        {
+            int index = actual.IndexOf(field);
+            string? difference =
+                shape.Mismatch(index < 0 ? null : actual.Members[index].Shape, $"{path}.{field}".TrimStart('.'));
+            if (difference != null && _secrets.Contains(field) && shape.Kind != "hidden")
+            {
+                actual._indexes[field] = actual.Members.Count;
+                actual.Members.Add((field, new Shape(shape), 0));
+            }
+            return _secrets.Contains(field) ? null : difference;
         }
 
         private static Shape Next(Queue<string> words, Dictionary<string, Shape> types)

@@ -56,7 +56,8 @@ namespace Muster.Typed
             get
             {
                 (_, Shape shape, int offset) = _shape.Members[_shape.IndexOf(field)];
-                return shape.Kind != "hidden" ? new ValueReader(shape, _slots, _at + offset) :
+                return shape.Zeros != null ? new ValueReader(shape.Element!, shape.Zeros, 0) :
+                    shape.Kind != "hidden" ? new ValueReader(shape, _slots, _at + offset) :
                     IsHidden(field) ? new ValueReader(shape.Element!, new Slots(shape.Slots), 0, true) :
                     new ValueReader(shape.Element!, _slots, _at + offset + 1, _slots.IsChanged(_at + offset, 1));
             }

@@ -79,7 +79,8 @@ namespace Muster.Typed
         private ValueWriter MemberAt(int index)
         {
             (string name, Shape shape, int offset) = _shape.Members[index];
-            return new ValueWriter(shape, _slots, _at + offset, name);
+            return shape.Zeros == null ? new ValueWriter(shape, _slots, _at + offset, name) :
+                new ValueWriter(shape.Element!, new int[shape.Element!.Slots], 0, name);
         }
 
         private bool InRange(double value) => value >= _shape.Min && value <= _shape.Max;

@@ -1,5 +1,7 @@
 // The declaration of a typed game. docs/reference/typed-wire.md describes its text and its slots.
 
+import { bytesOf } from '../codec.js';
+
 export interface Shape {
     kind: string;
     min: number;
@@ -10,7 +12,7 @@ export interface Shape {
 
     /** Of a list, a map, or a value that may be absent. */
     element?: Shape;
-    members: Map<string, { shape: Shape, offset: number }>;
+    members: Map<string, { shape: Shape, offset: number, isSecret?: boolean }>;
     slots: number;
 
     /** The number of slots from one element to the next. */
@@ -18,9 +20,6 @@ export interface Shape {
 
     /** True for a hidden field that the types of this client declare as a plain field. It then reads as zero. */
     showsZero?: boolean;
-
-    /** True for a field of format 2 that no client sees. */
-    isSecret?: boolean;
 }
 
 export interface GameShape {
@@ -58,8 +57,7 @@ function parse(next: () => string, types: Map<string, Shape>): Shape {
     for (let i = 0; is('record union') && i < max; i++) {
         const [name, role] = [next(), next()];
         const shape = parse(next, types);
-        shape.isSecret ||= role === 'nobody' && shape.kind === 'hidden';
-        members.set(name, { shape, offset: slots });
+        members.set(name, { shape, offset: slots, isSecret: role === 'nobody' });
         slots += shape.slots;
     }
     return { kind, min, max, names, element, members, slots, stride };
@@ -75,9 +73,6 @@ export function slotOf({ stride }: Shape, at: number, index: number): number {
  * of format 1 also fit a game that has changed to format 2.
  */
 export function mismatch(expected: Shape, actual: Shape | undefined, path: string): string | undefined {
-    if (expected.isSecret) {
-        return undefined;
-    }
     if (actual?.kind === 'hidden' && expected.kind !== 'hidden') {
         actual.showsZero = true;
         return mismatch(expected, actual.element, path);
@@ -91,6 +86,23 @@ export function mismatch(expected: Shape, actual: Shape | undefined, path: strin
     const lacking = expected.names.find(name => !actual.names.includes(name));
     return lacking ? `${path} has no constant ${lacking} in the game` :
         expected.element ? mismatch(expected.element, actual.element, path) :
-        [...expected.members].map(([name, { shape }]) =>
-            mismatch(shape, actual.members.get(name)?.shape, `${path}.${name}`)).find(Boolean);
+        [...expected.members].map(([name, { shape, isSecret }]) => {
+            const difference = mismatch(shape, actual.members.get(name)?.shape, `${path}.${name}`);
+            // Types of format 1 declare a field that no client sees. If the game lacks it, it reads as zero.
+            if (difference && isSecret && shape.kind !== 'hidden') {
+                actual.members.set(name, { shape: { ...shape, kind: 'blank', element: shape, slots: 0 }, offset: 0 });
+            }
+            return isSecret ? undefined : difference;
+        }).find(Boolean);
+}
+
+export function gameMismatch(expected: GameShape, actual: GameShape): string | undefined {
+    return (['state', 'inputs', 'events'] as const)
+        .map(part => mismatch(expected[part], actual[part], part)).find(Boolean);
+}
+
+/** Returns the number by which a client announces a shape: the low 40 bits of its FNV-1a. */
+export function hashOf(text: string): string {
+    return String(bytesOf(text).reduce(
+        (hash, byte) => BigInt.asUintN(40, (hash ^ BigInt(byte)) * 0x100_0000_01B3n), 0xE4_8422_2325n));
 }

@@ -26,6 +26,7 @@ export function read(shape: Shape, slots: Slots, at: number, earlier?: unknown):
         case 'entities': return readEntities(shape, slots, at, earlier as Entities<unknown> | undefined);
         case 'record': return readFields({}, shape, slots, at, earlier as Fields | undefined);
         case 'union': return readUnion(shape, slots, at, earlier as Fields | undefined);
+        case 'blank': return zeroOf(element);
         case 'optional':
         case 'hidden':
             return slots.values[at] ? read(element, slots, at + 1, slots.isChanged(at) ? undefined : earlier) :
@@ -136,7 +137,9 @@ export function write(shape: Shape, value: unknown, slots: Int32Array, at: numbe
             throw new RangeError(`${path} must be ${expected}, not ${String(value)}`);
         }
     };
-    if (kind === 'record') {
+    if (kind === 'blank') {
+        return;
+    } else if (kind === 'record') {
         const fields = (value ?? {}) as Fields;
         require(typeof fields === 'object' && Object.keys(fields).every(name => shape.members.has(name)),
             `an object with ${[...shape.members.keys()].join(', ') || 'no fields'}`);

@@ -1,6 +1,7 @@
 package games.tavern;
 
 import io.muster.game.BalanceChange;
+import io.muster.game.Config;
 import io.muster.game.Destination;
 import io.muster.game.Leaderboard;
 import io.muster.game.LeaveReason;
@@ -35,6 +36,11 @@ public final class Tavern extends TypedGame<Tavern.Hall>
 
     record Echo(String text, float ratio, long big, double exact, boolean flag, @Max(3) List<Card> cards)
         implements TypedEvent
+    {
+    }
+
+    @Config
+    record Menu(@Config.Public String dish, int cost)
     {
     }
 

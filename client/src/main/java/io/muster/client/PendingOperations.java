@@ -221,7 +221,7 @@ final class PendingOperations implements FacetChannel, CallChannel
         }
         final long firstSeq = requests.firstSeqOf(requestSeq);
         if (!(isLostRace(code) && requests.repeat(requestSeq)) && requests.onReply(requestSeq) &&
-            !player.facets().guild.onRefused(requestSeq, code))
+            !player.facets().guild.onRefused(requestSeq, code) && !player.facets().versions.onRefused(requestSeq, code))
         {
             listener.onRequestRefused(player, firstSeq, code, sentence);
         }

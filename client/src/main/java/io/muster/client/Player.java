@@ -15,9 +15,11 @@ import io.muster.client.room.PlayerRooms;
 import io.muster.client.state.Seat;
 import io.muster.client.store.PlayerStore;
 import io.muster.client.ticket.PlayerTickets;
+import io.muster.client.version.PlayerVersions;
 import io.muster.client.wire.FrameListener;
 import io.muster.client.wire.FrameTap;
 import io.muster.codecs.AttachedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
@@ -205,6 +207,12 @@ public final class Player
     public PlayerRooms rooms()
     {
         return facets.rooms;
+    }
+
+    /** Returns the versions of the games as this player meets them. */
+    public PlayerVersions versions()
+    {
+        return facets.versions;
     }
 
     /** Returns the areas as this player enters them. */
@@ -448,6 +456,7 @@ public final class Player
         final boolean isRestored = seatEvents.onWelcome(message, isSameUser);
         facets.onWelcome(message.eventSeq());
         userId = message.userId();
+        facets.versions.onWelcome(message.checksTypesRaw() == BooleanType.TRUE.value());
         listener.onWelcome(this, message.resumedRaw() != 0);
         setOutages(Set.of());
         if (isRestored && seat.instanceId() != 0)

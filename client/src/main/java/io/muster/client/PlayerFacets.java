@@ -14,6 +14,7 @@ import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
 import io.muster.client.ticket.TicketSession;
+import io.muster.client.version.VersionSession;
 import io.muster.codecs.RefusalCode;
 
 /** The facets of one player, and the order in which they are notified. */
@@ -32,6 +33,7 @@ final class PlayerFacets
     final RoomSession rooms;
     final GuildSession guild;
     final PlayerAreas areas;
+    final VersionSession versions;
 
     private final Facet[] inOrder;
 
@@ -50,7 +52,8 @@ final class PlayerFacets
         rooms = new RoomSession(channel);
         guild = new GuildSession(channel, calls, writer);
         areas = new PlayerAreas(channel);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch() };
+        versions = new VersionSession(channel, calls);
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch(), versions };
     }
 
     void onWelcome(final long latestEventSeq)

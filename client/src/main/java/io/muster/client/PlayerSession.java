@@ -229,6 +229,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         }
         forgetAccountIfLeaving();
         player.facets().calls.onClosed(codeOfCalls);
+        player.facets().versions.onClosed(codeOfCalls);
     }
 
     void flush()

@@ -62,7 +62,9 @@ import io.muster.codecs.StatusSetDecoder;
 import io.muster.codecs.TicketEndedDecoder;
 import io.muster.codecs.TicketRestoredDecoder;
 import io.muster.codecs.TicketStatusDecoder;
+import io.muster.codecs.TypesAnnouncedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
+import io.muster.codecs.VersionFileReadDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.frame.Flow;
 import org.agrona.DirectBuffer;
@@ -120,6 +122,7 @@ final class SessionAdapter
     private final RoomsChangedDecoder roomsChanged = new RoomsChangedDecoder();
     private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
     private final NameChangedDecoder nameChanged = new NameChangedDecoder();
+    private final TypesAnnouncedDecoder typesAnnounced = new TypesAnnouncedDecoder();
     private final CallRefusedDecoder callRefused = new CallRefusedDecoder();
 
     private final Player player;
@@ -192,8 +195,9 @@ final class SessionAdapter
             case PartyInvitationsChangedDecoder.TEMPLATE_ID ->
                 player.facets().party.on(partyInvitationsChanged.wrapAndApplyHeader(frame, 0, header));
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
-            case TicketEndedDecoder.TEMPLATE_ID ->
-                player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
+            case TicketEndedDecoder.TEMPLATE_ID -> on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
+            case TypesAnnouncedDecoder.TEMPLATE_ID ->
+                player.facets().versions.on(typesAnnounced.wrapAndApplyHeader(frame, 0, header));
             case ChatPostedDecoder.TEMPLATE_ID ->
                 player.facets().chat.on(chatPosted.wrapAndApplyHeader(frame, 0, header));
             case ChatAdvancedDecoder.TEMPLATE_ID ->
@@ -235,7 +239,8 @@ final class SessionAdapter
                 MessageReportedDecoder.TEMPLATE_ID, CredentialConfirmedDecoder.TEMPLATE_ID,
                 AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
                 DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
-                DocumentWrittenDecoder.TEMPLATE_ID -> player.facets().calls.onReply(templateId, frame);
+                DocumentWrittenDecoder.TEMPLATE_ID, VersionFileReadDecoder.TEMPLATE_ID ->
+                player.facets().calls.onReply(templateId, frame);
             default ->
             {
                 // Not used by this SDK.
@@ -260,6 +265,12 @@ final class SessionAdapter
         {
             player.facets().tickets.on(message);
         }
+    }
+
+    private void on(final TicketEndedDecoder message)
+    {
+        player.facets().versions.onAnyRefusal(message.code());
+        player.facets().tickets.on(message);
     }
 
     private void on(final ClosingDecoder message)
@@ -306,6 +317,7 @@ final class SessionAdapter
     private void on(final RefusedDecoder message)
     {
         final RefusalCode code = message.code();
+        player.facets().versions.onAnyRefusal(code);
         if (message.requestSeq() != 0)
         {
             player.pending().onRequestRefused(message.requestSeq(), message.eventSeq(), code, message.sentence());

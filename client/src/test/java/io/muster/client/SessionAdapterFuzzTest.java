@@ -54,6 +54,7 @@ import io.muster.codecs.TicketEndedEncoder;
 import io.muster.codecs.TicketRestoredEncoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusEncoder;
+import io.muster.codecs.VersionFileReadEncoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.fuzz.FrameMutator;
@@ -252,6 +253,8 @@ class SessionAdapterFuzzTest implements PlayerListener
             case FriendsListedEncoder.TEMPLATE_ID -> encodeFriends(seq);
             case LeaderboardsListedEncoder.TEMPLATE_ID, LeaderboardReadEncoder.TEMPLATE_ID ->
                 encodeLeaderboard(templateId, seq);
+            case VersionFileReadEncoder.TEMPLATE_ID -> new VersionFileReadEncoder()
+                .wrapAndApplyHeader(buffer, 0, header).queryId(seq).putPart(BYTES, 0, 3).limit();
             case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             case GuildOfferChangedEncoder.TEMPLATE_ID -> new GuildOfferChangedEncoder()

@@ -43,7 +43,10 @@ final class Call
     {
         final UnsafeBuffer message = messages.get(nextMessage);
         message.putLong(CALL_ID_OFFSET, id, ByteOrder.LITTLE_ENDIAN);
-        message.putByte(ATTEMPT_OFFSET, (byte)attempts.next());
+        if (id < PendingCalls.QUERY_ID_BASE)
+        {
+            message.putByte(ATTEMPT_OFFSET, (byte)attempts.next());
+        }
         if (channel.offer(message) && ++nextMessage == messages.size())
         {
             nextMessage = 0;

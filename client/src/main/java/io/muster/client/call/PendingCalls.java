@@ -26,7 +26,7 @@ public final class PendingCalls implements Facet
     /** Calls that are sent at a time. Their replies together fit into the session node's buffer for one player. */
     private static final int SENT_MAX = 8;
     /** Above the ids of all other queries. */
-    private static final long QUERY_ID_BASE = 1L << 50;
+    static final long QUERY_ID_BASE = 1L << 50;
 
     private final ArrayList<Call> calls = new ArrayList<>();
     private final CallChannel channel;
@@ -65,7 +65,7 @@ public final class PendingCalls implements Facet
 
     /**
      * Starts a query of the replicas like a call, so that several can wait at a time. Its id has a range of its
-     * own, apart from the query of a {@code FacetChannel}. The session node overwrites the byte of the attempt.
+     * own, apart from the query of a {@code FacetChannel}. A query has no attempt.
      */
     public CompletableFuture<DirectBuffer> query(final int resultTemplateId, final Encoding message)
     {

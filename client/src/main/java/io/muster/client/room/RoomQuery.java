@@ -29,6 +29,7 @@ public final class RoomQuery
     private final byte[] gameType;
     private final BooleanType includesFull;
     private final List<RoomCondition> conditions;
+    private final long types;
 
     private record RoomCondition(long field, ConditionTest test, long low, long high)
     {
@@ -39,19 +40,21 @@ public final class RoomQuery
         final int roomsMax,
         final long afterInstanceId,
         final BooleanType includesFull,
-        final List<RoomCondition> conditions)
+        final List<RoomCondition> conditions,
+        final long types)
     {
         this.gameType = gameType;
         this.roomsMax = roomsMax;
         this.afterInstanceId = afterInstanceId;
         this.includesFull = includesFull;
         this.conditions = conditions;
+        this.types = types;
     }
 
     /** Returns a query for the 20 oldest rooms of a game that a player can join. */
     public static RoomQuery of(final String gameType)
     {
-        return new RoomQuery(GameTypes.bytesOf(gameType), ROOMS_DEFAULT, 0, BooleanType.FALSE, List.of());
+        return new RoomQuery(GameTypes.bytesOf(gameType), ROOMS_DEFAULT, 0, BooleanType.FALSE, List.of(), 0);
     }
 
     /** Sets the maximum length of the list, 1 to 100. */
@@ -61,19 +64,29 @@ public final class RoomQuery
         {
             throw new IllegalArgumentException("a list has 1 to " + ROOMS_MAX + " rooms, not " + rooms);
         }
-        return new RoomQuery(gameType, rooms, afterInstanceId, includesFull, conditions);
+        return new RoomQuery(gameType, rooms, afterInstanceId, includesFull, conditions, types);
     }
 
     /** Continues after the last room of an earlier list. */
     public RoomQuery after(final long instanceId)
     {
-        return new RoomQuery(gameType, roomsMax, instanceId, includesFull, conditions);
+        return new RoomQuery(gameType, roomsMax, instanceId, includesFull, conditions, types);
     }
 
     /** Includes rooms that are full, locked or matched, which spectators can still enter. */
     public RoomQuery includingFull()
     {
-        return new RoomQuery(gameType, roomsMax, afterInstanceId, BooleanType.TRUE, conditions);
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, BooleanType.TRUE, conditions, types);
+    }
+
+    /**
+     * Lists only rooms that fit some types. The list is refused with CLIENT_OUTDATED if no new room would fit them.
+     *
+     * @param hash from {@code player.versions().types(game)}; 0 for all rooms.
+     */
+    public RoomQuery types(final long hash)
+    {
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, conditions, hash);
     }
 
     /** Adds the condition that an attribute has this word as its value. */
@@ -99,7 +112,7 @@ public final class RoomQuery
         final FindRoomsEncoder message = new FindRoomsEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).position(0).userId(0).nodeId(0)
             .afterInstanceId(afterInstanceId).putGameType(gameType, 0).roomsMax((short)roomsMax)
-            .includesFull(includesFull);
+            .includesFull(includesFull).types(types);
         final FindRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
         return message.limit();
@@ -109,7 +122,7 @@ public final class RoomQuery
     {
         final WatchRoomsEncoder message = new WatchRoomsEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).queryId(watchId).putGameType(gameType, 0)
-            .roomsMax((short)roomsMax).includesFull(includesFull);
+            .roomsMax((short)roomsMax).includesFull(includesFull).types(types);
         final WatchRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
         return message.limit();
@@ -132,6 +145,6 @@ public final class RoomQuery
         }
         final List<RoomCondition> all = new ArrayList<>(conditions);
         all.add(condition);
-        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, List.copyOf(all));
+        return new RoomQuery(gameType, roomsMax, afterInstanceId, includesFull, List.copyOf(all), types);
     }
 }

@@ -23,6 +23,7 @@ import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.TypesAnnouncedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.frame.Flow;
@@ -130,8 +131,8 @@ final class Ledger implements FrameListener
             case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID, PartyChangedDecoder.TEMPLATE_ID,
                 PartyMembersNamedDecoder.TEMPLATE_ID, PartyInvitationsChangedDecoder.TEMPLATE_ID,
                 GuildOfferChangedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 0), 0);
-            case PartyRequestAppliedDecoder.TEMPLATE_ID, GuildRequestAppliedDecoder.TEMPLATE_ID ->
-                onEvent(numberAt(frame, 1), numberAt(frame, 0));
+            case PartyRequestAppliedDecoder.TEMPLATE_ID, GuildRequestAppliedDecoder.TEMPLATE_ID,
+                TypesAnnouncedDecoder.TEMPLATE_ID -> onEvent(numberAt(frame, 1), numberAt(frame, 0));
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);
             case StateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(frame, 0, header), nowNs);
             default ->

@@ -1,5 +1,6 @@
 package io.muster.client.fake;
 
+import io.muster.codecs.AnnounceTypesDecoder;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
@@ -19,6 +20,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
+import io.muster.codecs.ReadVersionFileDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SeatReason;
@@ -53,6 +55,9 @@ public final class FakeServers implements AutoCloseable
 
     /** Sends seat 1 a different result at the end of a game. */
     public boolean showDifferentResults;
+
+    /** The field of Welcome. */
+    public boolean checksTypes;
 
     /** Refuses the next key as expired. */
     public boolean expireKey;
@@ -173,7 +178,7 @@ public final class FakeServers implements AutoCloseable
         switch (templateId)
         {
             case JoinRoomDecoder.TEMPLATE_ID, FindRoomsDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
-                UnwatchRoomsDecoder.TEMPLATE_ID ->
+                UnwatchRoomsDecoder.TEMPLATE_ID, AnnounceTypesDecoder.TEMPLATE_ID, ReadVersionFileDecoder.TEMPLATE_ID ->
             {
                 // The test replies.
             }

@@ -23,14 +23,18 @@ import io.muster.client.room.RoomQuery;
 import io.muster.client.room.RoomWatch;
 import io.muster.client.store.ListedDocument;
 import io.muster.client.ticket.TicketListener;
+import io.muster.client.version.Outdated;
+import io.muster.client.version.PlayerVersions;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.game.typed.wire.GameShape;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -47,6 +51,7 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
     private List<Long> incoming;
     private GuildAction action;
     private RoomWatch watch;
+    private Outdated outdated;
     private boolean isProposed;
 
     JavaFacetVerbs(final JavaPlayer owner, final Player player)
@@ -83,8 +88,33 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
                 boards.amongFriends(GAME, 9).thenApply((it) -> each(it.entries(), LeaderboardEntry::name));
             case "boards.guild" ->
                 boards.inGuild(GAME, 9).thenApply((it) -> each(it.entries(), LeaderboardEntry::name));
+            default -> ofTypes(verb, a, b);
+        };
+    }
+
+    private Object ofTypes(final String verb, final String a, final String b)
+    {
+        final PlayerVersions versions = player.versions();
+        return switch (verb)
+        {
+            case "types.hash" -> new GameShape(a, null, null, null).hash();
+            case "types.misfit" -> Objects.toString(shapeWith(a).mismatch(shapeWith(b)), "").split(" ")[0];
+            case "types.announce" ->
+            {
+                versions.listen((it) -> outdated = it);
+                yield versions.announce(GAME, shapeWith(a))
+                    .thenApply((version) -> !version.isEmpty() && versions.types(GAME) != 0);
+            }
+            case "types.outdated" -> List.of(outdated.game(), outdated.reason().split(" ")[0]);
+            case "types.config" -> versions.config(GAME, a);
             default -> ofFriends(verb, a, b);
         };
+    }
+
+    private static GameShape shapeWith(final String field)
+    {
+        return GameShape.parse(
+            "record 3 state - record 1 " + field.replace(',', ' ') + " inputs - record 0 events - record 0");
     }
 
     private Object ofFriends(final String verb, final String a, final String b)

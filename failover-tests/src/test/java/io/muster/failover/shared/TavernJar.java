@@ -27,6 +27,8 @@ public final class TavernJar
     /** Writes {@code tavern.jar} with the games Tavern and Swarm into a folder, and returns the file. */
     public static Path writeTo(final Path folder) throws IOException
     {
+        Files.writeString(Files.createDirectories(folder.resolve("tavern/muster/config")).resolve("menu.json"),
+            "{\"dish\": \"crêpe\", \"cost\": 3}");
         return writeTo(folder, "tavern",
             List.of(SOURCES.resolve("tavern/Tavern.java"), SOURCES.resolve("swarm/Swarm.java")));
     }
@@ -50,7 +52,7 @@ public final class TavernJar
 
     private static Path writeTo(final Path folder, final String name, final List<Path> sources) throws IOException
     {
-        final String classes = Files.createDirectory(folder.resolve(name)).toString();
+        final String classes = Files.createDirectories(folder.resolve(name)).toString();
         final Path jar = folder.resolve(name + ".jar");
         run("javac", Stream.concat(Stream.of("-processor", "io.muster.game.typed.processor.RulesCompiler",
             "-implicit:none", "-cp", System.getProperty("java.class.path"), "-d", classes),
