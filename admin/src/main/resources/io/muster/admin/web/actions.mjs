@@ -256,6 +256,24 @@ const drill = name => askBefore(() =>
     };
 });
 
+const versionIn = state => read('/v1/versions').data?.items.find(row => row.state === state);
+
+const switching = (title, notice, command, request) => ({
+    title, notice, command, request,
+    checks: [leaderCheck()],
+    steps: ['Games, queues, areas and the page change at once.', 'Rooms and layers of other versions empty.'],
+    keeps: ['Running instances, each with its version.', 'What the games have stored.']
+});
+
+const rollback = () => askBefore(() => switching('Roll back',
+    `Version ${(versionIn('trial') ?? versionIn('current'))?.version ?? '…'} is withdrawn. New instances run ` +
+        (versionIn('trial') ? 'the current version.' : 'the version before it.'),
+    './muster rollback', { kind: 'rollback' }));
+
+const makeCurrent = version => askBefore(() => switching(`Make ${version} current`,
+    'All new instances run this version. A client that does not fit it is outdated.',
+    `./muster deploy ${version}`, { kind: 'deploy', target: version }));
+
 const cancel = id => post(`Cancel op-${id}`, `/v1/operations/${id}/cancel`);
 
 /** Cancelling the last drain also opens a node that is already empty. */
@@ -273,7 +291,7 @@ export const changes = {
     stop: stopping('stop'),
     restart: stopping('restart'),
     replace: stopping('replace'),
-    start, drain, undrain, cancel, kick, closeInstance, changeSetting, drill,
+    start, drain, undrain, cancel, kick, closeInstance, changeSetting, drill, rollback, makeCurrent,
     snapshot: () => post('Take a snapshot', '/v1/operations', { kind: 'snapshot' }),
     replaceMaster: name => inform('Replace ' + name, html`<p class="lead">Stop the master, rename its master.dir, and
         start it: it copies the data of the others. In a cluster of <code>./muster up</code> one command does that:</p>

@@ -16,11 +16,13 @@ import { here, href, opening, route } from './lib/route.mjs';
 import { dismissToast, drawToasts, toast } from './lib/toast.mjs';
 import * as accountsPage from './pages/accounts.mjs';
 import * as apiPage from './pages/api.mjs';
+import * as areasPage from './pages/areas.mjs';
 import * as auditPage from './pages/audit.mjs';
 import * as chatPage from './pages/chat.mjs';
 import * as crashesPage from './pages/crashes.mjs';
 import * as drillsPage from './pages/drills.mjs';
 import * as eventsPage from './pages/events.mjs';
+import * as gamesPage from './pages/games.mjs';
 import * as guildsPage from './pages/guilds.mjs';
 import * as instancesPage from './pages/instances.mjs';
 import * as leaderboardsPage from './pages/leaderboards.mjs';
@@ -38,7 +40,8 @@ import * as usersPage from './pages/users.mjs';
 
 const GROUPS = {
     Cluster: { overview: overviewPage, masters: mastersPage, nodes: nodesPage, operations: operationsPage },
-    Players: { instances: instancesPage, users: usersPage, accounts: accountsPage, matches: matchesPage },
+    Content: { games: gamesPage, areas: areasPage, instances: instancesPage },
+    Players: { users: usersPage, accounts: accountsPage, matches: matchesPage },
     Social: { parties: partiesPage, guilds: guildsPage, chat: chatPage, leaderboards: leaderboardsPage },
     History: { timeline: timelinePage, crashes: crashesPage, replay: replayPage, audit: auditPage, events: eventsPage },
     Tools: { drills: drillsPage, api: apiPage, play: playPage }

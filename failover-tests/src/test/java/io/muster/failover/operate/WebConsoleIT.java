@@ -213,6 +213,16 @@ class WebConsoleIT
         tab.press("changeSetting", "master.grace").enter("value", "soon").expectToast("M0\\d{3}.*soon");
         tab.press("changeSetting", "master.grace").enter("value", "37s").expectToast(": done").expect("main", "37s");
         shouldStopANodeAndRestartAMaster();
+        shouldDefineAnAreaAndListTheVersions();
+    }
+
+    private void shouldDefineAnAreaAndListTheVersions()
+    {
+        tab.open("areas").press("putArea", "").page.fill("[name=name]", "glade");
+        tab.page.fill("[name=game]", "realm");
+        tab.enter("capacity", "20").expectToast("glade: done").click(".row-link").expect(".detail", "Layers")
+            .check("areas").press("deleteArea", "glade").enter("typed", "glade").expectToast("glade: done");
+        tab.open("games").click(".row-link").expect(".detail", "game.jars").check("games");
     }
 
     private void shouldForceTheDrainOfTheLastNode()

@@ -38,7 +38,7 @@ function reportOf({ data, problem }, grantKey)
             (grantKey ? `; ./muster account grant --key ${grantKey} repeats it safely.` : '; see Audit.');
         return { kind: 'bad', text: `${problem.code} ${problem.detail}. ${advice}` };
     }
-    return data ? { kind: 'ok', text: `${data.operation}: done` } : { kind: 'busy', text: 'Sending…' };
+    return data ? { kind: 'ok', text: `${data.operation ?? data.area}: done` } : { kind: 'busy', text: 'Sending…' };
 }
 
 /** Returns an action that asks. A question also has a `path`, and optionally `body`, `hasReason` and `onDone`. */

@@ -7,7 +7,8 @@ const TIMEOUT_MS = 60_000;
 /** Carries the half of the session id that is not in the cookie. Only pages of this host and port can read it. */
 const SESSION_HEADER = 'X-Muster-Console';
 const SESSION_ITEM = 'muster.session';
-const ROLES = ['viewer', 'operator', 'admin'];
+/** The roles that each role includes. */
+const ROLES = { viewer: [], deployer: ['viewer'], operator: ['viewer'], admin: ['viewer', 'deployer', 'operator'] };
 
 /** `caller` is undefined until the API has replied, and null without a session. `cluster` is as in /v1/monitor. */
 export const world = { caller: undefined, cluster: null };
@@ -23,7 +24,7 @@ const silentMs = () => performance.now() - receivedAt;
 const sessionHeader = () => ({ [SESSION_HEADER]: localStorage.getItem(SESSION_ITEM) ?? 'none' });
 
 export const changed = () => dispatchEvent(new Event('changed'));
-export const hasRole = role => ROLES.indexOf(world.caller?.role) >= ROLES.indexOf(role);
+export const hasRole = role => world.caller?.role === role || Boolean(ROLES[world.caller?.role]?.includes(role));
 export const isLive = () => !isBroken && silentMs() < STALE_MS;
 
 /** Returns the time by the clock of the server, since that of the browser may be wrong. */

@@ -23,6 +23,8 @@ const PACKETS_SHOWN = 6;
 const descriptionOf = instance => [...Object.entries(instance.attributes).map(([name, value]) => `${name}=${value}`),
     ...instance.tags.map(tag => 'tag=' + tag)];
 
+const versionOf = ({ version }) => version ? link(href('games/' + version), version) : '–';
+
 export const view = ({ open, part, params }) => open && part === 'replay' ?
     forOperators(() => past.view(open, params)) : html`${head(title,
     `${plural(world.cluster.rates.instances, 'instance')} running. With type=… you can also search by attributes.`)}
@@ -39,6 +41,7 @@ const list = () => search({
     columns: [
         [sortable('Id', 'id'), row => link(opening(row.id), row.id, 'row-link')],
         ['Game', row => row.type],
+        ['Version', versionOf, 'p3'],
         ['State', row => state(row.state), 'p2'],
         ['Node', row => nodeLink(row.node), 'p2'],
         [sortable('Seats', 'free'), row => meter(row.seatsTaken / row.seatsMax, `${row.seatsTaken}/${row.seatsMax}`)],
@@ -83,8 +86,9 @@ const running = (instance, watched) => html`<p class="row-actions left">
     ${link(here({ watch: watched ? '' : 'yes' }), watched ? 'Stop watching' : 'Watch live', 'btn small')}
     ${replayLink(instance.id)}
     ${button('Close…', 'closeInstance', instance.id, 'small danger')}</p>
-    ${facts([['Game', instance.type], ['State', state(instance.state)], ['Node', nodeLink(instance.node)],
-        ['Age', span(instance.ageMs)], ...roomOf(instance), ...descriptionOf(instance).map(term => term.split('='))])}
+    ${facts([['Game', instance.type], ['Version', versionOf(instance)], ['State', state(instance.state)],
+        ['Node', nodeLink(instance.node)], ['Age', span(instance.ageMs)], ...roomOf(instance),
+        ...descriptionOf(instance).map(term => term.split('='))])}
     ${watched}<h3>Seats ${quiet(`${instance.seatsFree} free`)}</h3>
     ${loaded(read('/v1/users?limit=255&where=instance=' + instance.id), ({ items }) => html`<ol class="seat-list">
         ${items.sort((a, b) => a.seat - b.seat).map(user => html`<li>
