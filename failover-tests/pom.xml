@@ -66,11 +66,9 @@
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
-        <!-- The source checks read the classes of all modules, so this one must be compiled before. -->
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-server</artifactId>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>com.tngtech.archunit</groupId>

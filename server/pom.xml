@@ -48,6 +48,10 @@
             <groupId>io.muster</groupId>
             <artifactId>muster-admin</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-replay-tools</artifactId>
+        </dependency>
         <!-- Annotations of Vert.x, without which the compiler warns. -->
         <dependency>
             <groupId>io.vertx</groupId>

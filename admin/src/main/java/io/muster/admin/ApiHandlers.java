@@ -46,6 +46,7 @@ final class ApiHandlers
     private final OperationCalls operations;
     private final TokenCalls tokens;
     private final WorldEndpoints world;
+    private final VersionCalls versions;
 
     ApiHandlers(final LocalCluster masters, final TokenFile tokenFile, final AdminSettings settings,
         final ClusterMonitor monitor, final NanoClock clock)
@@ -60,6 +61,12 @@ final class ApiHandlers
         operations = new OperationCalls(masters, cluster, settings);
         tokens = new TokenCalls(tokenFile, cluster.operations());
         world = new WorldEndpoints(cluster.world());
+        versions = new VersionCalls(cluster, recordings);
+    }
+
+    VersionCalls versions()
+    {
+        return versions;
     }
 
     private static ApiReply readContract()
@@ -132,6 +139,8 @@ final class ApiHandlers
             case "getUserMessages" -> (request) -> recordings.messagesOfUser(request.id());
             case "getInstanceMessages" -> (request) -> recordings.messagesOfInstance(request.id());
             case "getInstanceState" -> (request) -> recordings.stateOfInstance(request.parameters());
+            case "beginCheck" -> versions::beginCheck;
+            case "getCheck" -> versions::check;
             case "listInstanceMoves" -> (request) -> recordings.movesOfInstance(request.parameters());
             default -> callerOf(ClusterCall.of(id)
                 .orElseThrow(() -> new IllegalStateException("the operation " + id + " has no handler")));
@@ -164,6 +173,6 @@ final class ApiHandlers
 
     private static List<String> hiddenFrom(final ApiRequest request, final List<String> columns)
     {
-        return request.caller().role() == Role.VIEWER ? columns : List.of();
+        return request.caller().role().includes(Role.OPERATOR) ? List.of() : columns;
     }
 }

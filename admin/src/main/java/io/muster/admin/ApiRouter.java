@@ -2,7 +2,6 @@ package io.muster.admin;
 
 import io.muster.admin.access.Caller;
 import io.muster.admin.access.RequestCredentials;
-import io.muster.admin.access.Role;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
 import io.vertx.core.Vertx;
@@ -18,6 +17,7 @@ import io.vertx.ext.web.openapi.router.OpenAPIRoute;
 import io.vertx.ext.web.openapi.router.RouterBuilder;
 import io.vertx.openapi.contract.OpenAPIContract;
 
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,6 +65,8 @@ final class ApiRouter
         final Router router = builder.createRouter();
         FAILURES.forEach((status) -> router.errorHandler(status, this::fail));
         router.route().order(-1).handler(ApiRouter::routeHeadAsGet);
+        router.post("/v1/versions").order(-1).handler((context) -> upload(context,
+            contract.operation("uploadVersion").getOpenAPIModel().getString("x-role")));
         return router;
     }
 
@@ -86,7 +88,7 @@ final class ApiRouter
     private void add(final OpenAPIRoute route)
     {
         final JsonObject model = route.getOperation().getOpenAPIModel();
-        final Role required = Role.of(model.getString("x-role"));
+        final String required = model.getString("x-role");
         route.setDoSecurity(false).addHandler((context) ->
         {
             context.<Caller>get(CALLER).require(required);
@@ -95,6 +97,9 @@ final class ApiRouter
         switch (model.getString("operationId"))
         {
             case "streamEvents" -> route.addHandler(this::stream);
+            case "uploadVersion" -> route.addHandler((context) -> context.fail(HttpURLConnection.HTTP_NOT_FOUND));
+            case "getVersionFile" -> route.addHandler((context) -> handlers.versions()
+                .download(vertx, context.pathParam("file"), secured(context)).onFailure(context::fail));
             case "beginSession" -> route.addHandler((context) -> changeSession(context, credentials::beginSession));
             case "endSession" -> route.addHandler((context) -> changeSession(context, credentials::endSession));
             default ->
@@ -106,6 +111,26 @@ final class ApiRouter
                 route.addHandler((context) -> serve(context, handler));
             }
         }
+    }
+
+    /** Comes before the routes of the contract, which would read the whole body before they know the caller. */
+    private void upload(final RoutingContext context, final String role)
+    {
+        final HttpServerRequest request = context.request().pause();
+        vertx.executeBlocking(credentials.of(request)::get, false)
+            .compose((caller) ->
+            {
+                context.put(CALLER, caller);
+                caller.require(role);
+                return handlers.versions().upload(vertx, request);
+            })
+            .onSuccess((reply) -> accept(context, reply))
+            .onFailure((refusal) ->
+            {
+                // Most clients read no reply before they have sent their body, which is therefore dropped.
+                request.resume();
+                context.fail(refusal);
+            });
     }
 
     private void stream(final RoutingContext context)
@@ -135,15 +160,17 @@ final class ApiRouter
     private void serve(final RoutingContext context, final Function<ApiRequest, ApiReply> handler)
     {
         vertx.executeBlocking(() -> handler.apply(requestOf(context)), false)
-            .onSuccess((reply) ->
-            {
-                if (context.request().method() == HttpMethod.POST)
-                {
-                    audit.accepted(context.get(CALLER), context.request());
-                }
-                send(context, reply);
-            })
+            .onSuccess((reply) -> accept(context, reply))
             .onFailure(context::fail);
+    }
+
+    private void accept(final RoutingContext context, final ApiReply reply)
+    {
+        if (context.request().method() == HttpMethod.POST)
+        {
+            audit.accepted(context.get(CALLER), context.request());
+        }
+        send(context, reply);
     }
 
     private static ApiRequest requestOf(final RoutingContext context)

@@ -1,7 +1,6 @@
 package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.admin.access.Role;
 import io.muster.node.error.ErrorCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,7 +31,7 @@ record OperationRules(JsonObject kindRoles, JsonObject kindNeeds, JsonObject kin
     void check(final ApiRequest request)
     {
         final String kind = request.body().path("kind").asText();
-        request.caller().require(Role.of(kindRoles.getString(kind)));
+        request.caller().require(kindRoles.getString(kind));
         final JsonArray options = kindOptions.getJsonArray(kind, new JsonArray());
         request.body().fieldNames().forEachRemaining((name) ->
         {
@@ -42,7 +41,7 @@ record OperationRules(JsonObject kindRoles, JsonObject kindNeeds, JsonObject kin
             }
             if (optionRoles.containsKey(name) && request.body().path(name).asBoolean())
             {
-                request.caller().require(Role.of(optionRoles.getString(name)));
+                request.caller().require(optionRoles.getString(name));
             }
         });
         requireFields(kindNeeds, request.body());

@@ -5,7 +5,7 @@ info:
   summary: Reads and changes a running cluster.
   description: |
     All requests need a token: `Authorization: Bearer TOKEN`. `x-role` is the role that an endpoint requires; admin
-    includes operator, and operator includes viewer. Viewers do not receive the columns in `x-hidden-from-viewer`.
+    includes all roles, and each role includes viewer; `a|b` allows both. Viewers and deployers do not receive the columns in `x-hidden-from-viewer`.
     Errors are `application/problem+json` with a code of Muster, such as M0314.
 paths:
   /v1/openapi.yaml:
@@ -151,7 +151,7 @@ paths:
         The reply comes when the log has the request; GET its Location for the result. A repetition with the same
         Idempotency-Key returns the same operation. `x-kind-needs` has the required fields of each kind; `a|b` requires
         exactly one of them.
-      x-role: operator
+      x-role: operator|deployer
       x-kind-roles:
         promote: operator
         demote: operator
@@ -167,6 +167,8 @@ paths:
         roll: operator
         change-queue: operator
         replace-ranges: operator
+        rollback: operator|deployer
+        deploy: deployer
         drill: admin
         change-setting: admin
         finalize: admin
@@ -186,6 +188,7 @@ paths:
         drill: [target]
         change-setting: [target, value]
         finalize: [target]
+        deploy: [target]
       x-kind-options:
         promote: [expectTerm]
         demote: [expectTerm]
@@ -201,6 +204,7 @@ paths:
         replace-ranges: [by]
         change-setting: [value]
         finalize: [withoutBackup]
+        deploy: [share, crashes, replaces]
       x-option-roles: {force: admin, now: admin}
       parameters:
         - {$ref: "#/components/parameters/key"}
@@ -216,7 +220,7 @@ paths:
                 kind:
                   type: string
                   enum: [promote, demote, drain, snapshot, kick, close-instance, start, stop, restart, roll, drill,
-                         replace, change-setting, change-queue, replace-ranges, finalize, move]
+                         replace, change-setting, change-queue, replace-ranges, finalize, move, deploy, rollback]
                 target:
                   type: string
                   maxLength: 64
@@ -271,6 +275,9 @@ paths:
                 state: {type: string, enum: [open, paused, deleted], description: The new state of the queue.}
                 splitAt: {type: number, description: The lowest key of a new range of the queue.}
                 withoutBackup: {type: boolean, description: Finalize also if there is no recent backup.}
+                share: {type: integer, minimum: 1, maximum: 100, description: Percent of the new instances; below 100 a trial.}
+                crashes: {type: integer, minimum: 1, maximum: 1000000, description: "Crashes that end a trial, by default 3."}
+                replaces: {type: string, maxLength: 12, description: Refuse if another version is current.}
             examples:
               start: {value: {kind: start, target: game-2}}
               stop: {value: {kind: stop, target: game-2, graceMs: 600000}}
@@ -340,7 +347,7 @@ paths:
               required: [name, role]
               properties:
                 name: {type: string, pattern: "^[A-Za-z0-9._@-]{1,32}$"}
-                role: {type: string, enum: [viewer, operator, admin]}
+                role: {type: string, enum: [viewer, operator, admin, deployer]}
                 expiresDays: {type: integer, minimum: 1, maximum: 3650, default: 90}
                 reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
             examples:
@@ -614,6 +621,63 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/versions:
+    get:
+      operationId: listVersions
+      summary: The versions of the games with their instances, players and crashes, newest first.
+      x-role: viewer
+      responses: *records
+    post:
+      operationId: uploadVersion
+      summary: Stores the jar of a version, and returns its name for the operation deploy.
+      description: The body is the jar, of up to 128 MiB. A version that is not deployed within ten minutes is deleted.
+      x-role: deployer
+      responses: *record
+  /v1/versions/files/{file}:
+    get:
+      operationId: getVersionFile
+      summary: The jar of a version as NAME.jar, or what its clients may read as NAME.zip.
+      x-role: deployer
+      parameters:
+        - name: file
+          in: path
+          required: true
+          description: The name of the file.
+          schema: {type: string, maxLength: 16}
+          example: 3k8f0d2m7q1x.jar
+      responses:
+        "200": {description: The file.}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/versions/checks/{version}:
+    post:
+      operationId: beginCheck
+      summary: Begins to replay the newest games in admin.dataDir with an uploaded version.
+      x-role: deployer
+      x-changes-nothing: true
+      parameters: &version
+        - name: version
+          in: path
+          required: true
+          description: The name of the version.
+          schema: {type: string, maxLength: 12}
+          example: 3k8f0d2m7q1x
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                instances: {type: integer, minimum: 1, maximum: 1000, description: "How many to replay, by default 100."}
+            examples:
+              newest: {value: {instances: 20}}
+      responses: *record
+    get:
+      operationId: getCheck
+      summary: The state of the latest check, and its findings when it is done.
+      x-role: deployer
+      parameters: *version
+      responses: *record
   /v1/backups:
     get:
       operationId: listBackups

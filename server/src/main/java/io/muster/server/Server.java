@@ -1,18 +1,19 @@
 package io.muster.server;
 
 import io.muster.admin.AdminNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.DirectCluster;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.host.ClusterFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeSpec;
 import io.muster.console.local.NodeStatus;
-import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.local.ServerPlan;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
-import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.NodeResources;
 import io.muster.node.Preflight;
@@ -25,9 +26,12 @@ import io.muster.node.metrics.MetricsText;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusPage;
 import io.muster.server.page.PublicSite;
+import io.muster.server.page.VersionPages;
 import io.muster.server.project.Project;
+import io.muster.server.release.StartDeployment;
 import io.muster.session.SessionNode;
 import io.muster.session.gateway.GatewaySettings;
+import io.muster.session.version.PublicFiles;
 import io.muster.world.WorldNode;
 import io.muster.world.web.ReadApiSettings;
 import org.agrona.CloseHelper;
@@ -51,7 +55,6 @@ public final class Server implements Node
 {
     /** A higher feature level is rare, and the master refuses an older build until the stamp has it too. */
     private static final long STAMP_INTERVAL_MS = 60_000;
-    private static final long PORT_RELEASE_MS = 15_000;
 
     private final NodeResources resources = new NodeResources();
     private final SharedThreads threads = new SharedThreads();
@@ -74,6 +77,7 @@ public final class Server implements Node
     private LocalCluster cluster;
     private volatile StartingNode game;
     private volatile boolean hasStarted;
+    private boolean isDeploymentDue;
     private boolean isClosed;
 
     /** Reads the settings of all nodes, and changes nothing. */
@@ -89,7 +93,8 @@ public final class Server implements Node
         master = new MasterNode(masterSettings);
         world = new WorldNode(settings.of(ProcessKind.WORLD), threads);
         match = new MatchNode(settings.of(ProcessKind.MATCH), threads);
-        site = new PublicSite(settings.ofServer(), project.page(), world::readApi);
+        site = new PublicSite(settings.ofServer(), project.page(),
+            new VersionPages(plan.masterDir(), plan.data().resolve("pages"), this::versions), world::readApi);
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut());
@@ -120,7 +125,11 @@ public final class Server implements Node
     public String start(final ErrorHandler onAnyFailure)
     {
         open(onAnyFailure);
-        project.build(url());
+        isDeploymentDue = project.hasSources();
+        if (isDeploymentDue)
+        {
+            project.build(url(), project.bundle());
+        }
         startNodes();
         startGameNode(Map.of());
         return description();
@@ -193,7 +202,7 @@ public final class Server implements Node
     }
 
     /**
-     * Stops the game node if it runs, and begins the start of one with the present jars. Any thread may call this.
+     * Begins the start of the game node, whose jars must exist now. Any thread may call this.
      *
      * @param overrides settings of the game node that take precedence over all others.
      */
@@ -201,22 +210,8 @@ public final class Server implements Node
     {
         if (!isClosed)
         {
-            if (game != null)
-            {
-                stopGameNode();
-            }
             game = new StartingNode(new GameNode(settings.ofGame(overrides), threads), null, onFailure);
         }
-    }
-
-    private void stopGameNode()
-    {
-        game.close();
-        game = null;
-        // The shared driver frees the ports of the previous game node a moment after that has closed.
-        final NodeSpec spec = plan.node(ProcessKind.GAME);
-        Await.within(PORT_RELEASE_MS,
-            () -> Stream.of(spec.eventPort(), spec.playPort()).allMatch(PortBlock::isFree));
     }
 
     @Override
@@ -224,6 +219,10 @@ public final class Server implements Node
     {
         if (!hasStarted && isReady())
         {
+            if (isDeploymentDue)
+            {
+                deploy();
+            }
             // The start leaves more garbage than hours of play, and the heap would keep that size.
             System.gc();
             stamp();
@@ -234,6 +233,31 @@ public final class Server implements Node
             hasStarted = true;
         }
         return hasStarted;
+    }
+
+    /** After a refusal the server goes on with its current version, or with the jar of the project. */
+    private void deploy()
+    {
+        try
+        {
+            System.out.println(
+                new StartDeployment(direct(), project.bundle(), plan.masterDir().resolve("deployed.txt")).run());
+        }
+        catch (final IOException | CodedException ex)
+        {
+            System.err.println("muster: the project is not deployed: " + ex.getMessage());
+        }
+    }
+
+    /** Returns the cluster as commands reach it, once the directory is open. */
+    public Cluster direct()
+    {
+        return new DirectCluster(cluster, () -> cluster, WaitNotice.NONE);
+    }
+
+    private PublicFiles versions()
+    {
+        return session.versions();
     }
 
     /** True if each node is ready for work, or waits for {@code upgrade finalize}. */

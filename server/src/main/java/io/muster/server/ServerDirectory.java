@@ -1,7 +1,6 @@
 package io.muster.server;
 
 import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.ServerPlan;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.BuildVersion;
@@ -39,7 +38,7 @@ final class ServerDirectory implements AutoCloseable
     ServerDirectory(final ServerPlan plan)
     {
         this.plan = plan;
-        masterDir = plan.data().resolve(plan.node(ProcessKind.MASTER).name());
+        masterDir = plan.masterDir();
         stampFile = masterDir.resolve("server.conf");
     }
 

@@ -2,6 +2,8 @@ package io.muster.admin.access;
 
 import io.muster.node.error.ErrorCode;
 
+import java.util.stream.Stream;
+
 /**
  * The sender of a request.
  *
@@ -11,13 +13,16 @@ import io.muster.node.error.ErrorCode;
  */
 public record Caller(long tokenId, String name, Role role, String address)
 {
-    /** @throws io.muster.node.error.CodedException ROLE_MISSING. */
-    public void require(final Role required)
+    /**
+     * @param roles as the contract has them: one, or alternatives such as {@code operator|deployer}.
+     * @throws io.muster.node.error.CodedException ROLE_MISSING.
+     */
+    public void require(final String roles)
     {
-        if (!role.includes(required))
+        if (Stream.of(roles.split("\\|")).map(Role::of).noneMatch(role::includes))
         {
-            throw ErrorCode.ROLE_MISSING.exception("the role " + required.word() + " is required, and the token " +
-                name + " has " + role.word());
+            throw ErrorCode.ROLE_MISSING.exception("the role " + roles.replace("|", " or ") +
+                " is required, and the token " + name + " has " + role.word());
         }
     }
 }

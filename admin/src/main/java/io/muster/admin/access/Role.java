@@ -2,7 +2,7 @@ package io.muster.admin.access;
 
 import java.util.Locale;
 
-/** The rights of a token. Each role includes the previous ones. */
+/** The rights of a token. All roles include the viewer, and the admin includes all. */
 public enum Role
 {
     /** Reads the state of the cluster, without names of players and operators. */
@@ -10,7 +10,9 @@ public enum Role
     /** Also reads all columns and the audit, and operates the running cluster. */
     OPERATOR,
     /** Also manages tokens, and changes that cannot be undone. */
-    ADMIN;
+    ADMIN,
+    /** A viewer that also deploys versions, and so runs any code on the game nodes. */
+    DEPLOYER;
 
     /** Returns the name in the contract, such as {@code viewer}. */
     public String word()
@@ -27,6 +29,6 @@ public enum Role
     /** True if this role has all rights of another one. */
     public boolean includes(final Role other)
     {
-        return compareTo(other) >= 0;
+        return this == other || this == ADMIN || other == VIEWER;
     }
 }

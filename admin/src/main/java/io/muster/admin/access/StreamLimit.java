@@ -28,9 +28,9 @@ public final class StreamLimit
     {
         require(owners.stream().filter((owner) -> owner.tokenId() == caller.tokenId()).count(),
             STREAMS_PER_TOKEN_MAX, "the token " + caller.name() + " has ");
-        if (caller.role() == Role.VIEWER)
+        if (!caller.role().includes(Role.OPERATOR))
         {
-            require(owners.stream().filter((owner) -> owner.role() == Role.VIEWER).count(),
+            require(owners.stream().filter((owner) -> !owner.role().includes(Role.OPERATOR)).count(),
                 VIEWER_STREAMS_MAX, "viewers have ");
         }
         require(owners.size(), STREAMS_MAX, "there are ");

@@ -3,6 +3,7 @@ package io.muster.console.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
@@ -10,7 +11,9 @@ import io.muster.node.settings.Settings;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.text.TextFile;
 import io.muster.node.tls.PemFile;
+import io.muster.node.version.VersionFile;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -92,23 +95,32 @@ public final class AdminClient
             body.toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Returns the reply to a POST of a file, which can be repeated. */
+    JsonNode upload(final String path, final Path file)
+    {
+        return send(path, Map.of("Authorization", token.header(), "Content-Type", "application/octet-stream"),
+            TextFile.bytes(file, VersionFile.BYTES_MAX, ErrorCode.VERSION_TOO_LARGE));
+    }
+
+    /** Writes the reply to a GET into a file. */
+    void download(final String path, final Path target)
+    {
+        try
+        {
+            DurableFiles.write(target, exchange(path, Map.of("Authorization", token.header()), null));
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.API_UNREACHABLE.exception("cannot copy " + server + path + " (" + ex + ")", ex);
+        }
+    }
+
     /** @throws CodedException API_UNREACHABLE, or the problem that the API reports. */
     private JsonNode send(final String path, final Map<String, String> headers, final byte[] bodyOrNull)
     {
         try
         {
-            final HttpReply reply = http.send(server + path, headers, bodyOrNull);
-            if (reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED)
-            {
-                throw ErrorCode.TOKEN_INVALID.exception("the token is unknown, expired or revoked");
-            }
-            final JsonNode body = mapper.readTree(reply.body());
-            if (reply.status() >= HttpURLConnection.HTTP_MULT_CHOICE)
-            {
-                throw errorOf(body.path("code").asText(), body.path("detail").asText()).orElseGet(() ->
-                    ErrorCode.API_UNREACHABLE.exception(server + " replied with an unknown code: " + body));
-            }
-            return body;
+            return mapper.readTree(exchange(path, headers, bodyOrNull));
         }
         catch (final IOException | IllegalArgumentException ex)
         {
@@ -116,8 +128,25 @@ public final class AdminClient
         }
     }
 
+    private byte[] exchange(final String path, final Map<String, String> headers, final byte[] bodyOrNull)
+        throws IOException
+    {
+        final HttpReply reply = http.send(server + path, headers, bodyOrNull);
+        if (reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED)
+        {
+            throw ErrorCode.TOKEN_INVALID.exception("the token is unknown, expired or revoked");
+        }
+        if (reply.status() >= HttpURLConnection.HTTP_MULT_CHOICE)
+        {
+            final JsonNode body = mapper.readTree(reply.body());
+            throw errorOf(body.path("code").asText(), body.path("detail").asText()).orElseGet(() ->
+                ErrorCode.API_UNREACHABLE.exception(server + " replied with an unknown code: " + body));
+        }
+        return reply.body();
+    }
+
     /** Returns the exception for a code such as {@code M0314}, or empty if this build has no such code. */
-    static Optional<CodedException> errorOf(final String code, final String detail)
+    public static Optional<CodedException> errorOf(final String code, final String detail)
     {
         return Arrays.stream(ErrorCode.values()).filter((error) -> error.code().equals(code)).findFirst()
             .map((error) -> error.exception(detail));

@@ -64,6 +64,14 @@ final class AreaChanges
         }
     }
 
+    /** Returns the DefineArea of a whole definition. @throws CodedException OPTION_INVALID. */
+    static byte[] messageOf(final String name, final ObjectNode area)
+    {
+        final AreaChanges encoder = new AreaChanges(null);
+        encoder.encode(area);
+        return encoder.bytesOf(name);
+    }
+
     private void encode(final ObjectNode area)
     {
         require(area.has("game") && area.has("capacity"), "a new area needs a game and a capacity");
@@ -121,9 +129,14 @@ final class AreaChanges
         return resultOf(send(name), name, "deleted");
     }
 
+    private byte[] bytesOf(final String name)
+    {
+        return Arrays.copyOf(buffer.byteArray(), message.area(wordOf("an area", name)).limit());
+    }
+
     private RefusalCode send(final String name)
     {
-        final byte[] body = Arrays.copyOf(buffer.byteArray(), message.area(wordOf("an area", name)).limit());
+        final byte[] body = bytesOf(name);
         return cluster.nodes(ProcessKind.MASTER).stream()
             .flatMap((node) -> cluster.command(node, "/areas", body).stream()).findFirst().map(RefusalCode::valueOf)
             .orElseThrow(() -> ErrorCode.RESULT_UNKNOWN.exception(

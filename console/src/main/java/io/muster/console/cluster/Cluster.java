@@ -7,7 +7,9 @@ import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.Operations;
 import io.muster.node.error.CodedException;
+import io.muster.node.version.VersionFile;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -33,6 +35,12 @@ public interface Cluster extends Operations
 
     /** Begins the addition of a shard. @param arguments the body of {@code POST /v1/store/shards}. */
     BegunOperation addShard(ObjectNode arguments);
+
+    /** Stores a {@link Bundle} on the masters, and returns the name of its version. Nothing runs it yet. */
+    String upload(Path bundle);
+
+    /** Writes a file of a version. */
+    void download(VersionFile file, Path target);
 
     /** Returns empty arguments of a call. */
     static ObjectNode arguments()

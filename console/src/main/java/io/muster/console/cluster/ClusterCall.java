@@ -10,6 +10,7 @@ public enum ClusterCall
     MASTERS("listMasters", "GET /v1/masters"),
     PROCESSES("listProcesses", "GET /v1/processes"),
     GAMES("listGames", "GET /v1/games"),
+    VERSIONS("listVersions", "GET /v1/versions"),
     SNAPSHOTS("listSnapshots", "GET /v1/snapshots"),
     SETTINGS("listSettings", "GET /v1/settings"),
     CRASH("getCrash", "GET /v1/crashes/{id}"),

@@ -31,7 +31,9 @@ import io.muster.console.operate.OperationText;
 import io.muster.console.report.ClusterReport;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.VersionFile;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -124,6 +126,7 @@ public final class DirectCluster implements Cluster
                 .put("name", node.name()).put("kind", node.kind().word()).put("id", node.nodeId())).toList());
             case GAMES ->
                 page(listed.get().gameTypes().stream().map((game) -> Cluster.arguments().put("name", game)).toList());
+            case VERSIONS -> page(versions().list());
             case SNAPSHOTS -> page(snapshots());
             case SETTINGS -> page(KnownSettings.read(processes()).rows(arguments.path("all").asBoolean()));
             case CRASH -> new CrashReader(cluster).of(id);
@@ -139,6 +142,25 @@ public final class DirectCluster implements Cluster
             case PUT_AREA -> new AreaChanges(cluster).put(arguments);
             case DELETE_AREA -> new AreaChanges(cluster).delete(arguments.path("area").asText());
         };
+    }
+
+    private VersionChanges versions()
+    {
+        return new VersionChanges(cluster, this::processes);
+    }
+
+    @Override
+    public String upload(final Path bundle)
+    {
+        new Bundle(bundle);
+        versions().requireLevel();
+        return cluster.versions().storeBundle(bundle);
+    }
+
+    @Override
+    public void download(final VersionFile file, final Path target)
+    {
+        cluster.versions().fetch(file, target);
     }
 
     private TicketReports tickets()
@@ -230,6 +252,8 @@ public final class DirectCluster implements Cluster
             case "change-queue" -> new QueueChanges(new MatchNodes(listed.get()), reason).change(target, change);
             case "replace-ranges" -> new QueueChanges(new MatchNodes(listed.get()), reason)
                 .replace(target, change.path("by").asText(), operations);
+            case "deploy" -> versions().deploy(target, change, reason);
+            case "rollback" -> versions().rollBack(target, reason);
             case "finalize" ->
                 new UpgradeFinalizer(processes(), target).plan(change.path("withoutBackup").asBoolean(), reason);
             default -> throw new IllegalArgumentException(kind + " has steps of its own");

@@ -6,9 +6,11 @@ import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.WaitNotice;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationText;
+import io.muster.node.version.VersionFile;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,6 +57,18 @@ record RemoteCluster(AdminClient api, WaitNotice notice) implements Cluster
     public JsonNode call(final WorldCall call, final ObjectNode arguments, final String key)
     {
         return send(call.route(), arguments, key);
+    }
+
+    @Override
+    public String upload(final Path bundle)
+    {
+        return api.upload("/v1/versions", bundle).path("version").asText();
+    }
+
+    @Override
+    public void download(final VersionFile file, final Path target)
+    {
+        api.download("/v1/versions/files/" + file.name(), target);
     }
 
     @Override

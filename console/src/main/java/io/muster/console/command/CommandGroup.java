@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 public enum CommandGroup
 {
     AUTHORS("Make a game", "new dev generate bots crashes replay log"),
+    RELEASES("Release a game", "deploy versions rollback config"),
     TRIALS("Try Muster on this machine", "demo up down realm cache-classes"),
     PROCESSES("Run a server, or a process of a cluster", "serve node admin host leave"),
     WATCHING("Watch a cluster", "status top find nodes instances events operations operation audit"),

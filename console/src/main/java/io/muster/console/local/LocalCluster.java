@@ -7,6 +7,7 @@ import io.muster.node.ProgressDeadline;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.version.VersionTransfer;
 
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -193,6 +194,12 @@ public final class LocalCluster implements AutoCloseable
         return nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
             .map((master) -> master.number() + "=" + Endpoint.of(master.host(), master.firstPort()))
             .collect(Collectors.joining(","));
+    }
+
+    /** Returns the access to the files of versions on the masters. */
+    public VersionTransfer versions()
+    {
+        return new VersionTransfer(MasterMembers.parse(members()).all(), statusClient.tokenFile());
     }
 
     /** Returns the game types that the game nodes report. */

@@ -99,6 +99,12 @@ public final class ServerPlan
         return statusTokenFile().resolveSibling("admin.token");
     }
 
+    /** Returns the directory of this server's master. */
+    public Path masterDir()
+    {
+        return data().resolve(node(ProcessKind.MASTER).name());
+    }
+
     /** Returns the number of servers. */
     public int serverCount()
     {

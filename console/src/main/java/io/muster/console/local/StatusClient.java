@@ -36,6 +36,12 @@ final class StatusClient
         this.tokenFile = tokenFile;
     }
 
+    /** Returns the file of the token, or an empty text while there is none. */
+    String tokenFile()
+    {
+        return Files.isRegularFile(tokenFile) ? tokenFile.toString() : "";
+    }
+
     /** Returns the status page, or empty when the node does not reply. */
     Optional<NodeStatus> read(final NodeSpec spec)
     {

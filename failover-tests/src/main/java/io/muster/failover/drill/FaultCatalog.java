@@ -51,6 +51,7 @@ import io.muster.failover.fault.store.KillWorldNode;
 import io.muster.failover.fault.store.KillWorldNodeWhileChatting;
 import io.muster.failover.fault.store.RestartWorldNodes;
 import io.muster.failover.fault.store.SinkOutage;
+import io.muster.failover.fault.version.DeployUnderPlay;
 
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,7 @@ final class FaultCatalog
         new SinkOutage(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
+        new DeployUnderPlay(),
         NetworkPartition.leader(),
         NetworkPartition.leaderWithoutOutgoing(),
         NetworkPartition.leaderWithoutIncoming(),

@@ -78,6 +78,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--areas", description = "simulate mostly transfers; with --seed, --minutes or --mutants")
     private boolean isAreas;
 
+    @Option(names = "--versions", description = "simulate deployments and rollbacks")
+    private boolean isVersions;
+
     @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
@@ -97,14 +100,14 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas).filter((isGiven) -> isGiven).count() > 1)
+        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas, isVersions).filter((it) -> it).count() > 1)
         {
             throw new ParameterException(
-                spec.commandLine(), "give only one of --match, --store, --party, --social and --areas");
+                spec.commandLine(), "give only one of --match, --store, --party, --social, --areas and --versions");
         }
         final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
             isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL :
-            isAreas ? SimulationFocus.AREAS : SimulationFocus.ALL;
+            isAreas ? SimulationFocus.AREAS : isVersions ? SimulationFocus.VERSIONS : SimulationFocus.ALL;
         if (isMutants)
         {
             return new MutantReport(System.out).run(json, focus.mutantPrefix());

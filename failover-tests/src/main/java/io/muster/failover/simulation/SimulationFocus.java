@@ -15,6 +15,7 @@ import io.muster.failover.simulation.party.PartyFeature;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.sanction.SanctionFeature;
 import io.muster.failover.simulation.store.StoreFeature;
+import io.muster.failover.simulation.version.VersionFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 
 import java.util.ArrayList;
@@ -38,7 +39,9 @@ public enum SimulationFocus
     SOCIAL(" --social", 4_000),
 
     /** Worlds in which players mostly travel between areas. */
-    AREAS(" --areas", 1_200);
+    AREAS(" --areas", 1_200),
+    /** Worlds in which an operator deploys versions and rolls them back. */
+    VERSIONS(" --versions", 1_200);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -74,6 +77,7 @@ public enum SimulationFocus
             .forEach((feature) -> names.addAll(feature.invariantNames()));
 
         names.addAll(new AreaFeature().invariantNames());
+        names.addAll(new VersionFeature().invariantNames());
         return names;
     }
 
@@ -94,6 +98,7 @@ public enum SimulationFocus
             case STORE -> List.of(new StoreFeature());
             case PARTY -> List.of(new MatchFeature(), new PartyFeature());
             case AREAS -> List.of(new AreaFeature());
+            case VERSIONS -> List.of(new VersionFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }

@@ -46,6 +46,12 @@ class DrillIT
     }
 
     @Test
+    void shouldLoseNothingWhileVersionsAreDeployedAndRolledBack() throws Exception
+    {
+        assertNothingIsLost(drill("deploy"));
+    }
+
+    @Test
     void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
     {
         assertNothingIsLost(drill("leader-pause"));

@@ -144,12 +144,12 @@ public final class GameTypeRegistry
     {
         try
         {
-            final List<GameType> others = new ArrayList<>(GameJar.typesOnClassPath());
+            final List<GameType> others = new ArrayList<>();
             for (final GameType game : games)
             {
                 if (has(others, game))
                 {
-                    throw new IllegalArgumentException("another game or a sample has the name " + game.name());
+                    throw new IllegalArgumentException("two games have the name " + game.name());
                 }
                 Declarations.checkLeaderboards(game);
                 others.add(game);

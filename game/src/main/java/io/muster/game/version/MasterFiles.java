@@ -5,22 +5,16 @@ import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.runner.ConfigFiles;
 import io.muster.game.typed.TypedGameType;
-import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.VersionTransfer;
 import io.muster.node.version.ZipFiles;
 
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -94,30 +88,12 @@ public final class MasterFiles implements VersionSource
     }
 
     /** @param task receives a temporary file. */
-    private CompletableFuture<LoadedVersion> run(final Function<Path, LoadedVersion> task)
+    private CompletableFuture<LoadedVersion> run(final VersionFile.FileTask<LoadedVersion> task)
     {
         final CompletableFuture<LoadedVersion> result =
-            CompletableFuture.supplyAsync(() -> withScratch(task), MasterFiles::startThread);
+            CompletableFuture.supplyAsync(() -> VersionFile.withScratch(task), MasterFiles::startThread);
         result.whenComplete((version, failure) -> onDone.run());
         return result;
-    }
-
-    private static LoadedVersion withScratch(final Function<Path, LoadedVersion> task)
-    {
-        File scratch = null;
-        try
-        {
-            scratch = File.createTempFile("muster-version-", ".jar");
-            return task.apply(scratch.toPath());
-        }
-        catch (final IOException | UncheckedIOException ex)
-        {
-            throw ErrorCode.VERSION_NOT_STORED.exception("cannot write a temporary file: " + ex.getMessage(), ex);
-        }
-        finally
-        {
-            Optional.ofNullable(scratch).ifPresent(File::delete);
-        }
     }
 
     private static void startThread(final Runnable work)

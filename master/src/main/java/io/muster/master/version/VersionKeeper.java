@@ -14,7 +14,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Keeps the files of a replica equal to the versions in its log. It fetches from the other replicas what this one has
@@ -58,8 +57,7 @@ public final class VersionKeeper implements AutoCloseable
         final long[] versions = listed.get();
         if (versions != null)
         {
-            final List<VersionFile> files = LongStream.of(versions).boxed()
-                .flatMap((name) -> Stream.of(VersionFile.bundleOf(name), VersionFile.publicOf(name))).toList();
+            final List<VersionFile> files = LongStream.of(versions).boxed().flatMap(VersionFile::both).toList();
             checked.retainAll(files);
             files.forEach(this::keep);
             if (nowMs - startedMs >= UNUSED_MS_MAX)

@@ -20,9 +20,11 @@ import io.muster.match.ticket.Attribute;
 import io.muster.node.link.MasterLink;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.ExpandableRingBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -93,12 +95,26 @@ public final class CommandPublisher
     public void putQueue(final long queue, final int versionSeen, final QueueDefinition definition,
         final Consumer<RefusalCode> reply)
     {
+        final long id = expect(reply);
+        send(id, encode(buffer, queue, definition).commandId(id).versionSeen(versionSeen).limit());
+    }
+
+    /** Returns the PutQueue of a queue that is part of a version of the games. */
+    public static byte[] messageOf(final long queue, final QueueDefinition definition)
+    {
+        final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+        final int length = encode(message, queue, definition).limit();
+        return Arrays.copyOf(message.byteArray(), length);
+    }
+
+    private static PutQueueEncoder encode(
+        final MutableDirectBuffer target, final long queue, final QueueDefinition definition)
+    {
         final Attribute key = definition.rules.algorithm.key();
         final byte[] text = definition.bytes();
-        final long id = expect(reply);
-        send(id, new PutQueueEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(id).queue(queue)
-            .keyName(key == null ? 0 : TextHash.of(key.from())).versionSeen(versionSeen).timeoutMs(definition.timeoutMs)
-            .putDefinition(text, 0, text.length).limit());
+        return new PutQueueEncoder().wrapAndApplyHeader(target, 0, new MessageHeaderEncoder()).queue(queue)
+            .keyName(key == null ? 0 : TextHash.of(key.from())).timeoutMs(definition.timeoutMs)
+            .putDefinition(text, 0, text.length);
     }
 
     public void changeQueue(final long queue, final QueueState state, final Consumer<RefusalCode> reply)

@@ -1,9 +1,12 @@
 package io.muster.node.version;
 
 import io.muster.codecs.Keyword;
+import io.muster.node.error.ErrorCode;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +14,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
@@ -42,11 +46,48 @@ public record VersionFile(long version, boolean isBundle)
         return new VersionFile(version, false);
     }
 
+    public static Stream<VersionFile> both(final long version)
+    {
+        return Stream.of(bundleOf(version), publicOf(version));
+    }
+
     /** Returns the file with a name, or empty if no file of a version has such a name. */
     public static Optional<VersionFile> named(final String name)
     {
         return Optional.of(name).filter((it) -> it.matches("[0-9a-z]{12}\\.(jar|zip)"))
             .map((it) -> new VersionFile(Keyword.of(it.substring(0, Keyword.LENGTH_MAX)), it.endsWith(".jar")));
+    }
+
+    /** Returns the file with a name that a user has given. @throws CodedException OPTION_INVALID. */
+    public static VersionFile of(final String name)
+    {
+        return named(name).orElseThrow(() -> ErrorCode.OPTION_INVALID.exception(
+            "the name of a version has 12 letters and digits, unlike '" + name.replaceFirst("\\.\\w+$", "") + "'"));
+    }
+
+    /** Returns the result of a task that needs a temporary file. @throws CodedException VERSION_NOT_STORED. */
+    public static <T> T withScratch(final FileTask<T> task)
+    {
+        File scratch = null;
+        try
+        {
+            scratch = File.createTempFile("muster-version-", ".jar");
+            return task.run(scratch.toPath());
+        }
+        catch (final IOException | UncheckedIOException ex)
+        {
+            throw ErrorCode.VERSION_NOT_STORED.exception("cannot write a temporary file: " + ex.getMessage(), ex);
+        }
+        finally
+        {
+            Optional.ofNullable(scratch).ifPresent(File::delete);
+        }
+    }
+
+    /** Work with a temporary file. */
+    public interface FileTask<T>
+    {
+        T run(Path scratch) throws IOException;
     }
 
     /** Returns the version whose bundle has the contents of a file. */

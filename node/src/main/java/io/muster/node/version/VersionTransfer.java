@@ -1,5 +1,6 @@
 package io.muster.node.version;
 
+import io.muster.codecs.Keyword;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
@@ -40,6 +41,21 @@ public final class VersionTransfer
     {
         this.masters = masters;
         this.tokenFile = tokenFile;
+    }
+
+    /** Stores a bundle as {@link #store} does, and returns the name of its version. */
+    public String storeBundle(final Path bundle)
+    {
+        try
+        {
+            final long version = VersionFile.versionOf(bundle);
+            store(VersionFile.bundleOf(version), bundle);
+            return Keyword.text(version);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.VERSION_NOT_STORED.exception("cannot read " + bundle + ": " + ex, ex);
+        }
     }
 
     /**

@@ -191,6 +191,7 @@ public final class BackupRun
         }
         copyStore(partial, StoreDirectory.databaseIds(replay.engine().tables()));
         ratings.copyInto(partial);
+        VersionCopies.add(partial, replay.engine().versions().names(), masters, progress);
         final List<BackupFile> files = hash(partial);
         new BackupManifest(
             build,

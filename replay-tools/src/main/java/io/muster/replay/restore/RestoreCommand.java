@@ -7,6 +7,7 @@ import io.muster.node.MasterMembers;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.RatingFiles;
+import io.muster.replay.backup.VersionCopies;
 import io.muster.replay.log.LogDirectory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -123,6 +124,8 @@ public final class RestoreCommand implements MusterCommand
         try (RestorePoint point = RestorePoint.of(files, positionMax, timeMaxMs))
         {
             print(out, point);
+            VersionCopies.missing(backup, point.engine().versions().names()).forEach((version) ->
+                out.println("Lacks     the version " + version + "; if it is current, deploy again after the start"));
             store.ifPresent((target) -> target.describe(out));
             if (isDryRun)
             {
@@ -178,6 +181,7 @@ public final class RestoreCommand implements MusterCommand
         {
             writer.write(point.engine(), history, files.log(), mtuOf(files));
         }
+        VersionCopies.restore(files.dir(), point.engine().versions().names(), dir);
     }
 
     private static int mtuOf(final ReplicaFiles files)

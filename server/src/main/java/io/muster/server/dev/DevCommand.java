@@ -4,13 +4,14 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.local.PortBlock;
 import io.muster.node.NodeProcess;
+import io.muster.node.error.ErrorCode;
 import io.muster.server.ServerOptions;
 import io.muster.server.project.Project;
-import io.muster.server.project.ProjectBuild;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,8 +21,8 @@ import java.util.Map;
     name = "dev",
     header = "Run your game and its page, and rebuild them when you save.",
     description = "Runs a server in this process until Ctrl-C. Other commands reach it with --data DIRECTORY/.muster." +
-        " A saved source ends the running instances, and writes the client types again. Settings are read from" +
-        " DIRECTORY/muster.conf, and queues from DIRECTORY/queues.",
+        " A saved file of the code, queues, areas or config is deployed. That ends the running instances, and writes" +
+        " the client types again. Settings are read from DIRECTORY/muster.conf.",
     footer = {
         "  ./muster dev my-game",
         "  ./muster dev my-game --no-page --csharp ../unity/Assets/Games"
@@ -50,14 +51,19 @@ public final class DevCommand implements MusterCommand
     public Integer call()
     {
         final Path work = root.toAbsolutePath().normalize().resolve("target/dev");
-        final ProjectBuild build = new ProjectBuild(root, work);
+        if (!Files.isRegularFile(root.resolve("pom.xml")))
+        {
+            throw ErrorCode.OPTION_INVALID.exception(
+                "there is no " + root.resolve("pom.xml") + "; `muster new` creates a project");
+        }
         final PortBlock ports = PortBlock.at(firstPort);
         // The script of the page has the port that the admin API has on other servers.
         final ServerOptions options = new ServerOptions(root.resolve(".muster"), firstPort,
             Project.of(root, work, false), Map.of("master.strict", "false", "server.backupInterval", "0s",
-            "game.workers", "1", "admin.port", String.valueOf(ports.adminPort() + 1)), System.out);
+            "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1)),
+            System.out);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
-            given, options, build,
+            given, options,
             new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder)));
         return 0;
     }

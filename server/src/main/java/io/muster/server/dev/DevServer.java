@@ -1,7 +1,8 @@
 package io.muster.server.dev;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
-import io.muster.console.command.JarGameNames;
+import io.muster.console.cluster.Cluster;
 import io.muster.console.create.ClientLanguage;
 import io.muster.console.local.NodeSpec;
 import io.muster.console.local.NodeStatus;
@@ -12,10 +13,12 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.ClusterRules;
 import io.muster.node.settings.Settings;
+import io.muster.node.version.VersionFile;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
 import io.muster.server.project.PageTools;
-import io.muster.server.project.ProjectBuild;
+import io.muster.server.project.Project;
+import io.muster.server.release.Release;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
@@ -24,7 +27,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 
-/** A server with a thread that builds the project after each change, and restarts the game node with the new jar. */
+/** A server with a thread that builds the project after each change, and deploys it. */
 final class DevServer implements Node
 {
     private static final long LOOK_MS = 200;
@@ -34,12 +37,13 @@ final class DevServer implements Node
         Map.of("game.savedGames", "false", "game.durable", "");
 
     private final Server server;
-    private final ProjectBuild build;
+    private final Project project;
     private final Clients clients;
     private final PageTools page;
     private final boolean isStrict;
 
     private String builtSources;
+    private Release first;
     private volatile boolean isReady;
 
     /**
@@ -52,10 +56,10 @@ final class DevServer implements Node
     {
     }
 
-    DevServer(final Settings settings, final ServerOptions options, final ProjectBuild build, final Clients clients)
+    DevServer(final Settings settings, final ServerOptions options, final Clients clients)
     {
         server = new Server(settings, options);
-        this.build = build;
+        project = options.project();
         this.clients = clients;
         page = new PageTools(clients.pageFolder);
         isStrict = settings.flag("master.strict", false, "the safe rules for accounts, assets and sample games");
@@ -80,9 +84,9 @@ final class DevServer implements Node
         {
             awaitChange();
             final long beginMs = uptimeMs();
-            if (rebuild())
+            // The game node watches the jar of its start, so a later version gets a file of its own.
+            if (VersionFile.withScratch((bundle) -> attempt(() -> deploy(build(bundle), bundle))))
             {
-                awaitServer();
                 System.out.println("Rebuilt after " + seconds(uptimeMs() - beginMs) + ".");
             }
         }
@@ -95,51 +99,81 @@ final class DevServer implements Node
         {
             page.install();
         }
-        while (!rebuild())
+        while (!attempt(() -> first = build(project.bundle())))
         {
             awaitChange();
         }
+        server.startGameNode(WITHOUT_SAVED_GAMES);
+        writeTypes(project.bundle());
         if (servesPage)
         {
             page.start(clients.pagePort, server.url());
         }
         awaitServer();
-        applyStrict();
+        applySettings();
+        attempt(() -> first.deploy(server.direct(), "dev"));
         final String open = servesPage ? "Open " + page.awaitUrl() + " in two tabs. " : "";
         isReady = true;
         final NodeSpec session = server.node(ProcessKind.SESSION).spec();
-        System.out.println("Ready after " + seconds(uptimeMs()) + " with " +
-            String.join(", ", JarGameNames.of(build.jar())) + ". Clients connect to " + server.url() + " or tcp://" +
-            session.host() + ":" + session.tcpPort() + ".");
+        System.out.println("Ready after " + seconds(uptimeMs()) + " with " + String.join(", ", first.gameNames()) +
+            ". Clients connect to " + server.url() + " or tcp://" + session.host() + ":" + session.tcpPort() + ".");
         System.out.println("Web console: " + server.consoleUrl() + ", with the token in .muster/conf/admin.token.");
         System.out.println(open + "A saved file is built at once. Ctrl-C stops.");
     }
 
-    /** Returns false if the sources have a mistake. The game node then keeps the last version. */
-    private boolean rebuild()
+    /** Returns false if the project has a mistake. The server then keeps the last version. */
+    private static boolean attempt(final Runnable step)
     {
-        builtSources = build.fingerprint();
         try
         {
-            build.run(builtSources);
-            JarGameNames.of(build.jar());
+            step.run();
+            return true;
         }
         catch (final CodedException ex)
         {
             System.out.println(ex.getMessage() + ". Correct it and save.");
             return false;
         }
-        // A running game node would keep its instances on the old code, and refuse a changed declaration.
-        server.startGameNode(WITHOUT_SAVED_GAMES);
+    }
+
+    private Release build(final Path bundle)
+    {
+        builtSources = project.fingerprint();
+        return new Release(project.build("", bundle));
+    }
+
+    /** An author wants to see the change, so the instances of other versions end. */
+    private void deploy(final Release release, final Path bundle)
+    {
+        final Cluster cluster = server.direct();
+        release.deploy(cluster, "dev");
+        for (final ObjectNode instance : cluster.rows("instances", "", null, Integer.MAX_VALUE))
+        {
+            try
+            {
+                if (!instance.path("version").asText().equals(release.name()))
+                {
+                    cluster.begin(Cluster.change("close-instance", instance.path("id").asText(), "dev"));
+                }
+            }
+            catch (final CodedException hasEnded)
+            {
+                // The instance has ended by itself meanwhile.
+            }
+        }
+        writeTypes(bundle);
+    }
+
+    private void writeTypes(final Path bundle)
+    {
         if (page.exists())
         {
-            ClientLanguage.TYPESCRIPT.write(build.jar(), page.typesFolder());
+            ClientLanguage.TYPESCRIPT.write(bundle, page.typesFolder());
         }
         if (clients.cSharpFolder != null)
         {
-            ClientLanguage.CSHARP.write(build.jar(), clients.cSharpFolder);
+            ClientLanguage.CSHARP.write(bundle, clients.cSharpFolder);
         }
-        return true;
     }
 
     private void awaitServer()
@@ -152,11 +186,11 @@ final class DevServer implements Node
 
     /**
      * Puts the given value of {@code master.strict} into the log, which may have another value from an earlier run.
-     * The log of an earlier release is first raised to the level that has the setting.
+     * The log of an earlier release is first raised to the level that has the setting, and versions.
      */
-    private void applyStrict()
+    private void applySettings()
     {
-        if (isStrict && server.cluster().status(server.node(ProcessKind.MASTER))
+        if (server.cluster().status(server.node(ProcessKind.MASTER))
             .filter((master) -> master.number(NodeStatus.FEATURE_LEVEL) < ClusterRules.FAIR_PLAY).isPresent())
         {
             change("/settings/feature-level?level=" + ClusterRules.FAIR_PLAY);
@@ -179,7 +213,7 @@ final class DevServer implements Node
         {
             Await.delay(LOOK_MS);
         }
-        while (build.fingerprint().equals(builtSources));
+        while (project.fingerprint().equals(builtSources));
     }
 
     private static long uptimeMs()

@@ -1,5 +1,6 @@
 package io.muster.server.page;
 
+import io.muster.codecs.Keyword;
 import io.muster.node.settings.Settings;
 import io.muster.session.gateway.WebSite;
 import io.muster.world.web.ReadApiServer;
@@ -28,23 +29,34 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The HTTP side of a server's public port: the read API below {@code /v1/}, and otherwise the files of the page. */
 public final class PublicSite implements WebSite, AutoCloseable
 {
     private static final String INDEX = "index.html";
+    private static final Pattern OF_VERSION = Pattern.compile("(?s)/versions/([0-9a-z]{12})(/.*|)");
 
     private final ExecutorService reader = Executors.newSingleThreadExecutor((task) -> new Thread(task, "page"));
     private final Optional<PageFolder> folder;
+    private final boolean isFolderGiven;
+    private final VersionPages versions;
     private final Supplier<ReadApiServer> readApi;
 
     /** @param readApi returns null while the world node starts, and if the API is off. */
-    public PublicSite(final Settings settings, final Optional<Path> ofProject, final Supplier<ReadApiServer> readApi)
+    public PublicSite(
+        final Settings settings,
+        final Optional<Path> ofProject,
+        final VersionPages versions,
+        final Supplier<ReadApiServer> readApi)
     {
         final String given = settings.text("server.pageDir", "", "files for browsers; empty: the project's page");
         settings.require(given.isEmpty() || Files.isDirectory(Path.of(given)),
             "server.pageDir: there is no directory " + given);
         folder = (given.isEmpty() ? ofProject : Optional.of(Path.of(given))).map(PageFolder::new);
+        isFolderGiven = !given.isEmpty();
+        this.versions = versions;
         this.readApi = readApi;
     }
 
@@ -81,8 +93,7 @@ public final class PublicSite implements WebSite, AutoCloseable
             final String rawPath = request.uri().replaceFirst("(?s)\\?.*", "");
             // In a path, unlike in a query, a plus is no space.
             final String path = URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
-            final Path found = folder.flatMap((files) -> files.find(path.endsWith("/") ? path + INDEX : path))
-                .orElseThrow(() -> new NoSuchFileException(path));
+            final Path found = find(path.endsWith("/") ? path + INDEX : path).orElseThrow(() -> new NoSuchFileException(path));
             if (Files.isRegularFile(found))
             {
                 new FileReply(out, reader).send(request, found);
@@ -99,12 +110,25 @@ public final class PublicSite implements WebSite, AutoCloseable
         catch (final IOException ex)
         {
             out.apply(textOf(HttpResponseStatus.NOT_FOUND,
-                folder.isPresent() ? "There is no such file." : "This server has no page. Connect by WebSocket."));
+                folder.isPresent() || !request.uri().equals("/") ?
+                "There is no such file." : "This server has no page. Connect by WebSocket."));
         }
         catch (final IllegalArgumentException ex)
         {
             out.apply(textOf(HttpResponseStatus.BAD_REQUEST, "The path is malformed."));
         }
+    }
+
+    /** The page of the current version takes precedence over a folder that is served in place. */
+    private Optional<Path> find(final String path) throws IOException
+    {
+        final Matcher named = OF_VERSION.matcher(path);
+        if (named.matches())
+        {
+            return versions.of(Keyword.of(named.group(1))).flatMap((page) -> page.find(named.group(2)));
+        }
+        return (isFolderGiven ? folder : versions.of(versions.current()).or(() -> folder))
+            .flatMap((page) -> page.find(path));
     }
 
     /** The links of an index need the slash. The new address is relative, so that it cannot name another host. */

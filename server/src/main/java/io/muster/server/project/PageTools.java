@@ -6,6 +6,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
 public final class PageTools implements AutoCloseable
 {
     private static final long READY_MS = 60_000;
+    private static final String URL = "MUSTER_URL";
     private static final String HOST = "127.0.0.1";
 
     private final Path folder;
@@ -50,11 +52,32 @@ public final class PageTools implements AutoCloseable
         }
     }
 
+    /**
+     * Returns the address for a build: that of the variable MUSTER_URL, or none for a page that connects to its origin.
+     *
+     * @param sessionUrl for any other page; may be empty.
+     */
+    String urlOfBuild(final String sessionUrl) throws IOException
+    {
+        final StringBuilder sources = new StringBuilder();
+        for (final Path file : ProjectBuild.files(folder.resolve("src")))
+        {
+            sources.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+        }
+        final boolean needsUrl = sources.indexOf(URL) >= 0 && sources.indexOf("location.origin") < 0;
+        final String url = System.getenv().getOrDefault(URL, needsUrl ? sessionUrl : "");
+        if (needsUrl && url.isEmpty())
+        {
+            throw ErrorCode.BUILD_FAILED.exception("the page needs the address of the server in the variable " + URL);
+        }
+        return url;
+    }
+
     /** Checks the types of the page, and bundles it into its folder {@code public}. */
     void build(final String sessionUrl)
     {
         final ProcessBuilder command = npm("run", "--silent", "build");
-        command.environment().put("MUSTER_URL", sessionUrl);
+        command.environment().put(URL, sessionUrl);
         if (start(command).onExit().join().exitValue() != 0)
         {
             throw ErrorCode.BUILD_FAILED.exception("`npm run build` has failed in " + folder);
@@ -71,7 +94,7 @@ public final class PageTools implements AutoCloseable
         }
         final ProcessBuilder command = npm("run", "--silent", "dev");
         command.environment().put("PORT", String.valueOf(port));
-        command.environment().put("MUSTER_URL", sessionUrl);
+        command.environment().put(URL, sessionUrl);
         process = start(command);
     }
 

@@ -1,45 +1,46 @@
 package io.muster.server.project;
 
+import io.muster.console.cluster.Bundle;
 import io.muster.console.create.ClientLanguage;
-import io.muster.console.local.FileTrees;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The games, the page, the queues and the settings that a server runs. A directory with a {@code pom.xml} is built into
- * a directory of the server, so that later work on the project does not change the running server. The jars and the
- * page of any other directory are used in place.
+ * The games, the page, the queues and the settings of a studio. A directory with a {@code pom.xml} is built into a
+ * version in another directory, so that later work on the project does not change a running server. A server uses the
+ * jars and the page of any other directory in place.
  */
 public final class Project
 {
     /** The name of a settings file, in a project and in a data directory. */
     public static final String SETTINGS = "muster.conf";
+
     /** No project: the server has the sample games and their queues. */
-    public static final Project SAMPLES = new Project(null, List.of(), null, null);
+    public static final Project SAMPLES = new Project(null, List.of(), false, null);
 
     private static final String PAGE = "web/public";
 
     private final Path root;
-    private final List<Path> jars;
-    private final Path page;
-    /** Null if there is nothing to build. */
+    /** Empty if the project has sources. */
+    private final List<Path> builtJars;
+    private final boolean hasPage;
     private final Path work;
 
-    private Project(final Path root, final List<Path> jars, final Path page, final Path work)
+    private Project(final Path root, final List<Path> builtJars, final boolean hasPage, final Path work)
     {
         this.root = root;
-        this.jars = jars;
-        this.page = page;
+        this.builtJars = builtJars;
+        this.hasPage = hasPage;
         this.work = work;
     }
 
@@ -56,8 +57,7 @@ public final class Project
         final boolean isPageOn = hasPage && Files.isDirectory(root.resolve(PAGE));
         if (Files.isRegularFile(root.resolve("pom.xml")))
         {
-            final Path jar = new ProjectBuild(root, work).jar();
-            return new Project(root, List.of(jar), isPageOn ? work.resolve("page") : null, work);
+            return new Project(root, List.of(), isPageOn, work);
         }
         final List<Path> jars = Stream.of(Objects.requireNonNullElse(root.toFile().listFiles(),
             new File[]{ root.toFile() })).filter((file) -> file.isFile() && file.getName().endsWith(".jar"))
@@ -67,19 +67,31 @@ public final class Project
             throw ErrorCode.OPTION_INVALID.exception(
                 given + " is no jar, and no directory with a pom.xml or with jars; `muster new` creates a project");
         }
-        return new Project(root, jars, isPageOn ? root.resolve(PAGE) : null, null);
+        return new Project(root, jars, isPageOn, work);
+    }
+
+    /** True if a server builds and deploys the project. */
+    public boolean hasSources()
+    {
+        return root != null && builtJars.isEmpty();
     }
 
     /** Returns the jars with games. They may not exist before {@link #build}. */
     public List<Path> jars()
     {
-        return jars;
+        return hasSources() ? List.of(bundle()) : builtJars;
     }
 
-    /** Returns the directory with the files of the page. */
+    /** Returns the place of the version for a server. */
+    public Path bundle()
+    {
+        return work.resolve("version.jar");
+    }
+
+    /** Returns the directory of the page that a server has while no version with a page is current. */
     public Optional<Path> page()
     {
-        return Optional.ofNullable(page);
+        return Optional.ofNullable(hasPage ? root.resolve(PAGE) : null);
     }
 
     /** Returns the value of {@code match.queueDir}, or empty for the queues of the samples. */
@@ -94,70 +106,65 @@ public final class Project
         return Optional.ofNullable(root).map((dir) -> dir.resolve(SETTINGS)).filter(Files::exists);
     }
 
-    /**
-     * Builds the jar and the page, as far as their sources have changed.
-     *
-     * @param sessionUrl to which the page connects.
-     * @throws CodedException BUILD_FAILED, or GAME_JAR_UNUSABLE.
-     */
-    public void build(final String sessionUrl)
+    /** Returns a text that changes when a file of the version is saved, added or removed, apart from the page. */
+    public String fingerprint()
     {
-        if (work != null)
+        return new ProjectBuild(root, work).fingerprint() +
+            ProjectBuild.fingerprint(Stream.of(), BundleWriter.DATA.stream().map(root::resolve).toList());
+    }
+
+    /**
+     * Builds the classes and the page, as far as their sources have changed, and writes the version to a file.
+     *
+     * @param sessionUrl for a page that cannot connect to the server that has served it; may be empty.
+     * @throws CodedException BUILD_FAILED, GAME_JAR_UNUSABLE, or an error of a {@link Bundle}.
+     */
+    public Path build(final String sessionUrl, final Path bundle)
+    {
+        if (builtJars.size() > 1)
         {
-            final ProjectBuild build = new ProjectBuild(root, work);
-            build.run(build.fingerprint());
-            try
+            throw ErrorCode.OPTION_INVALID.exception(root + " has several jars, but a version has one");
+        }
+        try
+        {
+            final Path jar = hasSources() ? new ProjectBuild(root, work).run() : builtJars.get(0);
+            final BundleWriter writer = new BundleWriter(jar).addData(root);
+            if (hasPage)
             {
-                if (page != null)
-                {
-                    buildPage(sessionUrl);
-                }
+                buildPage(jar, sessionUrl);
+                writer.addFolder(root.resolve(PAGE), Bundle.PAGE);
             }
-            catch (final IOException ex)
-            {
-                throw ErrorCode.BUILD_FAILED.exception("cannot build the page of " + root + ": " + ex, ex);
-            }
+            return writer.write(bundle);
+        }
+        catch (final IOException | UncheckedIOException ex)
+        {
+            throw ErrorCode.BUILD_FAILED.exception("cannot build " + root + ": " + ex, ex);
         }
     }
 
-    private void buildPage(final String sessionUrl) throws IOException
+    private void buildPage(final Path jar, final String sessionUrl) throws IOException
     {
-        final Path stamp = work.resolve("page.txt");
-        if (Files.exists(stamp) && Files.readString(stamp).equals(pageSources(sessionUrl)))
+        final PageTools tools = new PageTools(root.resolve("web"));
+        if (!hasSources() || !tools.exists())
         {
             return;
         }
-        DurableFiles.delete(stamp);
-        final PageTools tools = new PageTools(root.resolve("web"));
-        if (tools.exists())
+        final Path stamp = work.resolve("page.txt");
+        final String url = tools.urlOfBuild(sessionUrl);
+        if (!Files.exists(stamp) || !Files.readString(stamp).equals(url + pageSources(jar)))
         {
+            DurableFiles.delete(stamp);
             System.out.println("Building the page of " + root + " ...");
-            ClientLanguage.TYPESCRIPT.write(jars.get(0), tools.typesFolder());
+            ClientLanguage.TYPESCRIPT.write(jar, tools.typesFolder());
             tools.install();
-            tools.build(sessionUrl);
+            tools.build(url);
+            DurableFiles.write(stamp, url + pageSources(jar));
         }
-        FileTrees.delete(page);
-        final Path built = root.resolve(PAGE).toRealPath();
-        for (final Path file : ProjectBuild.files(built))
-        {
-            // A link must not bring a file from outside the page into the copy.
-            if (file.toRealPath().startsWith(built))
-            {
-                final Path copy = page.resolve(built.relativize(file));
-                DurableFiles.createDirectories(copy.getParent());
-                DurableFiles.copy(file, copy);
-            }
-        }
-        DurableFiles.write(stamp, pageSources(sessionUrl));
     }
 
-    private String pageSources(final String sessionUrl) throws IOException
+    private String pageSources(final Path jar)
     {
-        final List<Path> files = new ArrayList<>(List.of(jars.get(0), root.resolve("web/package.json")));
-        for (final String folder : List.of("web/src", PAGE, "lib"))
-        {
-            files.addAll(ProjectBuild.files(root.resolve(folder)));
-        }
-        return sessionUrl + "\n" + ProjectBuild.describe(files.stream());
+        return ProjectBuild.fingerprint(Stream.of(jar, root.resolve("web/package.json")),
+            Stream.of("web/src", PAGE, "lib").map(root::resolve).toList());
     }
 }

@@ -13,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 
 /** Builds the jar of a project of {@code muster new}. Maven takes seconds to start, so only libraries require it. */
-public final class ProjectBuild
+final class ProjectBuild
 {
     private static final String PROCESSOR = "io.muster.game.typed.processor.RulesCompiler";
     private static final String HAS_LIBRARIES =
@@ -44,28 +45,30 @@ public final class ProjectBuild
         .select(System.getProperty("java.class.path"));
 
     /** @param work a directory for the classes and the jar. */
-    public ProjectBuild(final Path root, final Path work)
+    ProjectBuild(final Path root, final Path work)
     {
         this.root = root;
         this.work = work;
         pom = root.resolve("pom.xml");
-        if (!Files.isRegularFile(pom))
-        {
-            throw ErrorCode.OPTION_INVALID.exception("there is no " + pom + "; `muster new` creates a project");
-        }
-    }
-
-    public Path jar()
-    {
-        return work.resolve("game.jar");
     }
 
     /** Returns a text that changes when a source is saved, added or removed. */
-    public String fingerprint()
+    String fingerprint()
+    {
+        return fingerprint(Stream.of(pom), List.of(root.resolve("src/main")));
+    }
+
+    /** Returns the same for some files, and for the contents of folders. */
+    static String fingerprint(final Stream<Path> files, final List<Path> folders)
     {
         try
         {
-            return describe(Stream.concat(Stream.of(pom), files(root.resolve("src/main")).stream()));
+            final List<Path> all = new ArrayList<>(files.toList());
+            for (final Path folder : folders)
+            {
+                all.addAll(files(folder));
+            }
+            return describe(all.stream());
         }
         catch (final IOException | UncheckedIOException ex)
         {
@@ -75,43 +78,37 @@ public final class ProjectBuild
     }
 
     /**
-     * Builds the jar, unless it is of these sources and of this build of the game API.
+     * Builds the jar, unless it is of these sources and of this build of the game API. Returns the jar.
      *
      * @throws CodedException BUILD_FAILED, after the compiler has printed its errors. The jar is then unchanged.
      */
-    public void run(final String fingerprint)
+    Path run() throws IOException
     {
-        try
+        final Path jar = work.resolve("game.jar");
+        final Path stamp = work.resolve("sources.txt");
+        final String sources = fingerprint() + describe(Stream.of(classPath.split(File.pathSeparator)).map(Path::of));
+        if (Files.exists(jar) && Files.exists(stamp) && Files.readString(stamp).equals(sources))
         {
-            final Path stamp = work.resolve("sources.txt");
-            final String sources = fingerprint + describe(Stream.of(classPath.split(File.pathSeparator)).map(Path::of));
-            if (Files.exists(jar()) && Files.exists(stamp) && Files.readString(stamp).equals(sources))
-            {
-                return;
-            }
-
-            Files.createDirectories(work);
-            if (Boolean.parseBoolean(readPom(HAS_LIBRARIES)))
-            {
-                require(new ProcessBuilder("sh", "mvnw", "-q", "-B", "package", "-Dmaven.test.skip")
-                    .directory(root.toFile()).inheritIO().start().onExit().join().exitValue());
-                final Path built = root.resolve("target/" + readPom("/project/artifactId") + ".jar");
-                DurableFiles.write(jar(), Files.readAllBytes(built));
-            }
-            else
-            {
-                final Path classes = compile();
-                DurableFiles.write(jar(), (out) -> pack(classes, out));
-            }
-            DurableFiles.write(stamp, sources);
+            return jar;
         }
-        catch (final IOException | UncheckedIOException ex)
+        Files.createDirectories(work);
+        if (Boolean.parseBoolean(readPom(HAS_LIBRARIES)))
         {
-            throw ErrorCode.BUILD_FAILED.exception("cannot build " + root + ": " + ex, ex);
+            require(new ProcessBuilder("sh", "mvnw", "-q", "-B", "package", "-Dmaven.test.skip")
+                .directory(root.toFile()).inheritIO().start().onExit().join().exitValue());
+            final Path built = root.resolve("target/" + readPom("/project/artifactId") + ".jar");
+            DurableFiles.write(jar, Files.readAllBytes(built));
         }
+        else
+        {
+            final Path classes = compile();
+            DurableFiles.write(jar, (out) -> pack(classes, out));
+        }
+        DurableFiles.write(stamp, sources);
+        return jar;
     }
 
-    static String describe(final Stream<Path> files)
+    private static String describe(final Stream<Path> files)
     {
         return files.map((file) -> file + " " + file.toFile().lastModified() + " " + file.toFile().length() + "\n")
             .collect(Collectors.joining());
@@ -184,7 +181,8 @@ public final class ProjectBuild
     /** Editors keep their locks and unsaved changes in files whose names begin with a dot. */
     static List<Path> files(final Path folder) throws IOException
     {
-        try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty())
+        try (Stream<Path> files =
+            Files.isDirectory(folder) ? Files.walk(folder, FileVisitOption.FOLLOW_LINKS) : Stream.empty())
         {
             return files.filter((file) -> Files.isRegularFile(file) && !file.getFileName().toString().startsWith("."))
                 .sorted().toList();

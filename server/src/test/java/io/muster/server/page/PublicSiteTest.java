@@ -52,7 +52,8 @@ class PublicSiteTest
         Files.createSymbolicLink(page.resolve("file"), folder.resolve("secret"));
         Files.createSymbolicLink(page.resolve("hidden"), page.resolve(".env"));
         Files.createSymbolicLink(page.resolve("beside"), folder.resolve("page2"));
-        site = new PublicSite(Settings.of(null, Map.of()), Optional.of(page), () -> null);
+        site = new PublicSite(Settings.of(null, Map.of()), Optional.of(page),
+            new VersionPages(page, page, () -> null), () -> null);
     }
 
     @AfterEach

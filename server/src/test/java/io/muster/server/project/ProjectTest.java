@@ -3,16 +3,23 @@ package io.muster.server.project;
 import io.muster.console.command.JarGameNames;
 import io.muster.console.create.NewCommand;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -22,24 +29,28 @@ class ProjectTest
     private Path folder;
 
     @Test
-    void shouldBuildACopyThatHasNoFileFromOutsideThePage() throws IOException
+    void shouldBuildTheSameVersionAgainAndNoFileFromOutsideThePage() throws IOException
     {
         final Path root = folder.resolve("my-game");
         assertEquals(0, new CommandLine(new NewCommand()).execute(root.toString(), "--bytes"));
         final Path page = Files.createDirectories(root.resolve("web/public"));
         Files.writeString(page.resolve("index.html"), "first");
-        Files.createSymbolicLink(page.resolve("leak"), root.resolve("pom.xml"));
+        Files.writeString(Files.createDirectories(root.resolve("config")).resolve("shop.JSON"), "{}\r\n", UTF_16);
         final Project project = Project.of(root, folder.resolve("build"), true);
-        final Path copy = project.page().orElseThrow();
 
-        project.build("ws://a/");
-        Files.writeString(page.resolve("index.html"), "the second");
+        final long version = VersionFile.versionOf(project.build("", project.bundle()));
 
         assertEquals(List.of("my-game"), JarGameNames.of(project.jars().get(0)));
-        assertEquals(List.of("index.html"), List.of(copy.toFile().list()));
-        assertEquals("first", Files.readString(copy.resolve("index.html")));
-        project.build("ws://a/");
-        assertEquals("the second", Files.readString(copy.resolve("index.html")));
+        final Map<String, byte[]> files = ZipFiles.read(project.bundle(), (path) -> path.startsWith("muster/"), 99);
+        assertEquals(List.of("muster/config/shop.json", "muster/page/index.html"), List.copyOf(files.keySet()));
+        assertArrayEquals("{}\n".getBytes(StandardCharsets.UTF_8), files.get("muster/config/shop.json"));
+        assertEquals(version,
+            VersionFile.versionOf(Project.of(root, folder.resolve("other"), true).build("", folder.resolve("v.jar"))));
+
+        Files.createSymbolicLink(page.resolve("leak"), root.resolve("pom.xml"));
+        assertEquals(ErrorCode.VERSION_INVALID,
+            assertThrows(CodedException.class, () -> project.build("", project.bundle())).error());
+        assertEquals(version, VersionFile.versionOf(project.bundle()));
     }
 
     @Test

@@ -51,6 +51,7 @@ final class LedgerGame implements Game
     public void init(final Stage newStage)
     {
         stage = newStage;
+        type.init(stage.instanceId());
         players = new int[stage.seatsMax()];
         stays = new int[players.length];
         inputs = new int[players.length];

@@ -6,6 +6,7 @@ import io.muster.game.Game;
 import io.muster.game.GameType;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** A type of {@link LedgerGame}. */
 public final class LedgerGameType implements GameType
@@ -23,6 +24,7 @@ public final class LedgerGameType implements GameType
     private final SimulationCounters counters;
     private final SentBeforeClosedArrives arrivals;
     private boolean isFaultless;
+    private LongConsumer onInit = (instanceId) -> {};
 
     /** @param declares true if it declares attributes and tags. */
     public LedgerGameType(
@@ -40,6 +42,17 @@ public final class LedgerGameType implements GameType
     public void stopFaults()
     {
         isFaultless = true;
+    }
+
+    /** Sets the receiver of the id of each instance that begins, or of which a copy begins. */
+    public void onInit(final LongConsumer receiver)
+    {
+        onInit = receiver;
+    }
+
+    void init(final long instanceId)
+    {
+        onInit.accept(instanceId);
     }
 
     public boolean isFaultless()

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.CommandsHeldDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.StartInstanceDecoder;
@@ -52,6 +53,7 @@ final class ForeignMessages implements EventObserver
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Map<Long, Long> codes = new HashMap<>();
+    private final Map<Long, Long> versions = new HashMap<>();
     private final Map<Long, Set<List<Long>>> blocksByCommand = new HashMap<>();
     private final Map<Long, List<List<Long>>> filtersByCommand = new HashMap<>();
     private final Map<Long, List<Long>> lackingByCommand = new HashMap<>();
@@ -117,6 +119,12 @@ final class ForeignMessages implements EventObserver
         return engine;
     }
 
+    /** Returns the version of an instance that the last entry has started, or 0. */
+    long versionOf(final long instanceId)
+    {
+        return versions.getOrDefault(instanceId, Keyword.NONE);
+    }
+
     void observe(final EventObserver observer)
     {
         observers.add(observer);
@@ -127,6 +135,7 @@ final class ForeignMessages implements EventObserver
     {
         outputs.clear();
         codes.clear();
+        versions.clear();
         blocksByCommand.clear();
         filtersByCommand.clear();
         lackingByCommand.clear();
@@ -151,6 +160,7 @@ final class ForeignMessages implements EventObserver
             final StartInstanceDecoder start =
                 new StartInstanceDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
             codes.put(start.instanceId(), start.code());
+            versions.put(start.instanceId(), start.version());
         }
         if (FrameSchema.templateId(event, 0) == OfferSeatDecoder.TEMPLATE_ID)
         {

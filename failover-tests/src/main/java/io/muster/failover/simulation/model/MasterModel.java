@@ -2,6 +2,7 @@ package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeSettingsDecoder;
+import io.muster.codecs.ChangeVersionDecoder;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
@@ -42,6 +43,7 @@ public final class MasterModel
     final ModelOperations operations;
     final ModelWorld world;
     final ModelKicks kicks;
+    final ModelVersions versions;
     final ModelTransfers transfers;
     long nextUserId = 1;
     long nextInstanceId = 1;
@@ -64,6 +66,7 @@ public final class MasterModel
         this.settings = settings;
         foreign = new ForeignMessages(this);
         events = new ModelEventSender(settings.outboxBytesMax(), foreign, () -> featureLevel);
+        versions = new ModelVersions(foreign);
         final ModelUsers modelUsers = new ModelUsers(this);
         kicks = new ModelKicks(this, modelUsers);
         transfers = new ModelTransfers(this, modelUsers);
@@ -144,6 +147,10 @@ public final class MasterModel
             }
             return outcome;
         }
+        if (FrameSchema.templateId(payload, 0) == ChangeVersionDecoder.TEMPLATE_ID)
+        {
+            return foreign.result.isRefused() ? foreign.result : follow(entry);
+        }
         if (ModelOperations.isOne(payload))
         {
             enter(entry);
@@ -175,10 +182,12 @@ public final class MasterModel
     /** A simulation changes no other setting. Its repeats of the message may be stale, as the engine decides. */
     private ApplyResult becomeStrict(final EntryTime entry)
     {
-        if (foreign.result == ApplyResult.SETTINGS_STALE)
-        {
-            return ApplyResult.SETTINGS_STALE;
-        }
+        return foreign.result == ApplyResult.SETTINGS_STALE ? ApplyResult.SETTINGS_STALE : follow(entry);
+    }
+
+    /** Applies an entry of which the model predicts nothing. */
+    private ApplyResult follow(final EntryTime entry)
+    {
         enter(entry);
         batches.finishEntry();
         return ApplyResult.APPLIED;

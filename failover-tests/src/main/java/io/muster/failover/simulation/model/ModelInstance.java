@@ -29,6 +29,7 @@ public final class ModelInstance
     /** Null unless a player has created the instance at the level of rooms. */
     ModelRooms.RoomKind kind;
     long code;
+    long version;
     boolean isLocked;
     boolean isUnlisted;
     int spectatorsMax;

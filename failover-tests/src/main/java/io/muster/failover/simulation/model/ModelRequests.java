@@ -77,7 +77,7 @@ final class ModelRequests
             {
                 final boolean hasSeats = offer.seatsFor(seats) != 0;
                 final boolean hasRoom = hasSeats && node.load() < node.capacity && isResponsive(node) &&
-                    !node.isSuspended;
+                    !node.isSuspended && !model.versions.lacks(node, type, model.nextInstanceId);
                 refusal = hasRoom || refusal == RefusalCode.NONE ? RefusalCode.NONE :
                     hasSeats || refusal == RefusalCode.GAME_NODES_FULL ?
                         RefusalCode.GAME_NODES_FULL : RefusalCode.SEATS_OUT_OF_RANGE;
@@ -111,6 +111,7 @@ final class ModelRequests
         final ModelNode node = placement.node;
         final ModelInstance instance =
             new ModelInstance(model.nextInstanceId++, node, placement.type, placement.seats, model.nowMs);
+        instance.version = model.foreign.versionOf(instance.id);
         model.instances.put(instance.id, instance);
         node.instances.put(instance.id, instance);
         model.events.send(node,

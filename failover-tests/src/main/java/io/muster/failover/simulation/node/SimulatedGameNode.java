@@ -18,6 +18,9 @@ import io.muster.game.store.StoreAgent;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreEnvironment;
 import io.muster.game.stream.EventSender;
+import io.muster.game.version.LoadedVersion;
+import io.muster.game.version.VersionLibrary;
+import io.muster.game.version.VersionSource;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
@@ -32,12 +35,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
 /** A game node: the real {@link GameAgent}, {@link WorkerAgent}s and spool on simulated ports and a simulated disk. */
 public final class SimulatedGameNode extends SimulatedNode
 {
     /** Small, so that segments are reclaimed, and a long outage fills the spool. */
     private static final long SPOOL_BYTES_MAX = 128 * 1024;
+    private static final int LOAD_MS_MAX = 300;
     private static final int SAVES_SEGMENT_BYTES = 16 * 1024;
     /** The games are on the class path, so this directory is never created. */
     private static final SavedJars NO_JARS = new SavedJars(Path.of("simulated-jars"));
@@ -55,6 +62,7 @@ public final class SimulatedGameNode extends SimulatedNode
     private StoreChannel channel;
     private StoreAgent spool;
     private SaveAgent saves;
+    private LongFunction<LoadedVersion> versions;
     private long cycles;
 
     /** @param capacity number of instances that the master may place here. */
@@ -100,7 +108,10 @@ public final class SimulatedGameNode extends SimulatedNode
             spool = new StoreAgent(channel, new StoreEnvironment(
                 nodeId(), disk, SPOOL_BYTES_MAX, schedule()::nowNs, this::epochMs, (sentence) -> {}), counters);
         }
-        host = new GameHost(settings, types, schedule()::nowNs, counters, new HostEnvironment(
+        final VersionLibrary library = new VersionLibrary(types);
+        saveChannel.recovered().stream().filter((game) -> game.version != 0)
+            .forEach((game) -> library.add(versions.apply(game.version)));
+        host = new GameHost(settings, types, library, new SlowSource(), schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
             saveChannel,
                 new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new Random(nodeId() + epochMs()),
@@ -218,6 +229,12 @@ public final class SimulatedGameNode extends SimulatedNode
             .forEach((type) -> durableTypes.add(type.name()));
     }
 
+    /** Sets the source of the versions that the master may list. The name of each is also its checksum. */
+    public void loadVersions(final LongFunction<LoadedVersion> byName)
+    {
+        versions = byName;
+    }
+
     /** Lets the disk of saved games fail, or work again. */
     public void setSavesFailing(final boolean isFailing)
     {
@@ -246,6 +263,26 @@ public final class SimulatedGameNode extends SimulatedNode
     public void onPacket(final int fromNodeId, final DirectBuffer packet)
     {
         packets.onPacket(fromNodeId, packet);
+    }
+
+    /** Takes some time for each version, and fails now and then as if no master had replied. */
+    private final class SlowSource implements VersionSource
+    {
+        @Override
+        public CompletableFuture<LoadedVersion> load(final long name)
+        {
+            final CompletableFuture<LoadedVersion> result = new CompletableFuture<>();
+            final Runnable end = !random().perMille(50) ? () -> result.complete(versions.apply(name)) :
+                () -> result.completeExceptionally(ErrorCode.VERSION_NOT_STORED.exception("no master replies"));
+            schedule().schedule(TimeUnit.MILLISECONDS.toNanos(random().below(LOAD_MS_MAX)), end);
+            return result;
+        }
+
+        @Override
+        public CompletableFuture<LoadedVersion> publish(final LoadedVersion version)
+        {
+            throw new IllegalStateException("a simulated node has no jar");
+        }
     }
 
     /** An exception of a game ends its instance, but a violation of its ledger ends the simulation. */

@@ -52,6 +52,12 @@ public final class TableScan
         return cell.getLong(0, ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Returns the slot of the record with an id. */
+    public int slotOf(final long id)
+    {
+        return table.find(id);
+    }
+
     /** Returns the number of records that still fit. */
     public int room()
     {

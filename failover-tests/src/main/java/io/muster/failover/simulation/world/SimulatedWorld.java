@@ -211,6 +211,12 @@ public final class SimulatedWorld
         return schedule.nowNs() / MS;
     }
 
+    /** Returns the games that the nodes have without a feature. */
+    public List<LedgerGameType> gameTypes()
+    {
+        return gameTypes;
+    }
+
     public SimulationShape shape()
     {
         return shape;

@@ -1,0 +1,120 @@
+package io.muster.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.recorded.Recordings;
+import io.muster.console.cluster.Bundle;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.DirectCluster;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.VersionFile;
+import io.muster.replay.instance.VersionCheck;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.file.OpenOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Copies the files of versions between HTTP and the masters, and checks a version against the recorded games. */
+final class VersionCalls
+{
+    private final DirectCluster cluster;
+    private final Recordings recordings;
+    /** The latest check; never changed after it was published. */
+    private volatile ObjectNode check = Cluster.arguments();
+
+    VersionCalls(final DirectCluster cluster, final Recordings recordings)
+    {
+        this.cluster = cluster;
+        this.recordings = recordings;
+    }
+
+    /** Stores the body of a request. The body goes to a file as it arrives, since it may be larger than the heap. */
+    Future<ApiReply> upload(final Vertx vertx, final HttpServerRequest request)
+    {
+        final String length = Objects.requireNonNullElse(request.getHeader("Content-Length"), "");
+        if (!length.matches("\\d{1,18}"))
+        {
+            throw ErrorCode.API_REQUEST_INVALID.exception("an upload needs the header Content-Length");
+        }
+        if (Long.parseLong(length) > VersionFile.BYTES_MAX)
+        {
+            throw Bundle.tooLarge((Long.parseLong(length) >> 20) + " MiB");
+        }
+        if (request.headers().contains("Expect", "100-continue", true))
+        {
+            request.response().writeContinue();
+        }
+        return withScratch(vertx, (file) -> vertx.fileSystem().open(file, new OpenOptions()).compose(request::pipeTo)
+            .recover((cut) -> Future.failedFuture(ErrorCode.VERSION_INCOMPLETE.exception("the upload was cut off")))
+            .compose((whole) -> vertx.executeBlocking(() -> cluster.upload(Path.of(file)), false))
+            .map((version) -> ApiReply.of(Cluster.arguments().put("version", version))));
+    }
+
+    Future<Void> download(final Vertx vertx, final String name, final HttpServerResponse response)
+    {
+        return withScratch(vertx, (file) -> vertx.executeBlocking(() ->
+        {
+            cluster.download(VersionFile.of(name), Path.of(file));
+            return file;
+        }, false).compose((fetched) -> response.putHeader("Content-Type", "application/zip").sendFile(fetched)));
+    }
+
+    private static <T> Future<T> withScratch(final Vertx vertx, final Function<String, Future<T>> task)
+    {
+        return vertx.fileSystem().createTempFile("muster-version-", ".jar")
+            .compose((file) -> task.apply(file).eventually(() -> vertx.fileSystem().delete(file)));
+    }
+
+    /** Begins a check on a thread of its own, unless that of the same version runs. */
+    synchronized JsonNode beginCheck(final ApiRequest request)
+    {
+        final String version = request.parameter("version", "");
+        final VersionFile file = VersionFile.of(version + ".jar");
+        if (!check.path("state").asText().equals("running"))
+        {
+            final ObjectNode running = Cluster.arguments().put("version", version).put("state", "running");
+            final int instancesMax = request.body().path("instances").asInt(VersionCheck.INSTANCES);
+            final Thread thread = new Thread(() -> run(file, instancesMax, running), "version-check");
+            check = running;
+            thread.setDaemon(true);
+            thread.start();
+        }
+        else if (!check.path("version").asText().equals(version))
+        {
+            throw ErrorCode.OPERATION_RUNNING.exception("the check of another version must end first");
+        }
+        return check;
+    }
+
+    private void run(final VersionFile file, final int instancesMax, final ObjectNode running)
+    {
+        try
+        {
+            check = running.deepCopy().put("state", "done").setAll(VersionFile.<ObjectNode>withScratch((bundle) ->
+            {
+                cluster.download(file, bundle);
+                return recordings.check(bundle, instancesMax, (text) -> check = running.deepCopy().put("phase", text));
+            }));
+        }
+        catch (final RuntimeException ex)
+        {
+            check = running.deepCopy().put("state", "failed").put("phase", CodedException.of(ex).getMessage());
+        }
+    }
+
+    JsonNode check(final ApiRequest request)
+    {
+        final ObjectNode latest = check;
+        if (!latest.path("version").asText().equals(request.parameter("version", "")))
+        {
+            throw ErrorCode.TARGET_UNKNOWN.exception("the latest check is not of this version");
+        }
+        return latest;
+    }
+}

@@ -1,0 +1,161 @@
+package io.muster.console.cluster;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.MessageLists;
+import io.muster.match.json.JsonDocument;
+import io.muster.match.language.QueueDefinition;
+import io.muster.match.link.CommandPublisher;
+import io.muster.match.queue.QueueRegistry;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.text.JsonFile;
+import io.muster.node.text.TextFile;
+import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** The jar of a version, with checked paths, queues and areas. Game nodes check its classes and its balance data. */
+public final class Bundle
+{
+    /** The folder of all that is not code. */
+    public static final String ROOT = "muster/";
+    public static final String PAGE = ROOT + "page/";
+    public static final String CONFIG = ROOT + "config/";
+
+    private static final String QUEUES = ROOT + "queues/";
+    private static final String AREAS = ROOT + "areas/";
+    private static final String JSON = ".json";
+    private static final int ENTRIES_MAX = 50_000;
+    /** The files of queues and areas have spaces and comments, which the masters do not store. */
+    private static final int TEXT_BYTES_MAX = 8 << 20;
+
+    private final Map<String, QueueDefinition> queues = new TreeMap<>();
+    private final Map<String, AreaFile> areas = new TreeMap<>();
+    private final List<byte[]> definitions = new ArrayList<>();
+
+    /** The fields of an area, as the admin API has them. */
+    record AreaFile(
+        String game, Integer capacity, Integer reserve, String policy, Integer layersMax, Integer idleMs,
+        ObjectNode parameters)
+    {
+    }
+
+    /** @throws CodedException VERSION_TOO_LARGE, VERSION_INCOMPLETE, or VERSION_INVALID with the file and the cause. */
+    public Bundle(final Path file)
+    {
+        requireSize(file);
+        ZipFiles.read(file, (path) -> path.startsWith(QUEUES) || path.startsWith(AREAS), TEXT_BYTES_MAX)
+            .forEach(this::define);
+    }
+
+    /** The limit also counts for the unpacked files, since a server unpacks the page. */
+    private static void requireSize(final Path file)
+    {
+        try (ZipFile zip = new ZipFile(file.toFile()))
+        {
+            zip.stream().map(ZipEntry::getName).forEach(Bundle::requireInside);
+            final long bytes = Math.max(Files.size(file), zip.stream().mapToLong(ZipEntry::getSize).sum());
+            if (bytes > VersionFile.BYTES_MAX || zip.size() > ENTRIES_MAX)
+            {
+                throw tooLarge(zip.size() + " files with " + (bytes >> 20) + " MiB");
+            }
+        }
+        catch (final IOException | IllegalArgumentException ex)
+        {
+            throw ErrorCode.VERSION_INCOMPLETE.exception("the file is no whole jar: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Returns VERSION_TOO_LARGE. @param size of the version, such as {@code 200 MiB}. */
+    public static CodedException tooLarge(final String size)
+    {
+        return ErrorCode.VERSION_TOO_LARGE.exception("the version has " + size + "; the limits are " + ENTRIES_MAX +
+            " files and " + (VersionFile.BYTES_MAX >> 20) + " MiB");
+    }
+
+    private static void requireInside(final String path)
+    {
+        if (path.matches("(?s)/.*|[A-Za-z]:.*|.*[\\\\\\p{Cntrl}].*|(.*/)?\\.\\.(/.*)?"))
+        {
+            throw ErrorCode.VERSION_INVALID.exception(
+                "the path " + path.replaceAll("\\p{Cntrl}", "?") + " leaves the version");
+        }
+    }
+
+    private void define(final String path, final byte[] bytes)
+    {
+        final String file = path.substring(ROOT.length());
+        if (!file.endsWith(JSON))
+        {
+            return;
+        }
+        final String name = file.substring(file.indexOf('/') + 1, file.length() - JSON.length());
+        try
+        {
+            if (path.startsWith(QUEUES))
+            {
+                queues.put(name, QueueRegistry.read(new JsonDocument(file, bytes)));
+                definitions.add(CommandPublisher.messageOf(QueueRegistry.nameOf(name), queues.get(name)));
+            }
+            else
+            {
+                areas.put(name, new JsonFile(Path.of(file), TextFile.decode(file, bytes, ErrorCode.CONFIG_MALFORMED))
+                    .as(AreaFile.class));
+                definitions.add(AreaChanges.messageOf(
+                    name, new ObjectMapper().<ObjectNode>valueToTree(areas.get(name)).removeNulls()));
+            }
+        }
+        catch (final CodedException ex)
+        {
+            final String cause = ex.getMessage().substring(ex.error().code().length() + 1);
+            throw ErrorCode.VERSION_INVALID.exception(cause.startsWith(file) ? cause : file + ": " + cause, ex);
+        }
+    }
+
+    /** Returns the queues and the areas, as the masters store them. */
+    byte[] definitions()
+    {
+        return MessageLists.join(definitions);
+    }
+
+    /**
+     * Checks that each queue and area has a game with the seats that it needs.
+     *
+     * @param games rows with {@code game}, {@code seatsMin} and {@code seatsMax}; the first row of a game counts.
+     * @throws CodedException VERSION_INVALID.
+     */
+    public void requireGames(final List<ObjectNode> games)
+    {
+        queues.forEach((name, queue) -> require("queues/" + name, queue.game, games, queue::problemOfSeats));
+        areas.forEach((name, area) -> require("areas/" + name, area.game, games, (min, max) ->
+            area.capacity >= min && area.capacity <= max ? null :
+            area.game + " allows a capacity of " + min + " to " + max + ", not " + area.capacity));
+    }
+
+    private static void require(
+        final String file,
+        final String game,
+        final List<ObjectNode> games,
+        final BiFunction<Integer, Integer, String> problemOfSeats)
+    {
+        final ObjectNode row =
+            games.stream().filter((it) -> it.path("game").asText().equals(game)).findFirst().orElse(null);
+        final String problem = row == null ? "there is no game " + game :
+            problemOfSeats.apply(row.path("seatsMin").asInt(), row.path("seatsMax").asInt());
+        if (problem != null)
+        {
+            throw ErrorCode.VERSION_INVALID.exception(file + JSON + ": " + problem);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.muster.failover.simulation.version;
+
+import io.muster.codecs.ChangeVersionEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.VersionAction;
+import io.muster.codecs.VersionState;
+import io.muster.failover.simulation.game.LedgerGameType;
+import io.muster.failover.simulation.node.SimulatedGameNode;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.scan.TableScan;
+import io.muster.failover.simulation.world.SimulatedFeature;
+import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.game.version.LoadedVersion;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** An operator deploys versions of the arena, tries some on a share of the instances, and rolls some back. */
+public final class VersionFeature implements SimulatedFeature
+{
+    private static final String GAME = "arena";
+    private static final int SEATS = 4;
+    private static final int STEP_MS_MAX = 600;
+    private static final int CHOICES = 4;
+
+    private final InstanceKeepsItsVersion invariant = new InstanceKeepsItsVersion();
+    private final Map<Long, LedgerGameType> types = new LinkedHashMap<>();
+    private SimulatedWorld world;
+    private SeededRandom random;
+    private TableScan versions;
+    private boolean isHealed;
+
+    @Override
+    public List<String> invariantNames()
+    {
+        return List.of("InstanceKeepsItsVersion");
+    }
+
+    @Override
+    public void join(final SimulatedWorld newWorld)
+    {
+        world = newWorld;
+        random = world.splitRandom();
+        world.checker().add(invariant);
+        world.gameTypes().forEach((type) -> type.onInit((instanceId) -> invariant.onInit(instanceId, Keyword.NONE)));
+        world.nodes().stream().filter(SimulatedGameNode.class::isInstance).forEach((node) ->
+            ((SimulatedGameNode)node).loadVersions((name) -> new LoadedVersion(name, name, List.of(types.get(name)))));
+    }
+
+    @Override
+    public void start()
+    {
+        act();
+    }
+
+    private void act()
+    {
+        final long staged = in(VersionState.STAGED);
+        final long newest = in(VersionState.TRIAL) != Keyword.NONE ? in(VersionState.TRIAL) : in(VersionState.CURRENT);
+        final int choice = random.below(CHOICES);
+        if (staged != Keyword.NONE)
+        {
+            release(staged, choice == 0 ? 50 : 100);
+        }
+        else if (choice == 0 && newest != Keyword.NONE)
+        {
+            withdraw(newest);
+        }
+        else
+        {
+            stage();
+        }
+        if (!isHealed)
+        {
+            world.schedule().schedule(random.below(STEP_MS_MAX) * SimulatedWorld.MS, this::act);
+        }
+    }
+
+    /** Sends the command that stages a new version, and returns its name. A command may be lost. */
+    public long stage()
+    {
+        final long name = Keyword.of("v" + types.size());
+        final LedgerGameType type = new LedgerGameType(GAME, SEATS, true, world.counters(), world.arrivals());
+        type.onInit((instanceId) -> invariant.onInit(instanceId, name));
+        types.put(name, type);
+        if (isHealed)
+        {
+            type.stopFaults();
+        }
+        send(name, VersionAction.STAGE, 0);
+        return name;
+    }
+
+    /** Sends the command that makes a version current, or begins its trial. */
+    public void release(final long name, final int share)
+    {
+        send(name, VersionAction.SWITCH, share);
+    }
+
+    public void withdraw(final long name)
+    {
+        send(name, VersionAction.WITHDRAW, 0);
+    }
+
+    private void send(final long name, final VersionAction action, final int share)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = new ChangeVersionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .version(name).action(action).share((short)share).crashesMax(1).replaced(in(VersionState.CURRENT))
+            .putPart(new byte[0], 0, 0).limit();
+        if (world.cluster().leader() != null)
+        {
+            world.cluster().leader().onIngress(new UnsafeBuffer(buffer.byteArray(), 0, length));
+        }
+    }
+
+    /** Returns the name of a version in a state, or 0. */
+    public long in(final VersionState state)
+    {
+        versions = versions == null ? new TableScan(world.checker().model().engine(), "versions") : versions;
+        return versions.rows("state", "version").stream().filter((row) -> row.get(0) == state.value())
+            .mapToLong((row) -> row.get(1)).findFirst().orElse(Keyword.NONE);
+    }
+
+    @Override
+    public void heal()
+    {
+        isHealed = true;
+        types.values().forEach(LedgerGameType::stopFaults);
+    }
+
+    /** Returns the number of standbys and resumed games that have begun after their version was replaced. */
+    public int copiesOfOldVersions()
+    {
+        return invariant.copiesOfOldVersions;
+    }
+}

@@ -1,0 +1,278 @@
+package io.muster.master.engine.version;
+
+import io.muster.codecs.AnnounceTypesEncoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeVersionEncoder;
+import io.muster.codecs.DefineAreaEncoder;
+import io.muster.codecs.DescribeGameEncoder;
+import io.muster.codecs.DescribeVersionEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LayerPolicy;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MessageLists;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportFitEncoder;
+import io.muster.codecs.SeatReason;
+import io.muster.codecs.VersionAction;
+import io.muster.codecs.VersionLoadedEncoder;
+import io.muster.master.engine.TestLog;
+import io.muster.master.engine.TestNode;
+import io.muster.master.engine.findrecords.FindRecordsBuilder;
+import io.muster.master.engine.findrecords.QueryResult;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+/** Two game nodes get versions of the game duel. A restored replica follows each test from its first deployment. */
+class VersionsTest
+{
+    private static final String GAME = "duel";
+    private static final int USERS = 6;
+
+    private final TestLog log = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+    private final TestNode session = TestNode.session(log, 1).up();
+    private final TestNode game = TestNode.game(log, 2, 6, "arena").up();
+    private final TestNode other = TestNode.game(log, 3, 6, "arena").up();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
+    private final long[] requestSeqs = new long[USERS + 1];
+    private String current = "";
+
+    VersionsTest()
+    {
+        IntStream.rangeClosed(1, USERS).forEach((id) -> session.exchange((it) -> it.enter(10 + id, 900 + id, "u" + id)));
+        deploy("a", 1, 100, area("town"));
+        log.addRestoredReplica();
+    }
+
+    @Test
+    void shouldSwitchOnlyWhenAllGameNodesHaveLoadedAVersion()
+    {
+        stage("b", area("cave"));
+        describe("b", 1);
+        loaded(game, "b", "");
+        loaded(other, "b", "the jar has no game");
+
+        assertEquals(RefusalCode.VERSION_NOT_LOADED, release("b", 100));
+        assertEquals("a", create(1));
+        assertEquals(List.of("town"), column("areas", "name"));
+
+        loaded(other, "b", "");
+        assertEquals(RefusalCode.NONE, release("b", 100));
+        assertEquals("b", create(2));
+        assertEquals(List.of("cave"), column("areas", "name"));
+        assertEquals(List.of("a", "b"), column("instances", "version"));
+    }
+
+    @Test
+    void shouldChangeNothingIfOneDefinitionIsInvalidOrAnotherVersionHasBecomeCurrent()
+    {
+        assertEquals(RefusalCode.FRAME_MALFORMED, deploy("b", 1, 100, area("cave"), area("pit", 0)));
+        current = "z";
+        assertEquals(RefusalCode.VERSION_CONFLICT, deploy("c", 1, 100, area("cave")));
+
+        assertEquals(List.of("town"), column("areas", "name"));
+        assertEquals("a", create(1));
+    }
+
+    @Test
+    void shouldGoBackOnceForARepeatedRollbackButNotBeforeTheFirstVersion()
+    {
+        deploy("b", 1, 100);
+        deploy("c", 1, 100, area("cave"));
+
+        withdraw("c");
+        withdraw("c");
+        assertEquals("b", create(1));
+        withdraw("b");
+
+        assertEquals(RefusalCode.VERSION_UNKNOWN, withdraw("a"));
+        assertEquals(List.of("town"), column("areas", "name"));
+        assertEquals(List.of("current", "withdrawn", "withdrawn"), column("versions", "state"));
+    }
+
+    @Test
+    void shouldGiveATrialItsShareAndWithdrawItAfterItsCrashes()
+    {
+        deploy("b", 1, 50);
+        assertEquals(List.of("b", "a", "b", "a"), IntStream.rangeClosed(1, 4).mapToObj(this::create).toList());
+
+        crash(1);
+        crash(2);
+        assertEquals(List.of("current", "trial"), column("versions", "state"));
+        crash(3);
+
+        assertEquals(List.of("current", "withdrawn"), column("versions", "state"));
+        assertEquals(List.of("1", "2"), column("versions", "crashes"));
+        assertEquals("a", create(5));
+    }
+
+    @Test
+    void shouldSeatAnAnnouncedClientOnlyInAVersionThatItCanRead()
+    {
+        announce(1, 1);
+        announce(2, 2);
+        assertEquals("CLIENT_OUTDATED", create(2));
+        deploy("b", 2, 100);
+
+        assertEquals("CLIENT_OUTDATED", create(1));
+        assertEquals("b", create(2));
+        assertEquals("b", create(3));
+        session.send((it) -> it.join(1, ++requestSeqs[1], 1));
+        assertEquals("CLIENT_OUTDATED", refusal());
+
+        game.send((it) -> it.add((into, at) ->
+            new ReportFitEncoder().wrapAndApplyHeader(into, at, header).clientTypes(1).gameTypes(2).encodedLength()));
+        assertEquals("b", create(1));
+    }
+
+    @Test
+    void shouldLeadNoStrangerIntoAnOldRoomButAFriendWithItsId()
+    {
+        joinOrCreate(1);
+        game.send((it) -> it.started(1).accepted(1, 1));
+        joinOrCreate(2);
+        deploy("b", 1, 100);
+
+        joinOrCreate(3);
+        session.send((it) -> it.join(4, ++requestSeqs[4], 1));
+
+        assertEquals(List.of("a", "b"), column("instances", "version"));
+        assertEquals(List.of("3", "1"), column("versions", "players"));
+    }
+
+    @Test
+    void shouldKeepEightFormerVersionsAndThoseWithInstances()
+    {
+        create(1);
+        game.send((it) -> it.started(1).accepted(1, 1));
+
+        for (int i = 0; i < 200; i++)
+        {
+            assertEquals(RefusalCode.NONE, deploy("v" + i, 1, 100));
+            log.advance(100);
+            session.exchange((it) -> {});
+        }
+
+        assertEquals(10, column("versions", "version").size());
+        assertEquals("retired", column("versions", "state").get(column("versions", "version").indexOf("a")));
+        game.send((it) -> it.ended(1));
+        log.advance(100);
+        assertFalse(column("versions", "version").contains("a"));
+    }
+
+    private RefusalCode deploy(final String name, final long types, final int share, final byte[]... definitions)
+    {
+        stage(name, definitions);
+        describe(name, types);
+        loaded(game, name, "");
+        loaded(other, name, "");
+        return release(name, share);
+    }
+
+    private void stage(final String name, final byte[]... definitions)
+    {
+        change(name, VersionAction.STAGE, 0, MessageLists.join(List.of(definitions)));
+    }
+
+    private RefusalCode release(final String name, final int share)
+    {
+        final RefusalCode code = change(name, VersionAction.SWITCH, share, new byte[0]);
+        current = code == RefusalCode.NONE && share == 100 ? name : current;
+        return code;
+    }
+
+    private RefusalCode withdraw(final String name)
+    {
+        return change(name, VersionAction.WITHDRAW, 0, new byte[0]);
+    }
+
+    private RefusalCode change(final String name, final VersionAction action, final int share, final byte[] part)
+    {
+        log.apply(buffer, new ChangeVersionEncoder().wrapAndApplyHeader(buffer, 0, header).version(Keyword.of(name))
+            .replaced(current.isEmpty() ? 0 : Keyword.of(current)).partOffset(0).crashesMax(2).action(action)
+            .share((short)share).putPart(part, 0, part.length).limit());
+        return log.engine().deployments().code();
+    }
+
+    private byte[] area(final String name)
+    {
+        return area(name, 4);
+    }
+
+    private byte[] area(final String name, final int capacity)
+    {
+        final DefineAreaEncoder message = new DefineAreaEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .area(Keyword.of(name)).gameType(GAME).capacity((short)capacity).reserve((short)0).layersMax(1).idleMs(0)
+            .policy(LayerPolicy.FILL).replacedId(0);
+        message.attributesCount(0);
+        return Arrays.copyOf(buffer.byteArray(), message.limit());
+    }
+
+    private void describe(final String name, final long types)
+    {
+        final byte[] games = MessageLists.join(List.of(Arrays.copyOf(buffer.byteArray(), encodeGame(types))));
+        game.send((it) -> it.add((into, at) -> new DescribeVersionEncoder().wrapAndApplyHeader(into, at, header)
+            .version(Keyword.of(name)).isLast(BooleanType.TRUE).putPart(games, 0, games.length).encodedLength()));
+    }
+
+    private int encodeGame(final long types)
+    {
+        return new DescribeGameEncoder().wrapAndApplyHeader(buffer, 0, header).types(types).gameType(GAME)
+            .startTimeoutMs(0).seatsMin((short)1).seatsMax((short)4).limit();
+    }
+
+    private void loaded(final TestNode node, final String name, final String failure)
+    {
+        node.send((it) -> it.add((into, at) -> new VersionLoadedEncoder().wrapAndApplyHeader(into, at, header)
+            .version(Keyword.of(name)).isOwn(BooleanType.FALSE).takesAllGames(BooleanType.TRUE).failure(failure)
+            .encodedLength()));
+        node.receive(0, (event, offset) -> offset);
+    }
+
+    private void announce(final int userId, final long types)
+    {
+        final int length = new AnnounceTypesEncoder().wrapAndApplyHeader(buffer, 0, header).types(types).gameType(GAME)
+            .limit();
+        session.send((it) -> it.request(userId, ++requestSeqs[userId], buffer, length));
+    }
+
+    /** Returns the version of the new instance, or the code of the refusal. */
+    private String create(final int userId)
+    {
+        final int before = column("instances", "version").size();
+        session.send((it) -> it.create(userId, ++requestSeqs[userId], GAME, 0));
+        final List<String> versions = column("instances", "version");
+        return versions.size() > before ? versions.get(before) : refusal();
+    }
+
+    private String refusal()
+    {
+        final List<String> refusals = session.receive().stream().filter((it) -> it.startsWith("Refused")).toList();
+        return refusals.get(refusals.size() - 1).replaceFirst(".* ", "");
+    }
+
+    private void joinOrCreate(final int userId)
+    {
+        session.send((it) ->
+            it.createRoom(userId, ++requestSeqs[userId], GAME, "", (room) -> room.joinsExisting(BooleanType.TRUE)));
+    }
+
+    private void crash(final long instanceId)
+    {
+        (instanceId % 2 == 1 ? game : other).send((it) -> it.started(instanceId).over(instanceId, SeatReason.GAME_FAILED));
+    }
+
+    private List<String> column(final String table, final String name)
+    {
+        return QueryResult.of(log.engine(), new FindRecordsBuilder(table), 0).rows.stream()
+            .map((row) -> row.replaceFirst(".* " + name + "=(\\S*).*", "$1")).toList();
+    }
+}

@@ -1,0 +1,33 @@
+package io.muster.server.release;
+
+import io.muster.console.cluster.BegunOperation;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.ProgressLine;
+import io.muster.console.operate.Operation;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The options of all commands that change the current version. */
+final class ChangeOptions
+{
+    @Mixin
+    ClusterOption cluster;
+
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "",
+        description = "recorded with the operation, at most 160 bytes")
+    String reason;
+
+    @Option(names = "--json", description = "print the result as JSON")
+    boolean isJson;
+
+    /** Shows the progress of an operation, and prints its result. Returns the exit status. */
+    int finish(final BegunOperation begun, final CommandSpec spec)
+    {
+        final Operation ended = begun.finish(new ProgressLine(spec.commandLine().getErr()));
+        spec.commandLine().getOut().println(isJson ? JsonFileOption.pretty(ended.row()) :
+            "Version " + ended.text("phase") + " (" + ended + ")");
+        return 0;
+    }
+}

@@ -1,0 +1,120 @@
+package io.muster.server.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.command.OptionRange;
+import io.muster.console.command.ProgressLine;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.VersionFile;
+import io.muster.server.project.Project;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** {@code muster deploy}. */
+@Command(
+    name = "deploy",
+    header = "Build a project, and release it as the version of all new instances.",
+    description = {
+        "The games, queues, areas, leaderboards, balance data and the page become current at once, or not at all." +
+            " Running instances keep their version.",
+        "",
+        "With --server the token needs the role deployer or admin." },
+    exitCodeList = {
+        "0:deployed; or the dry run or the check is done",
+        "1:the check has found games that throw or differ",
+        "2:the project is not valid",
+        "4:refused; the current version stays" },
+    footer = {
+        "  ./muster deploy my-game --data /var/lib/muster",
+        "  ./muster deploy my-game --check",
+        "  ./muster deploy my-game --share 10%% --server https://admin:20090 --token-file ci.token",
+        "  ./muster deploy 3k8f0d2m7q1x          makes a trial or an earlier version current" })
+public final class DeployCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ChangeOptions options;
+
+    @Parameters(paramLabel = "PROJECT",
+        description = "a project of `muster new`; a jar, or a directory with one; or a name from `muster versions`")
+    private Path root;
+
+    @Option(names = "--dry-run", description = "only print what would change, and which clients would be locked out")
+    private boolean isDryRun;
+
+    @Option(names = "--check", description = "only replay recorded games with the version, and report differences")
+    private boolean isCheck;
+
+    @Option(names = "--instances", paramLabel = "N", defaultValue = "100",
+        description = "number of the newest games that --check replays")
+    @OptionRange(min = 1, max = 1_000)
+    private int instancesMax;
+
+    @Option(names = "--share", paramLabel = "PERCENT", defaultValue = "100%", showDefaultValue = Visibility.NEVER,
+        description = "part of the new instances, such as 10%%; less than all begins a trial")
+    private String share;
+
+    @Option(names = "--crashes", paramLabel = "N", defaultValue = "3",
+        description = "crashed instances after which a trial is withdrawn")
+    @OptionRange(min = 1, max = 1_000_000)
+    private int crashesMax;
+
+    @Option(names = "--no-page", description = "leave out the page, whose build needs Node.js")
+    private boolean isPageOff;
+
+    @Override
+    public Integer call()
+    {
+        if (!share.matches("(100|[1-9]\\d?) ?%?"))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("--share is a whole percentage from 1% to 100%, not " + share);
+        }
+        final Cluster cluster = options.cluster.cluster();
+        final ObjectNode trial = Cluster.arguments()
+            .put("share", Integer.parseInt(share.replaceAll("\\D", ""))).put("crashes", crashesMax);
+        final Optional<VersionFile> stored =
+            VersionFile.named(root.getFileName() + ".jar").filter((file) -> !Files.exists(root));
+        return VersionFile.withScratch((scratch) ->
+        {
+            stored.ifPresent((file) -> cluster.download(file, scratch));
+            final Release release = new Release(stored.isPresent() ? scratch :
+                Project.of(root, Files.isDirectory(root) ? root.resolve("target/deploy") : null, !isPageOff)
+                .build("", scratch));
+            if (isDryRun)
+            {
+                new DryRun(release, cluster, spec.commandLine().getOut()).print();
+            }
+            return isCheck ? check(release) :
+                isDryRun ? 0 : options.finish(release.begin(cluster, options.reason, trial), spec);
+        });
+    }
+
+    private int check(final Release release)
+    {
+        final JsonNode report =
+            new ReplayCheck(release, options.cluster, new ProgressLine(spec.commandLine().getErr())).run(instancesMax);
+        if (options.isJson)
+        {
+            spec.commandLine().getOut().println(JsonFileOption.pretty(report));
+        }
+        else
+        {
+            ReplayCheck.print(report, spec.commandLine().getOut());
+        }
+        return report.path("findings").isEmpty() ? 0 : 1;
+    }
+}

@@ -1,0 +1,78 @@
+package io.muster.server.release;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Bundle;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.game.typed.wire.GameShape;
+import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
+
+import java.io.PrintWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Prints what a release would change, and which clients could not read its games. */
+record DryRun(Release release, Cluster cluster, PrintWriter out)
+{
+    private static final String TYPES = "types/";
+
+    void print()
+    {
+        new Bundle(release.bundle).requireGames(Stream.concat(release.games.stream(), gamesOfNodes()).toList());
+        final Optional<String> current = Release.currentOf(cluster);
+        out.println(release.name() + (current.equals(Optional.of(release.name())) ? " is current already." :
+            current.map((it) -> " would replace " + it + ".").orElse(" would be the first deployed version.")));
+        printFiles(current.map((it) -> Release.read(cluster, it + ".jar", (path) -> true)).orElseGet(TreeMap::new),
+            ZipFiles.read(release.bundle, (path) -> true, VersionFile.BYTES_MAX));
+        final List<String> lockedOut = cluster.items(ClusterCall.VERSIONS).stream()
+            .filter((row) -> row.path("state").asText().matches("current|trial|jar") || row.path("players").asInt() > 0)
+            .flatMap(this::lockedOut).toList();
+        lockedOut.forEach(out::println);
+        out.println(lockedOut.isEmpty() ? "No client would be locked out. Nothing was changed." :
+            "Such clients would finish their games, and then get the event outdated. Nothing was changed.");
+    }
+
+    /** Their seats are only checked by a deployment. */
+    private Stream<ObjectNode> gamesOfNodes()
+    {
+        return cluster.items(ClusterCall.GAMES).stream().map((row) -> Cluster.arguments()
+            .put("game", row.path("name").asText()).put("seatsMin", 1).put("seatsMax", Integer.MAX_VALUE));
+    }
+
+    /** Each JSON file has a line. The files of the code and of the page are counted. */
+    private void printFiles(final Map<String, byte[]> before, final Map<String, byte[]> after)
+    {
+        final Map<String, Integer> counts = new TreeMap<>();
+        Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
+            .filter((path) -> !Arrays.equals(before.get(path), after.get(path))).forEach((path) ->
+            {
+                final String change =
+                    !before.containsKey(path) ? "added    " : after.containsKey(path) ? "changed  " : "removed  ";
+                counts.merge(change + (path.startsWith(Bundle.PAGE) ? "the page" :
+                    path.startsWith(Bundle.ROOT) ? path.substring(Bundle.ROOT.length()) : "the code"), 1, Integer::sum);
+            });
+        counts.forEach((line, count) -> out.println("  " + line +
+            (line.contains(" the ") ? ", " + count + (count == 1 ? " file" : " files") : "")));
+    }
+
+    private Stream<String> lockedOut(final ObjectNode version)
+    {
+        final String name = version.path("version").asText();
+        return Release.read(cluster, name + ".zip", (path) -> path.startsWith(TYPES)).entrySet().stream()
+            .flatMap((it) ->
+            {
+                final String game = it.getKey().substring(TYPES.length());
+                final String cause = !release.shapes().containsKey(game) ? "the new version lacks the game" :
+                    GameShape.parse(new String(it.getValue(), UTF_8)).mismatch(release.shapes().get(game));
+                return Stream.ofNullable(cause).map((text) -> "Clients of " + name + " (" +
+                    version.path("players").asInt() + " seated) could not play " + game + ": " + text);
+            });
+    }
+}

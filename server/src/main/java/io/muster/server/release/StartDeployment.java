@@ -1,0 +1,43 @@
+package io.muster.server.release;
+
+import io.muster.codecs.Keyword;
+import io.muster.console.cluster.Cluster;
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.version.VersionFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deploys the project of a server at its start. A version that somebody has deployed with a command is newer than the
+ * project may be, so the server replaces only versions that it has deployed itself.
+ *
+ * @param history lists those versions. It lies in the directory of the master, which a restore replaces.
+ */
+public record StartDeployment(Cluster cluster, Path bundle, Path history)
+{
+    /** Deploys the project if that is due. Returns a sentence for the log. */
+    public String run() throws IOException
+    {
+        final String version = Keyword.text(VersionFile.versionOf(bundle));
+        final List<String> own = new ArrayList<>(Files.exists(history) ? Files.readAllLines(history) : List.of());
+        final String current = Release.currentOf(cluster).orElse(null);
+        final boolean isNew = own.isEmpty() || !own.get(own.size() - 1).equals(version);
+        if (current != null && !current.equals(version) && !(isNew && own.contains(current)))
+        {
+            return "Version " + current + " stays current, since a command has chosen it. The project is " + version +
+                "; `muster deploy` releases it.";
+        }
+        if (!version.equals(current))
+        {
+            cluster.run(Cluster.change("deploy", cluster.upload(bundle), "start of a server"));
+        }
+        own.remove(version);
+        own.add(version);
+        DurableFiles.write(history, String.join("\n", own) + "\n");
+        return "Version " + version + " is current.";
+    }
+}
