@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.util.List;
@@ -66,9 +67,22 @@ public final class CrashReader
         if (!capture.isEmpty() && !crash.path("kind").asText().equals("not-loaded"))
         {
             crash.put("replay", "./muster replay instance " + quoted(capture) + " --instance " + instanceId +
-                (jars.isEmpty() ? "" : " --games " + quoted(jars)));
+                (jars.isEmpty() || hasVersions() ? "" : " --games " + quoted(jars)));
         }
         return crash;
+    }
+
+    /** Then the capture has the version of the instance, whatever the node's jars contain now. */
+    private boolean hasVersions()
+    {
+        try
+        {
+            return !records.find("versions", "", null, 1).isEmpty();
+        }
+        catch (final CodedException ofAnEarlierRelease)
+        {
+            return false;
+        }
     }
 
     private static String quoted(final String path)

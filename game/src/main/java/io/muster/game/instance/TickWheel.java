@@ -75,7 +75,8 @@ public final class TickWheel
         this.clock = clock;
         this.counters = counters;
         this.progress = progress;
-        instancesOfType = counters.instancesOf(type.name());        slotsPerSecond = (long)type.ticksPerSecond() * SLOTS;
+        instancesOfType = counters.instancesOf(type.name());
+        slotsPerSecond = (long)type.ticksPerSecond() * SLOTS;
         // The workers of a node have the same phase, so that their ticks share the wake-ups of the game agent.
         final long nowNs = clock.nanoTime();
         startNs = nowNs - Math.floorMod(nowNs, SECOND_NS);

@@ -2,6 +2,9 @@ package io.muster.game.host;
 
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.progress.WorkerProgress;
+import io.muster.game.version.VersionLibrary;
+import io.muster.game.version.VersionReports;
+import io.muster.game.version.VersionSource;
 import io.muster.game.worker.WorkerChannel;
 import io.muster.node.link.ClusterRules;
 import io.muster.node.settings.Settings;
@@ -19,7 +22,8 @@ class BlockedStepsTest
     private final WorkerChannel channel = WorkerChannel.ofBytes(1 << 16, 1 << 16);
     private final WorkerProgress worker = channel.progress();
     private final FakeMaster master = new FakeMaster();
-    private final AgentCommands commands = new AgentCommands(List.of(), settings, new CrashSender(() -> null));
+    private final AgentCommands commands = new AgentCommands(List.of(), settings, new CrashSender(() -> null),
+        new VersionReports(new VersionLibrary(List.of()), VersionSource.NONE, true, (failure) -> {}));
     private final BlockedSteps steps =
         new BlockedSteps(new WorkerPool(List.of(channel)), commands, settings.limits.standbyTimeoutNs());
     private long nowNs;

@@ -40,7 +40,7 @@ class ReleasedJarsTest
     @ValueSource(strings = {"022749e", "85d26fa", "25af58f2"})
     void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
     {
-        final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), File::deleteOnExit);
+        final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), "the jar");
 
         assertEquals(Files.readString(file(release, "rehearsal.txt")), ((Supplier<?>)types.get(0)).get());
     }
@@ -50,7 +50,7 @@ class ReleasedJarsTest
     void shouldRehearseATypedGameAsItsReleaseDid() throws Exception
     {
         assertRehearsesTavern(
-            GameJarLoader.load(file("25af58f2", "tavern.jar"), File::deleteOnExit).get(0).getClass().getClassLoader());
+            GameJarLoader.load(file("25af58f2", "tavern.jar"), "the jar").get(0).getClass().getClassLoader());
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
+import io.muster.codecs.TypesAnnouncedDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMessageDecoder;
@@ -33,6 +34,7 @@ import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.VacateSeatDecoder;
+import io.muster.codecs.VersionListedDecoder;
 import io.muster.codecs.frame.RefusalSentences;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -101,6 +103,7 @@ public final class EventText
                 of(new UserMuteChangedDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case AccountRevokedDecoder.TEMPLATE_ID -> "AccountRevoked " +
                 new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, HEADER).commandId();
+            case VersionListedDecoder.TEMPLATE_ID -> "VersionListed";
             default -> throw new AssertionError("template id " + HEADER.templateId());
         };
     }
@@ -208,6 +211,7 @@ public final class EventText
                 of(userId, new SeatClosedDecoder().wrapAndApplyHeader(message, 0, HEADER));
             case RefusedDecoder.TEMPLATE_ID -> of(userId, new RefusedDecoder().wrapAndApplyHeader(message, 0, HEADER));
             case ResyncDecoder.TEMPLATE_ID -> of(userId, new ResyncDecoder().wrapAndApplyHeader(message, 0, HEADER));
+            case TypesAnnouncedDecoder.TEMPLATE_ID -> "TypesAnnounced " + userId;
             default -> throw new AssertionError("template id " + HEADER.templateId());
         };
         final boolean isAlike = text.contains(" event " + eventSeq) &&

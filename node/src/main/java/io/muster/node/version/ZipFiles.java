@@ -1,11 +1,11 @@
 package io.muster.node.version;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Map;
@@ -28,7 +28,19 @@ public final class ZipFiles
     /** Writes a zip whose bytes depend only on its entries, so that an unchanged project is the same version. */
     public static void write(final Path file, final Map<String, byte[]> entries)
     {
-        try (ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file))))
+        try
+        {
+            DurableFiles.write(file, (bytes) -> write(bytes, entries));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private static void write(final OutputStream bytes, final Map<String, byte[]> entries) throws IOException
+    {
+        try (ZipOutputStream out = new ZipOutputStream(bytes))
         {
             for (final Map.Entry<String, byte[]> it : new TreeMap<>(entries).entrySet())
             {
@@ -37,10 +49,6 @@ public final class ZipFiles
                 out.putNextEntry(entry);
                 out.write(it.getValue());
             }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
     }
 

@@ -34,7 +34,6 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.nio.ByteOrder;
 
 import static io.muster.codecs.MessageHeaderEncoder.ENCODED_LENGTH;
-import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Sends messages to players. Owned by the session agent's thread; allocates nothing.

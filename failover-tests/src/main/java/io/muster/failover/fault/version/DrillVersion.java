@@ -47,7 +47,7 @@ record DrillVersion(Release release, GameShape shape)
     static DrillVersion build(final Path project, final String fields) throws IOException
     {
         Files.writeString(Files.createDirectories(project.resolve("src/main/java/drill")).resolve("Probe.java"),
-            "package drill;\n" + SOURCE.formatted(fields));
+            "package drill;\n" + SOURCE.replace("%s", fields));
         Files.writeString(project.resolve("pom.xml"), "<project/>");
         final Path bundle = Project.of(project, project.resolve("target"), false).build("", project.resolve("v.jar"));
         final Map<String, byte[]> files = ZipFiles.read(bundle, (path) -> true, VersionFile.BYTES_MAX);

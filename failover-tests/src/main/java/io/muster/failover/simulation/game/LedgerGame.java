@@ -51,7 +51,6 @@ final class LedgerGame implements Game
     public void init(final Stage newStage)
     {
         stage = newStage;
-        type.init(stage.instanceId());
         players = new int[stage.seatsMax()];
         stays = new int[players.length];
         inputs = new int[players.length];
@@ -203,7 +202,7 @@ final class LedgerGame implements Game
                 at += Integer.BYTES;
             }
         }
-        return at - offset;
+        return at - offset + type.writeVersion(buffer, at);
     }
 
     @Override
@@ -218,6 +217,7 @@ final class LedgerGame implements Game
                 at += Integer.BYTES;
             }
         }
+        type.readVersion(buffer, at, offset + length - at);
     }
 
     @Override

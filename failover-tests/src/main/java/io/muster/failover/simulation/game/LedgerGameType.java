@@ -4,6 +4,8 @@ import io.muster.failover.simulation.runtime.SimulationCounters;
 import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -24,7 +26,8 @@ public final class LedgerGameType implements GameType
     private final SimulationCounters counters;
     private final SentBeforeClosedArrives arrivals;
     private boolean isFaultless;
-    private LongConsumer onInit = (instanceId) -> {};
+    private long version;
+    private LongConsumer onRestore = (writer) -> {};
 
     /** @param declares true if it declares attributes and tags. */
     public LedgerGameType(
@@ -44,15 +47,26 @@ public final class LedgerGameType implements GameType
         isFaultless = true;
     }
 
-    /** Sets the receiver of the id of each instance that begins, or of which a copy begins. */
-    public void onInit(final LongConsumer receiver)
+    /** Names the version that snapshots carry. @param receiver gets the version of each snapshot that is restored. */
+    public void setVersion(final long name, final LongConsumer receiver)
     {
-        onInit = receiver;
+        version = name;
+        onRestore = receiver;
     }
 
-    void init(final long instanceId)
+    /** Returns the length of the version in a snapshot. */
+    int writeVersion(final MutableDirectBuffer buffer, final int offset)
     {
-        onInit.accept(instanceId);
+        if (version != 0)
+        {
+            buffer.putLong(offset, version);
+        }
+        return version == 0 ? 0 : Long.BYTES;
+    }
+
+    void readVersion(final DirectBuffer buffer, final int offset, final int length)
+    {
+        onRestore.accept(length == 0 ? 0 : buffer.getLong(offset));
     }
 
     public boolean isFaultless()

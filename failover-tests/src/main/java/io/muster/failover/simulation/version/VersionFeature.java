@@ -46,7 +46,7 @@ public final class VersionFeature implements SimulatedFeature
         world = newWorld;
         random = world.splitRandom();
         world.checker().add(invariant);
-        world.gameTypes().forEach((type) -> type.onInit((instanceId) -> invariant.onInit(instanceId, Keyword.NONE)));
+        name(world.gameTypes().get(0), Keyword.NONE);
         world.nodes().stream().filter(SimulatedGameNode.class::isInstance).forEach((node) ->
             ((SimulatedGameNode)node).loadVersions((name) -> new LoadedVersion(name, name, List.of(types.get(name)))));
     }
@@ -64,11 +64,11 @@ public final class VersionFeature implements SimulatedFeature
         final int choice = random.below(CHOICES);
         if (staged != Keyword.NONE)
         {
-            release(staged, choice == 0 ? 50 : 100);
+            send(staged, VersionAction.SWITCH, choice == 0 ? 50 : 100);
         }
         else if (choice == 0 && newest != Keyword.NONE)
         {
-            withdraw(newest);
+            send(newest, VersionAction.WITHDRAW, 0);
         }
         else
         {
@@ -80,30 +80,23 @@ public final class VersionFeature implements SimulatedFeature
         }
     }
 
-    /** Sends the command that stages a new version, and returns its name. A command may be lost. */
-    public long stage()
+    /** Any command may be lost. */
+    private void stage()
     {
         final long name = Keyword.of("v" + types.size());
         final LedgerGameType type = new LedgerGameType(GAME, SEATS, true, world.counters(), world.arrivals());
-        type.onInit((instanceId) -> invariant.onInit(instanceId, name));
+        name(type, name);
         types.put(name, type);
         if (isHealed)
         {
             type.stopFaults();
         }
         send(name, VersionAction.STAGE, 0);
-        return name;
     }
 
-    /** Sends the command that makes a version current, or begins its trial. */
-    public void release(final long name, final int share)
+    private void name(final LedgerGameType type, final long name)
     {
-        send(name, VersionAction.SWITCH, share);
-    }
-
-    public void withdraw(final long name)
-    {
-        send(name, VersionAction.WITHDRAW, 0);
+        type.setVersion(name, (writer) -> invariant.onRestore(writer, name, in(VersionState.CURRENT)));
     }
 
     private void send(final long name, final VersionAction action, final int share)
@@ -119,7 +112,7 @@ public final class VersionFeature implements SimulatedFeature
     }
 
     /** Returns the name of a version in a state, or 0. */
-    public long in(final VersionState state)
+    private long in(final VersionState state)
     {
         versions = versions == null ? new TableScan(world.checker().model().engine(), "versions") : versions;
         return versions.rows("state", "version").stream().filter((row) -> row.get(0) == state.value())

@@ -1,0 +1,18 @@
+package io.muster.failover.simulation;
+
+import io.muster.failover.simulation.version.VersionFeature;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class VersionScenarioTest
+{
+    /** The standbys, takeovers and resumed games of one seed must all keep their versions. */
+    @Test
+    void shouldContinueInstancesOfReplacedVersions()
+    {
+        final Simulation simulation = SimulationTest.run(SimulationFocus.VERSIONS, 1, SimulationFocus.VERSIONS.steps());
+
+        assertTrue(((VersionFeature)simulation.features().get(0)).copiesOfOldVersions() > 0);
+    }
+}
