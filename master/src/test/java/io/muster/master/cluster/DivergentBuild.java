@@ -33,7 +33,7 @@ final class DivergentBuild
             final Path classes = Files.createDirectories(folder.resolve("defect-" + errorMs));
             final Path source = classes.resolve("NodeEvents.java");
             final String right = Files.readString(Path.of("src/main/java").resolve(CLASS));
-            final String wrong = right.replace(".leaseMs(leaseMs)", ".leaseMs(leaseMs + " + errorMs + ")");
+            final String wrong = right.replace(".leaseMs(settings", ".leaseMs(" + errorMs + " + settings");
             if (wrong.equals(right))
             {
                 throw new IllegalStateException(CLASS + " does not contain the text to replace");
