@@ -24,7 +24,8 @@ const silentMs = () => performance.now() - receivedAt;
 const sessionHeader = () => ({ [SESSION_HEADER]: localStorage.getItem(SESSION_ITEM) ?? 'none' });
 
 export const changed = () => dispatchEvent(new Event('changed'));
-export const hasRole = role => world.caller?.role === role || Boolean(ROLES[world.caller?.role]?.includes(role));
+export const hasRole = roles =>
+    roles.split('|').some(role => world.caller?.role === role || ROLES[world.caller?.role]?.includes(role));
 export const isLive = () => !isBroken && silentMs() < STALE_MS;
 
 /** Returns the time by the clock of the server, since that of the browser may be wrong. */

@@ -24,7 +24,7 @@ export function obstacle(role)
 {
     if (role && !hasRole(role))
     {
-        return `Your role is ${world.caller.role}; this needs ${role}.`;
+        return `Your role is ${world.caller.role}; this needs ${role.replace('|', ' or ')}.`;
     }
     return role && !isLive() ? 'This page is not live.' : null;
 }

@@ -29,7 +29,7 @@ export function view({ open })
     const opened = versions.find(row => row.version === open);
     const mayRollBack = versions.some(row => ['trial', 'former'].includes(row.state));
     return html`${head(title, 'The versions of the games, newest first. A running instance keeps its version.',
-        mayRollBack && button('Roll back…', 'rollback', '', '', 'deployer'))}
+        mayRollBack && button('Roll back…', 'rollback', '', '', 'operator|deployer'))}
         ${withDetail(box(loaded(result, list)), opened && detail(html`Version ${copyable(open)}`, describe(opened)))}`;
 }
 
