@@ -14,9 +14,11 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationProgress;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
+import io.muster.console.operate.Operations;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -89,6 +91,15 @@ final class VersionChanges
         }
     }
 
+    /** A change whose console has died must not keep out the next one, which may be an urgent rollback. */
+    private void prepare()
+    {
+        requireLevel();
+        final OperationClient operations = new OperationClient(cluster);
+        operations.find("state=paused", Operations.ACTIVE_MAX).stream().filter((it) -> it.kind().matches("deploy|rollback"))
+            .forEach((abandoned) -> operations.cancel(abandoned.id(), OperationRequest.operator()));
+    }
+
     /** A follower may lack the latest change. */
     private Records records()
     {
@@ -110,7 +121,7 @@ final class VersionChanges
     /** @param change has the options {@code share}, {@code crashes} and {@code replaces}, or some of them. */
     OperationPlan deploy(final String name, final JsonNode change, final String reason)
     {
-        requireLevel();
+        prepare();
         final Bundle bundle = VersionFile.withScratch((file) ->
         {
             cluster.versions().fetch(VersionFile.of(name + ".jar"), file);
@@ -222,7 +233,7 @@ final class VersionChanges
     /** Withdraws the trial, or else the current version. @param expected that version, or empty for any. */
     OperationPlan rollBack(final String expected, final String reason)
     {
-        requireLevel();
+        prepare();
         final String trial = in("trial");
         final String name = trial.isEmpty() ? in("current") : trial;
         if (name.isEmpty() || !expected.isEmpty() && !expected.equals(name))

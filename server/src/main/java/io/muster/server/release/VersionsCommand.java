@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code muster versions}. */
 @Command(
@@ -57,9 +58,10 @@ public final class VersionsCommand implements MusterCommand
     private static ObjectNode rowOf(final ObjectNode version)
     {
         final String state = version.path("state").asText();
-        return Cluster.arguments().put("version", version.path("version").asText())
+        final ObjectNode row = Cluster.arguments().put("version", version.path("version").asText())
             .put("state", state.equals("trial") ? "trial " + version.path("share").asText() + "%" : state)
-            .put("since", Instant.ofEpochSecond(version.path("timeMs").asLong() / 1_000).toString())
-            .setAll(version.deepCopy().retain("instances", "players", "crashes", "nodes", "games"));
+            .put("since", Instant.ofEpochSecond(version.path("timeMs").asLong() / 1_000).toString());
+        Stream.of("instances", "players", "crashes", "nodes", "games").forEach((it) -> row.set(it, version.get(it)));
+        return row;
     }
 }

@@ -107,7 +107,7 @@ final class IndexesMatchModel implements Invariant
             for (final ModelInstance instance : model.instances())
             {
                 if (instance.type() == type && instance.isOpen() && instance.seatsTaken() < instance.seatsMax() &&
-                    expected.size() < OPEN_MAX)
+                    !model.isRetired(instance) && expected.size() < OPEN_MAX)
                 {
                     expected.add(instance.id());
                 }

@@ -352,6 +352,12 @@ public final class MasterModel
         return instances.get(instanceId);
     }
 
+    /** True if a room takes no strangers, because new instances of its game get another version. */
+    public boolean isRetired(final ModelInstance room)
+    {
+        return versions.isRetired(room);
+    }
+
     public int featureLevel()
     {
         return featureLevel;

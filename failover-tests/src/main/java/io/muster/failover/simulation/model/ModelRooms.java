@@ -139,7 +139,7 @@ final class ModelRooms
             .mapToInt((node) -> node.games.get(asked.type).seatsMax()).findFirst().orElse(0));
         return model.instances.values().stream()
             .filter((it) -> kind.equals(it.kind) && it.takesStrangers() && it.freeSeat() >= 0)
-            .filter((it) -> !model.versions.isRetired(it))
+            .filter((it) -> !model.isRetired(it))
             .limit(ROOMS_TRIED_MAX)
             .filter((it) -> requests.isResponsive(it.node) && refusalOfBlocks(user, it, true) == RefusalCode.NONE)
             .findFirst().orElse(null);

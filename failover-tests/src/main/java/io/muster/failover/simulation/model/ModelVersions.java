@@ -36,10 +36,9 @@ final class ModelVersions
             .map(versions::slotOf).anyMatch((slot) -> (loads.get(node.id, "loaded" + slot / Long.SIZE) >>> slot & 1) == 0);
     }
 
-    /** True if a room takes no strangers, because new instances of its game get another version. */
     boolean isRetired(final ModelInstance room)
     {
-        return room.seats.length > 2 && room.seatsTaken() > 0 &&
+        return room.version != Keyword.NONE && room.seats.length > 2 && room.seatsTaken() > 0 &&
             games.rows("version", "live").contains(List.of(room.version, 0L));
     }
 }

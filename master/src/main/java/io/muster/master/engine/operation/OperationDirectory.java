@@ -46,7 +46,7 @@ public final class OperationDirectory
     static final Field KIND = OPERATIONS.words("kind", OperationRecordDecoder.kindEncodingOffset(), List.of(
         "", "promote", "demote", "drain", "replace", "start", "stop", "restart", "roll", "snapshot", "backup", "kick",
         "close", "setting", "finalize", "token", "restore", "drill", "add-shard", "account", "export", "spool",
-        "queue", "leaderboard", "moderate", "guild", "move"));
+        "queue", "leaderboard", "moderate", "guild", "move", "deploy", "rollback"));
     static final Field TARGET =
         OPERATIONS.number("target", OperationRecordDecoder.targetEncodingOffset(), Long.BYTES);
     static final Field STATE = OPERATIONS.words("state", OperationRecordDecoder.stateEncodingOffset(),
