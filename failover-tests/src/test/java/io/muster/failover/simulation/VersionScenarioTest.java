@@ -11,7 +11,7 @@ class VersionScenarioTest
     @Test
     void shouldContinueInstancesOfReplacedVersions()
     {
-        final Simulation simulation = SimulationTest.run(SimulationFocus.VERSIONS, 1, SimulationFocus.VERSIONS.steps());
+        final Simulation simulation = SimulationTest.run(SimulationFocus.VERSIONS, 2, SimulationFocus.VERSIONS.steps());
 
         assertTrue(((VersionFeature)simulation.features().get(0)).copiesOfOldVersions() > 0);
     }

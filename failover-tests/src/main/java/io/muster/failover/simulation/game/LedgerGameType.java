@@ -101,6 +101,13 @@ public final class LedgerGameType implements GameType
         return TICKS_PER_SECOND;
     }
 
+    /** A version describes its games itself. Like the registration of a simulated node, it names no timeout. */
+    @Override
+    public int startTimeoutMs()
+    {
+        return version == 0 ? GameType.super.startTimeoutMs() : 0;
+    }
+
     @Override
     public int seatsMin()
     {

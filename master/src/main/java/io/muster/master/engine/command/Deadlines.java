@@ -93,16 +93,18 @@ public final class Deadlines implements Feature
     private long startTimeoutMsOf(final int instance)
     {
         final int game = directories.instances().versions().gameOf(instance);
-        if (game != Slab.NONE)
-        {
-            return directories.versions().ofGame(game, VersionDirectory.START_TIMEOUT_MS);
-        }
+        final long timeoutMs = game == Slab.NONE ?
+            offeredTimeoutMsOf(instance) : directories.versions().ofGame(game, VersionDirectory.START_TIMEOUT_MS);
+        return timeoutMs == 0 ? settings.inForce().startTimeoutMs() : timeoutMs;
+    }
+
+    private long offeredTimeoutMsOf(final int instance)
+    {
         final int type = directories.instances().type(instance);
         final Node node = directories.nodes().byId(directories.instances().nodeId(instance));
         final GameOffer offer = node.registration().offerOf(
             directories.gameTypes().head(type), directories.gameTypes().tail(type));
-        return offer == null || offer.startTimeoutMs() == 0 ?
-            settings.inForce().startTimeoutMs() : offer.startTimeoutMs();
+        return offer == null ? 0 : offer.startTimeoutMs();
     }
 
     /** Suspends silent nodes, or declares them down. After another lease, a node that is down loses its events. */

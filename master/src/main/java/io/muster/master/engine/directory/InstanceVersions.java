@@ -22,7 +22,7 @@ public final class InstanceVersions
     private static final TableDefinition PINS = new TableDefinition(
         "pins", InstanceVersionRecordDecoder.TEMPLATE_ID, InstanceVersionRecordDecoder.BLOCK_LENGTH)
         .limit(ClusterSetting.INSTANCES_MAX)
-        .recordBytes(48)
+        .recordBytes(56)
         .firstLevel(FeatureLevel.FAIR_PLAY);
 
     private static final Field ID = PINS.id("id", InstanceVersionRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);

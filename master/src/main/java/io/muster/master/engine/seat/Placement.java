@@ -169,9 +169,10 @@ public final class Placement
 
     private RefusalCode considerDeployed(final Node candidate, final int deployed, final int seatsAsked)
     {
+        final int seatsOffered = versions.seatsFor(deployed, seatsAsked);
         return !nodeVersions.takes(candidate, deployed) ? RefusalCode.GAME_TYPE_UNKNOWN :
-            !nodeVersions.hasLoaded(candidate, versions.versionOf(deployed)) ? RefusalCode.GAME_NODES_FULL :
-            consider(candidate, deployed, versions.seatsFor(deployed, seatsAsked));
+            seatsOffered != 0 && !nodeVersions.hasLoaded(candidate, versions.versionOf(deployed)) ?
+            RefusalCode.GAME_NODES_FULL : consider(candidate, deployed, seatsOffered);
     }
 
     private RefusalCode consider(final Node candidate, final int gameOffered, final int seatsOffered)

@@ -22,9 +22,9 @@ class FindRecordsHandlerTest
 {
     private static final String ARENA =
         "1 age-ms=1000 node=2 type=arena seats-taken=2 state=running seats-max=4 seats-free=2 " +
-        "listed=1 locked=0 over=0 spectators=0 code= label= ";
+        "listed=1 locked=0 over=0 spectators=0 code= version= label= ";
     private static final String CHESS = "2 age-ms=1000 node=2 type=chess2 seats-taken=1 state=starting seats-max=2 " +
-        "seats-free=1 listed=0 locked=0 over=0 spectators=0 code= label= attributes=[] tags=[]";
+        "seats-free=1 listed=0 locked=0 over=0 spectators=0 code= version= label= attributes=[] tags=[]";
 
     private final TestLog log = new TestLog();
     private final TestNode session = TestNode.session(log, 1).up();
