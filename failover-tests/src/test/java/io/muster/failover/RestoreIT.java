@@ -63,12 +63,16 @@ class RestoreIT
                 final long historyId = historyOf(cluster);
 
                 backUpAndRestore(cluster);
+                // Within the grace time, the new login of Ada's client gets her user of the backup.
                 await(client, () -> ada.player().state() == PlayerState.ATTACHED &&
-                    ada.player().userId() > IDS_SKIPPED);
-                assertNotEquals(key, client.identity(ada.player()).key());
+                    !key.equals(client.identity(ada.player()).key()));
                 assertNotEquals(historyId, historyOf(cluster));
+                cluster.nodes().forEach(cluster::awaitHealthy);
+                final TestPlayer bob = new TestPlayer(client, "bob");
+                ada.player().create("lobby", 0);
+                await(client, () -> ada.isSeated() && bob.isWelcome());
+                assertTrue(ada.player().instanceId() > IDS_SKIPPED && bob.player().userId() > IDS_SKIPPED);
             }
-            cluster.nodes().forEach(cluster::awaitHealthy);
             shouldRefuseAMasterOfTheEarlierHistory(cluster);
         }
     }

@@ -35,6 +35,8 @@ class MasterMemoryTest
     private static final int LATER = FeatureLevel.NEWEST + 1;
     /** The flag of the master.jvm that releases have installed, and that an upgrade does not overwrite. */
     private static final long INSTALLED_BYTES = 640L << 20;
+    /** The flag that the upgrade notes ask for. */
+    private static final long UPGRADED_BYTES = 710L << 20;
     private static final long HEAP_BYTES = 512L << 20;
     /** The level of the releases that have installed that flag. */
     private static final int RELEASED_LEVEL = 4;
@@ -42,7 +44,7 @@ class MasterMemoryTest
 
     private final List<String> warnings = new ArrayList<>();
     private final Tables tables = new Engine(EngineSettings.DEFAULT).tables();
-    private final MasterMemory memory = new MasterMemory(tables, INSTALLED_BYTES, HEAP_BYTES);
+    private final MasterMemory memory = new MasterMemory(tables, UPGRADED_BYTES, HEAP_BYTES);
 
     /** An operator may have set exactly the flag that a release asked for. */
     @ParameterizedTest
@@ -63,8 +65,10 @@ class MasterMemoryTest
     }
 
     @Test
-    void shouldReachTheNewestLevelWithTheInstalledFlag()
+    void shouldRunEachReleaseWithItsInstalledFlagAndTheNewestLevelWithThatOfTheUpgradeNotes()
     {
+        assertEquals(Optional.empty(), new MasterMemory(tables, INSTALLED_BYTES, HEAP_BYTES)
+            .shortage(EngineSettings.DEFAULT, FeatureLevel.SURVIVAL));
         assertEquals(Optional.empty(), memory.shortage(EngineSettings.DEFAULT, FeatureLevel.NEWEST));
     }
 

@@ -60,6 +60,7 @@ public final class TestMessages
         final StartInstanceEncoder event = new StartInstanceEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId)
             .seed(instanceId)
+            .version(Keyword.NONE)
             .putGameType(GameTypes.bytesOf(gameType), 0)
             .seatsMax((short)seatsMax)
             .matchId(origin.matchId())

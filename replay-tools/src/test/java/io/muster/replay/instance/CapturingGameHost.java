@@ -71,7 +71,7 @@ final class CapturingGameHost implements AutoCloseable
         final StartInstanceEncoder encoder = new StartInstanceEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).seed(instanceId * 31).seatsMax((short)4).putGameType(gameType, 0)
-            .matchId(0).queue(0).code(0).isUnlisted(BooleanType.FALSE).attributesCount(0);
+            .version(0).matchId(0).queue(0).code(0).isUnlisted(BooleanType.FALSE).attributesCount(0);
         encoder.putParameters(NOTHING, 0, 0);
         event(encoder.encodedLength());
     }
