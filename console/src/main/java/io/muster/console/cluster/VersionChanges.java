@@ -70,7 +70,8 @@ final class VersionChanges
         final List<ObjectNode> versions = new ArrayList<>(records().all("versions", ""));
         versions.sort(Comparator.comparingLong((row) -> -row.path("number").asLong()));
         versions.forEach((row) -> row.putArray("games").addAll(games.stream()
-            .filter((game) -> game.get("version").equals(row.get("version"))).map((game) -> game.get("game")).toList()));
+            .filter((game) -> game.get("version").equals(row.get("version")))
+            .map((game) -> game.get("game")).toList()));
         return versions;
     }
 
@@ -96,7 +97,8 @@ final class VersionChanges
     {
         requireLevel();
         final OperationClient operations = new OperationClient(cluster);
-        operations.find("state=paused", Operations.ACTIVE_MAX).stream().filter((it) -> it.kind().matches("deploy|rollback"))
+        operations.find("state=paused", Operations.ACTIVE_MAX).stream()
+            .filter((it) -> it.kind().matches("deploy|rollback"))
             .forEach((abandoned) -> operations.cancel(abandoned.id(), OperationRequest.operator()));
     }
 

@@ -93,7 +93,8 @@ public final class PublicSite implements WebSite, AutoCloseable
             final String rawPath = request.uri().replaceFirst("(?s)\\?.*", "");
             // In a path, unlike in a query, a plus is no space.
             final String path = URLDecoder.decode(rawPath.replace("+", "%2B"), StandardCharsets.UTF_8);
-            final Path found = find(path.endsWith("/") ? path + INDEX : path).orElseThrow(() -> new NoSuchFileException(path));
+            final Path found = find(path.endsWith("/") ? path + INDEX : path)
+                .orElseThrow(() -> new NoSuchFileException(path));
             if (Files.isRegularFile(found))
             {
                 new FileReply(out, reader).send(request, found);

@@ -58,7 +58,8 @@ public final class BundleWriter
     /** Adds a file in any usual encoding as UTF-8. Returns true if it replaces another one. */
     public boolean addText(final String path, final Path file)
     {
-        return entries.put(path, TextFile.read(file, TEXT_BYTES_MAX, ErrorCode.VERSION_INVALID).getBytes(UTF_8)) != null;
+        final String text = TextFile.read(file, TEXT_BYTES_MAX, ErrorCode.VERSION_INVALID);
+        return entries.put(path, text.getBytes(UTF_8)) != null;
     }
 
     /** Adds the files of a folder, in place of those with a prefix. */

@@ -90,7 +90,8 @@ public final class Release
     /** Returns the name of the current version of a cluster. */
     static Optional<String> currentOf(final Cluster cluster)
     {
-        return cluster.items(ClusterCall.VERSIONS).stream().filter((row) -> row.path("state").asText().equals("current"))
+        return cluster.items(ClusterCall.VERSIONS).stream()
+            .filter((row) -> row.path("state").asText().equals("current"))
             .map((row) -> row.path("version").asText()).findFirst();
     }
 

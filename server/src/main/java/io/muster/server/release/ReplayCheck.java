@@ -34,7 +34,8 @@ record ReplayCheck(Release release, ClusterOption options, ProgressLine line)
     {
         final AdminClient api = options.api();
         final String path = "/v1/versions/checks/" + options.cluster().upload(release.bundle);
-        JsonNode check = api.post(path, Cluster.arguments().put("instances", instancesMax), UUID.randomUUID().toString());
+        JsonNode check =
+            api.post(path, Cluster.arguments().put("instances", instancesMax), UUID.randomUUID().toString());
         while (check.path("state").asText().equals("running"))
         {
             line.begin(check.path("phase").asText("reading the captured games"));
@@ -59,7 +60,8 @@ record ReplayCheck(Release release, ClusterOption options, ProgressLine line)
             out.println("instance " + it.path("instance").asText() + " is skipped: " + it.path("reason").asText()));
         report.path("leftOut").forEach((it) ->
             out.println("left out: " + it.path("count").asText() + ", since " + it.path("reason").asText()));
-        out.println("Replayed games: " + report.path("checked").asInt() + ". Unchanged: " + report.path("same").asInt() +
-            ". Different or throwing: " + report.path("findings").size() + ". Nothing was deployed.");
+        out.println("Replayed games: " + report.path("checked").asInt() + ". Unchanged: " +
+            report.path("same").asInt() + ". Different or throwing: " + report.path("findings").size() +
+            ". Nothing was deployed.");
     }
 }

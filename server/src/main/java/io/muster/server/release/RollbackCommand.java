@@ -29,6 +29,7 @@ public final class RollbackCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        return options.finish(options.cluster.cluster().begin(Cluster.change("rollback", expected, options.reason)), spec);
+        return options.finish(
+            options.cluster.cluster().begin(Cluster.change("rollback", expected, options.reason)), spec);
     }
 }

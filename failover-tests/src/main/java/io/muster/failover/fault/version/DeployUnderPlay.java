@@ -113,7 +113,7 @@ public final class DeployUnderPlay implements StoreFault
             rollBackTo(3);
             seated.forEach(this::requireVersion);
         }
-        return seated.size() + " typed rooms have kept their versions, and " + refused + " outdated clients got no seat";
+        return seated.size() + " typed rooms kept their versions, and " + refused + " outdated clients got no seat";
     }
 
     /** @param fault happens between the beginning of the operation and its steps. */

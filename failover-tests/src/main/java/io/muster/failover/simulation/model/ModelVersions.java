@@ -33,7 +33,8 @@ final class ModelVersions
         final long name = foreign.versionOf(instanceId);
         return type == ARENA && versions.ids().stream().filter((id) -> name == Keyword.NONE ?
             versions.get(id, "state") == VersionState.CURRENT.value() : versions.get(id, "version") == name)
-            .map(versions::slotOf).anyMatch((slot) -> (loads.get(node.id, "loaded" + slot / Long.SIZE) >>> slot & 1) == 0);
+            .map(versions::slotOf)
+            .anyMatch((slot) -> (loads.get(node.id, "loaded" + slot / Long.SIZE) >>> slot & 1) == 0);
     }
 
     boolean isRetired(final ModelInstance room)

@@ -111,7 +111,8 @@ public final class SimulatedGameNode extends SimulatedNode
         final VersionLibrary library = new VersionLibrary(types);
         saveChannel.recovered().stream().filter((game) -> game.version != 0)
             .forEach((game) -> library.add(versions.apply(game.version)));
-        host = new GameHost(settings, types, library, new SlowSource(), schedule()::nowNs, counters, new HostEnvironment(
+        final VersionSource source = new SlowSource();
+        host = new GameHost(settings, types, library, source, schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
             saveChannel,
                 new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new Random(nodeId() + epochMs()),

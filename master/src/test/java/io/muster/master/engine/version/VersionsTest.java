@@ -47,7 +47,8 @@ class VersionsTest
 
     VersionsTest()
     {
-        IntStream.rangeClosed(1, USERS).forEach((id) -> session.exchange((it) -> it.enter(10 + id, 900 + id, "u" + id)));
+        IntStream.rangeClosed(1, USERS)
+            .forEach((id) -> session.exchange((it) -> it.enter(10 + id, 900 + id, "u" + id)));
         deploy("a", 1, 100, area("town"));
         log.addRestoredReplica();
     }
@@ -267,7 +268,8 @@ class VersionsTest
 
     private void crash(final long instanceId)
     {
-        (instanceId % 2 == 1 ? game : other).send((it) -> it.started(instanceId).over(instanceId, SeatReason.GAME_FAILED));
+        (instanceId % 2 == 1 ? game : other)
+            .send((it) -> it.started(instanceId).over(instanceId, SeatReason.GAME_FAILED));
     }
 
     private List<String> column(final String table, final String name)
