@@ -298,6 +298,8 @@ paths:
               split-range: {value: {kind: change-queue, target: connect-four, splitAt: 1500}}
               replace-ranges: {value: {kind: replace-ranges, target: match-1, by: match-2}}
               finalize: {value: {kind: finalize, target: 0.2.0}}
+              deploy: {value: {kind: deploy, target: 3k8f0d2m7q1x, share: 10}}
+              rollback: {value: {kind: rollback}}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         "202": {$ref: "#/components/responses/Record"}

@@ -175,7 +175,7 @@ class AdminServerTest
                     call.request(server.port(), tokenOf.get(role)), HttpResponse.BodyHandlers.ofInputStream());
                 final int status = response.statusCode();
                 final String cell = role.word() + ": " + call + " " + status;
-                assertEquals(!role.includes(call.role()), status == 403, cell);
+                assertEquals(!call.allows(role), status == 403, cell);
                 assertTrue(status != 400 && status != 401, cell);
                 response.body().close();
             }

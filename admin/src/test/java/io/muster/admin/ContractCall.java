@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** A valid request to one endpoint, made from the contract. @param body JSON, or an empty text. */
-record ContractCall(String method, String path, String body, Role role)
+record ContractCall(String method, String path, String body, String roles)
 {
     private static final Map<String, String> BODIES = Map.of(
         "createToken", "{\"name\": \"new\", \"role\": \"viewer\"}");
@@ -38,7 +39,7 @@ record ContractCall(String method, String path, String body, Role role)
     {
         final String concrete = path.replace("{kind}", "demote").replaceAll("\\{\\w+}", "999") +
             requiredQuery(operation);
-        final Role role = Role.of(operation.get("x-role").toString());
+        final String role = operation.get("x-role").toString();
         final String body = BODIES.getOrDefault(operation.get("operationId").toString(), "");
         if (operation.containsKey("x-kind-roles"))
         {
@@ -72,13 +73,17 @@ record ContractCall(String method, String path, String body, Role role)
         return query.toString();
     }
 
-    private static Role roleOf(final Map<String, Object> operation, final Map<String, Object> request)
+    /** An option needs a higher role than its kind. */
+    private static String roleOf(final Map<String, Object> operation, final Map<String, Object> request)
     {
         final Map<String, Object> ofOptions = map(operation, "x-option-roles");
-        return request.keySet().stream().filter(ofOptions::containsKey)
-            .map((option) -> Role.of(ofOptions.get(option).toString()))
-            .reduce(Role.of(map(operation, "x-kind-roles").get(request.get("kind").toString()).toString()),
-                (one, other) -> one.includes(other) ? one : other);
+        return request.keySet().stream().filter(ofOptions::containsKey).map(ofOptions::get).findFirst()
+            .orElse(map(operation, "x-kind-roles").get(request.get("kind").toString())).toString();
+    }
+
+    boolean allows(final Role role)
+    {
+        return Stream.of(roles.split("\\|")).map(Role::of).anyMatch(role::includes);
     }
 
     private static Map<String, Object> map(final Map<String, Object> parent, final String name)

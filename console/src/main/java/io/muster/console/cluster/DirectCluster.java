@@ -152,8 +152,8 @@ public final class DirectCluster implements Cluster
     @Override
     public String upload(final Path bundle)
     {
-        new Bundle(bundle);
         versions().requireLevel();
+        new Bundle(bundle);
         return cluster.versions().storeBundle(bundle);
     }
 

@@ -58,11 +58,10 @@ public record VersionFile(long version, boolean isBundle)
             .map((it) -> new VersionFile(Keyword.of(it.substring(0, Keyword.LENGTH_MAX)), it.endsWith(".jar")));
     }
 
-    /** Returns the file with a name that a user has given. @throws CodedException OPTION_INVALID. */
+    /** Returns the file with a name that a user has given. @throws CodedException TARGET_UNKNOWN. */
     public static VersionFile of(final String name)
     {
-        return named(name).orElseThrow(() -> ErrorCode.OPTION_INVALID.exception(
-            "the name of a version has 12 letters and digits, unlike '" + name.replaceFirst("\\.\\w+$", "") + "'"));
+        return named(name).orElseThrow(() -> ErrorCode.TARGET_UNKNOWN.exception("no version has the file " + name));
     }
 
     /** Returns the result of a task that needs a temporary file. @throws CodedException VERSION_NOT_STORED. */

@@ -3,6 +3,7 @@ package io.muster.server.release;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -86,8 +87,9 @@ public final class DeployCommand implements MusterCommand
         final Cluster cluster = options.cluster.cluster();
         final ObjectNode trial = Cluster.arguments()
             .put("share", Integer.parseInt(share.replaceAll("\\D", ""))).put("crashes", crashesMax);
-        final Optional<VersionFile> stored =
-            VersionFile.named(root.getFileName() + ".jar").filter((file) -> !Files.exists(root));
+        final String name = String.valueOf(root.getFileName());
+        final Optional<VersionFile> stored = VersionFile.named(name + ".jar").filter((file) -> !Files.exists(root) &&
+            cluster.items(ClusterCall.VERSIONS).stream().anyMatch((row) -> row.path("version").asText().equals(name)));
         return VersionFile.withScratch((scratch) ->
         {
             stored.ifPresent((file) -> cluster.download(file, scratch));
