@@ -85,7 +85,7 @@ public final class NodeOptions
     /** Names the games that a change cannot move, also with {@code --yes}, and then asks. */
     private boolean confirm(final Cluster remote, final ObjectNode change, final String question)
     {
-        if (!change.path("target").asText().matches("((master|session|match|world)(-\\d+)?,?)+"))
+        if (change.path("target").asText().matches(".*(all|game).*"))
         {
             forecast(() -> remote.forecast(change));
         }

@@ -293,10 +293,11 @@ public final class InstanceDirectory
         return byType.next(instance);
     }
 
-    /** True if lists that include full rooms show the instance: it runs, and is neither unlisted nor over. */
+    /** True if lists that include full rooms show the instance: it runs, and is not unlisted, over or too old. */
     public boolean isListed(final int instance)
     {
-        return isRunning(instance) && !rooms.isUnlisted(instance) && !rooms.isOver(instance);
+        return isRunning(instance) && !rooms.isUnlisted(instance) && !rooms.isOver(instance) &&
+            versions.isOffered(instance, seatsTakenCount(instance), seatsMax(instance));
     }
 
     /** Returns the oldest instance on a node, or {@link #NONE}. */

@@ -147,6 +147,7 @@ class VersionsTest
 
         assertEquals(List.of("a", "b"), column("instances", "version"));
         assertEquals(List.of("3", "1"), column("versions", "players"));
+        assertEquals("0", column("instances", "listed").get(0));
     }
 
     @Test
