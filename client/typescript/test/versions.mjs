@@ -143,11 +143,13 @@ test('a ticket that is cancelled during the check is never sent', async t => {
 test('a client goes on without a check if the types of the version do not arrive', async t => {
     const cluster = Object.assign(new Cluster(NEW), { hasFiles: false });
     const client = await cluster.connect(t);
-    t.mock.timers.enable({ apis: ['setTimeout'] });
+    const waits = [];
+    const later = setTimeout;
+    // Mocked timers could not clear the real ones of the connection, which would then keep the process alive.
+    t.mock.method(globalThis, 'setTimeout', (action, ms) => ms === 5_000 ? void waits.push(action) : later(action, ms));
     const created = client.create(OLD);
     await cluster.expect('AnnounceTypes old', 'CreateRoom', 'ReadVersionFile new');
-    t.mock.timers.tick(5_000);
-    t.mock.timers.reset();
+    waits.forEach(end => end());
     await rejects(created, { code: 'GAME_NODES_FULL' });
     await cluster.expect('AnnounceTypes none', 'CreateRoom');
 });

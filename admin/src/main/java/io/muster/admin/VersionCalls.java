@@ -44,7 +44,7 @@ final class VersionCalls
         }
         if (Long.parseLong(length) > VersionFile.BYTES_MAX)
         {
-            throw Bundle.tooLarge((Long.parseLong(length) >> 20) + " MiB");
+            throw Bundle.tooLarge("", Long.parseLong(length));
         }
         if (request.headers().contains("Expect", "100-continue", true))
         {

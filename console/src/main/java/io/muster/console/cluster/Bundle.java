@@ -68,7 +68,7 @@ public final class Bundle
             final long bytes = Math.max(Files.size(file), zip.stream().mapToLong(ZipEntry::getSize).sum());
             if (bytes > VersionFile.BYTES_MAX || zip.size() > ENTRIES_MAX)
             {
-                throw tooLarge(zip.size() + " files with " + (bytes >> 20) + " MiB");
+                throw tooLarge(zip.size() + " files with ", bytes);
             }
         }
         catch (final IOException | IllegalArgumentException ex)
@@ -77,11 +77,17 @@ public final class Bundle
         }
     }
 
-    /** Returns VERSION_TOO_LARGE. @param size of the version, such as {@code 200 MiB}. */
-    public static CodedException tooLarge(final String size)
+    /** Returns VERSION_TOO_LARGE. @param subject precedes the size, such as {@code a page of}. */
+    public static CodedException tooLarge(final String subject, final long bytes)
     {
-        return ErrorCode.VERSION_TOO_LARGE.exception("the version has " + size + "; the limits are " + ENTRIES_MAX +
-            " files and " + (VersionFile.BYTES_MAX >> 20) + " MiB");
+        return ErrorCode.VERSION_TOO_LARGE.exception("the version has " + subject + -(-bytes >> 20) +
+            " MiB; the limits are " + ENTRIES_MAX + " files and " + (VersionFile.BYTES_MAX >> 20) + " MiB");
+    }
+
+    /** Returns the sentence for a leaderboard whose scores a version would read in another way. */
+    public static String conflictOf(final String board)
+    {
+        return "the leaderboard " + board + " has another operator or order; rename it, or run leaderboard delete";
     }
 
     private static void requireInside(final String path)

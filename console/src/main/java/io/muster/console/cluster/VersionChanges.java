@@ -294,7 +294,7 @@ final class VersionChanges
                 case VERSION_CONFLICT -> "the current version has changed meanwhile";
                 case VERSIONS_FULL -> "too many old versions still have instances";
                 case GAME_TYPE_UNKNOWN -> "no game node takes one of the games; see game.types";
-                case LEADERBOARD_CONFLICT -> "the leaderboard " + subject + " has another operator or order";
+                case LEADERBOARD_CONFLICT -> Bundle.conflictOf(subject);
                 default -> subject.isEmpty() ? "a game's declarations do not fit" : subject + " does not fit";
             });
     }

@@ -41,8 +41,9 @@ final class GameJarLoader
         }
         catch (final IOException | ServiceConfigurationError | LinkageError | RuntimeException | StepStopped ex)
         {
-            final String cause = ex.getCause() == null ? "" : ", caused by " + ex.getCause();
-            throw ErrorCode.GAME_JAR_UNUSABLE.exception(subject + " cannot be used: " + ex + cause, ex);
+            final String cause = ex instanceof IllegalArgumentException ? ex.getMessage() :
+                ex + (ex.getCause() == null ? "" : ", caused by " + ex.getCause());
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(subject + " cannot be used: " + cause, ex);
         }
     }
 
@@ -88,6 +89,8 @@ final class GameJarLoader
         }
         types.forEach(GameTypeValidator::check);
         types.forEach(ConfigFiles::check);
+        // This may run the static initializer of a game, whose failure is that of the jar.
+        types.forEach(GameType::leaderboards);
         return types;
     }
 }

@@ -109,6 +109,12 @@ public final class JarVersion extends URLClassLoader
         return gameOrType.getClass().getClassLoader() instanceof JarVersion loader ? loader.version : Keyword.NONE;
     }
 
+    /** Returns the name of the version, as a keyword. */
+    public long version()
+    {
+        return version;
+    }
+
     /** Returns the number by which standbys and saved games name this jar. */
     public long checksum()
     {

@@ -415,7 +415,7 @@ public enum ErrorCode
     VERSION_TOO_LARGE(1301, ErrorCode.REQUEST, "the version or a part of it is beyond its limit; nothing was changed",
         "serve large media from a web server"),
     VERSION_INCOMPLETE(1302, ErrorCode.REQUEST, "the upload is cut off or damaged; nothing was changed",
-        "repeat the deployment"),
+        "check that the file is a whole jar, and repeat the deployment"),
     VERSION_NOT_STORED(1303, ErrorCode.SYSTEM, "the file of a version cannot be copied to or from the masters",
         "the process needs node.statusTokenFile, and access to the status ports of the masters"),
     VERSION_NOT_LOADED(1304, ErrorCode.REFUSED, "a game node has not loaded a version; the current version stays",

@@ -62,6 +62,13 @@ public final class BundleWriter
         return entries.put(path, text.getBytes(UTF_8)) != null;
     }
 
+    /** Adds files by their paths in the bundle. */
+    public BundleWriter add(final Map<String, byte[]> files)
+    {
+        entries.putAll(files);
+        return this;
+    }
+
     /** Adds the files of a folder, in place of those with a prefix. */
     void addFolder(final Path folder, final String prefix) throws IOException
     {
@@ -70,7 +77,7 @@ public final class BundleWriter
         final long bytes = files.stream().mapToLong((file) -> file.toFile().length()).sum();
         if (bytes > VersionFile.BYTES_MAX)
         {
-            throw Bundle.tooLarge("a page of " + (bytes >> 20) + " MiB");
+            throw Bundle.tooLarge("a page of ", bytes);
         }
         for (final Path file : files)
         {

@@ -2,6 +2,7 @@ package io.muster.server.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.console.command.JsonFileOption;
@@ -10,6 +11,8 @@ import io.muster.console.command.OptionRange;
 import io.muster.console.command.ProgressLine;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
+import io.muster.server.project.BundleWriter;
 import io.muster.server.project.Project;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
@@ -19,9 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** {@code muster deploy}. */
 @Command(
@@ -74,7 +81,7 @@ public final class DeployCommand implements MusterCommand
     @OptionRange(min = 1, max = 1_000_000)
     private int crashesMax;
 
-    @Option(names = "--no-page", description = "leave out the page, whose build needs Node.js")
+    @Option(names = "--no-page", description = "keep the current page; a build of the page needs Node.js")
     private boolean isPageOff;
 
     @Override
@@ -89,13 +96,11 @@ public final class DeployCommand implements MusterCommand
             .put("share", Integer.parseInt(share.replaceAll("\\D", ""))).put("crashes", crashesMax);
         final String name = String.valueOf(root.getFileName());
         final Optional<VersionFile> stored = VersionFile.named(name + ".jar").filter((file) -> !Files.exists(root) &&
-            cluster.items(ClusterCall.VERSIONS).stream().anyMatch((row) -> row.path("version").asText().equals(name)));
+            cluster.items(ClusterCall.VERSIONS).stream().anyMatch((it) -> it.path("version").asText().equals(name)));
         return VersionFile.withScratch((scratch) ->
         {
             stored.ifPresent((file) -> cluster.download(file, scratch));
-            final Release release = new Release(stored.isPresent() ? scratch :
-                Project.of(root, Files.isDirectory(root) ? root.resolve("target/deploy") : null, !isPageOff)
-                .build("", scratch));
+            final Release release = new Release(stored.isPresent() ? scratch : build(cluster, scratch));
             if (isDryRun)
             {
                 new DryRun(release, cluster, spec.commandLine().getOut()).print();
@@ -103,6 +108,23 @@ public final class DeployCommand implements MusterCommand
             return isCheck ? check(release) :
                 isDryRun ? 0 : options.finish(release.begin(cluster, options.reason, trial), spec);
         });
+    }
+
+    /** A version without a page would take the game from the players, so it gets the page of the current one. */
+    private Path build(final Cluster cluster, final Path bundle) throws IOException
+    {
+        Project.of(root, root.resolve("target/deploy"), !isPageOff).build("", bundle);
+        final Predicate<String> isOfPage = (path) -> path.startsWith(Bundle.PAGE);
+        final Map<String, byte[]> page = !ZipFiles.read(bundle, isOfPage, VersionFile.BYTES_MAX).isEmpty() ? Map.of() :
+            Release.currentOf(cluster).map((it) -> Release.read(cluster, it + ".jar", isOfPage))
+            .orElseGet(TreeMap::new);
+        if (page.isEmpty())
+        {
+            return bundle;
+        }
+        spec.commandLine().getErr()
+            .println("The version keeps the current page; --dry-run shows if that can still play the games.");
+        return new BundleWriter(bundle).add(page).write(bundle);
     }
 
     private int check(final Release release)

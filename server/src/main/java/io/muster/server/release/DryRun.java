@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.game.typed.wire.GameShape;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 
@@ -26,6 +28,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
     void print()
     {
         new Bundle(release.bundle).requireGames(Stream.concat(release.games.stream(), gamesOfNodes()).toList());
+        requireLeaderboards();
         final Optional<String> current = Release.currentOf(cluster);
         out.println(release.name() + (current.equals(Optional.of(release.name())) ? " is current already." :
             current.map((it) -> " would replace " + it + ".").orElse(" would be the first deployed version.")));
@@ -37,6 +40,19 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         lockedOut.forEach(out::println);
         out.println(lockedOut.isEmpty() ? "No client would be locked out. Nothing was changed." :
             "Such clients would finish their games, and then get the event outdated. Nothing was changed.");
+    }
+
+    private void requireLeaderboards()
+    {
+        final List<ObjectNode> present = release.leaderboards.isEmpty() ? List.of() :
+            Cluster.itemsOf(cluster.call(WorldCall.LEADERBOARD_LIST, Cluster.arguments(), ""));
+        release.leaderboards.stream().filter((board) -> present.stream().anyMatch((row) ->
+            row.path("name").asText().equals(board.name()) &&
+            !(row.path("operator").asText().equalsIgnoreCase(board.operator().name()) &&
+            row.path("order").asText().equals("ascending") == board.isAscending()))).findFirst().ifPresent((board) ->
+            {
+                throw ErrorCode.VERSION_REFUSED.exception(Bundle.conflictOf(board.name()));
+            });
     }
 
     /** Their seats are only checked by a deployment. */

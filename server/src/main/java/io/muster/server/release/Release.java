@@ -6,11 +6,15 @@ import io.muster.console.cluster.BegunOperation;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.game.GameType;
+import io.muster.game.Leaderboard;
 import io.muster.game.host.GameTypeRegistry;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.GameShape;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.thread.DaemonThreads;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 
@@ -21,30 +25,53 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /** A bundle that has passed all checks that need no cluster. */
 public final class Release
 {
+    private static final long LOAD_S = 60;
+
     final Path bundle;
+    final List<Leaderboard> leaderboards = new ArrayList<>();
     final List<ObjectNode> games = new ArrayList<>();
     private final Map<String, GameShape> shapes = new TreeMap<>();
     private final String name;
 
-    /** @throws CodedException GAME_JAR_UNUSABLE, or an error of a {@link Bundle}. */
+    /** @throws CodedException GAME_JAR_UNUSABLE. */
     public Release(final Path bundle)
     {
         this.bundle = bundle;
-        final List<GameType> types = GameJar.load(bundle, "the version");
+        // A static initializer may never return.
+        final ExecutorService thread = DaemonThreads.scheduled("release");
         try
         {
-            GameTypeRegistry.checkVersion(types);
-            name = Keyword.text(JarVersion.versionOf(types.get(0)));
-            types.forEach(this::add);
+            name = CompletableFuture.supplyAsync(this::load, thread).orTimeout(LOAD_S, TimeUnit.SECONDS).join();
+        }
+        catch (final CompletionException ex)
+        {
+            throw !(ex.getCause() instanceof TimeoutException) ? CodedException.of(ex.getCause()) :
+                ErrorCode.GAME_JAR_UNUSABLE.exception("the classes of the games do not load within " + LOAD_S + " s");
         }
         finally
         {
-            JarVersion.of(types.get(0)).close();
+            thread.shutdownNow();
+        }
+    }
+
+    private String load()
+    {
+        final List<GameType> types = GameJar.load(bundle, "the version");
+        try (JarVersion loader = JarVersion.of(types.get(0)))
+        {
+            GameTypeRegistry.checkVersion(types);
+            types.forEach(this::add);
+            return Keyword.text(loader.version());
         }
     }
 
@@ -52,6 +79,7 @@ public final class Release
     {
         games.add(Cluster.arguments()
             .put("game", type.name()).put("seatsMin", type.seatsMin()).put("seatsMax", type.seatsMax()));
+        leaderboards.addAll(type.leaderboards());
         if (type instanceof TypedGameType<?, ?> typed)
         {
             shapes.put(type.name(), typed.shape());

@@ -207,6 +207,7 @@ public final class Deployments
         final int trial = versions.in(VersionState.TRIAL);
         states.become(version, isTrial ? VersionState.TRIAL : VersionState.CURRENT);
         states.becomeAll(VersionState.WITHDRAWN, VersionState.RETIRED);
+        states.becomeAll(VersionState.STAGED, VersionState.RETIRED);
         if (trial != NONE && trial != version)
         {
             withdraw(trial);
