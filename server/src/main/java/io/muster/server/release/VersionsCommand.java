@@ -25,7 +25,7 @@ import java.util.stream.Stream;
     header = "List the versions of the games, with their instances, players and crashes.",
     description = "A version is current, a trial, former (a rollback can return to it), withdrawn, retired (only its" +
         " instances keep it), staged (being deployed), or a jar of game.jars.",
-    footer = { "  ./muster versions", "  ./muster instances --where version=3k8f0d2m7q1x" })
+    footer = { "  ./muster versions", "  ./muster instances          has the version of each instance" })
 public final class VersionsCommand implements MusterCommand
 {
     @Spec

@@ -155,7 +155,8 @@ public final class DeployUnderPlay implements StoreFault
     private void requireVersion(final TypedPlayers.Visit visit, final String version)
     {
         if (visit.hasLostSeat || !Await.within(NOTICE_MS, () ->
-            !cluster.rows("instances", "id=" + visit.instanceId + " version=" + version, null, 1).isEmpty()))
+            cluster.rows("instances", "id=" + visit.instanceId, null, 1).stream()
+            .anyMatch((row) -> row.path("version").asText().equals(version))))
         {
             faulty.addViolation("instance " + visit.instanceId + " does not run " + version + " any more");
         }
