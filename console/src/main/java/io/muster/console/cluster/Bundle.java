@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -133,6 +134,13 @@ public final class Bundle
     byte[] definitions()
     {
         return MessageLists.join(definitions);
+    }
+
+    /** Returns the games that the queues and the areas name. */
+    public List<String> games()
+    {
+        return Stream.concat(queues.values().stream().map((it) -> it.game), areas.values().stream().map(AreaFile::game))
+            .toList();
     }
 
     /**

@@ -223,6 +223,8 @@ final class VersionChanges
     private List<ObjectNode> gamesOf(final String name)
     {
         final List<ObjectNode> games = new ArrayList<>(records().all("games", "version=" + name));
+        records().all("versions", "state=jar")
+            .forEach((jar) -> games.addAll(records().all("games", "version=" + jar.path("version").asText())));
         final LocalCluster all = processes.get();
         all.nodes(ProcessKind.GAME).stream().flatMap((node) -> all.status(node).stream())
             .flatMap((status) -> Stream.of(status.text(NodeStatus.GAME_SEATS).split(",")))

@@ -94,7 +94,7 @@ class DevIT
                 assertFalse(server.start("--first-port " + ports.port(0) + " my-game").awaitReady().log()
                     .contains("Building"));
                 shouldPlayOnInTheOldVersion(server, ann, bob);
-                shouldLeaveAnOldVersionThatThePageCannotRead(server, bob);
+                shouldReturnToThePageOfAnOldSeat(server, bob);
             }
         }
     }
@@ -109,13 +109,12 @@ class DevIT
         server.start("--first-port " + ports.port(0) + " my-game").awaitReady();
 
         bob.page.reload();
-        bob.expect("#rooms", "1 of 8 players").click("#rooms button");
-        ann.expect("#notice", "Bob has arrived");
-        assertFalse(ann.page.textContent("#notice").contains("Nobody"));
-        bob.click("#leave").click("#create").expect("#notice", "NobodyBob has arrived");
+        bob.click("#create").expect("#notice", "NobodyBob has arrived");
+        ann.click("#leave").expect("#rooms", "1 of 8 players").click("#rooms button");
+        bob.expect("#notice", "NobodyAnn has arrived");
     }
 
-    private void shouldLeaveAnOldVersionThatThePageCannotRead(final OperatedServer server, final ConsoleTab bob)
+    private void shouldReturnToThePageOfAnOldSeat(final OperatedServer server, final ConsoleTab bob)
         throws IOException
     {
         server.down();
@@ -123,8 +122,8 @@ class DevIT
         server.start("--first-port " + ports.port(0) + " my-game").awaitReady();
 
         bob.page.reload();
-        bob.expect("#notice", ".*level is missing.*");
-        bob.page.waitForFunction("() => !document.querySelector('#rooms button')");
+        bob.page.waitForURL("**/versions/*/");
+        bob.click("#leave").page.waitForURL((url) -> !url.contains("/versions/"));
         bob.click("#create").expect("#notice", "NobodyBob has arrived");
     }
 

@@ -11,6 +11,7 @@ import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
 
     void print()
     {
-        new Bundle(release.bundle).requireGames(Stream.concat(release.games.stream(), gamesOfNodes()).toList());
+        requireGames();
         requireLeaderboards();
         final Optional<String> current = Release.currentOf(cluster);
         out.println(release.name() + (current.equals(Optional.of(release.name())) ? " is current already." :
@@ -55,11 +56,17 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
             });
     }
 
-    /** Their seats are only checked by a deployment. */
-    private Stream<ObjectNode> gamesOfNodes()
+    /** The seats of a game outside the version are only checked by a deployment. */
+    private void requireGames()
     {
-        return cluster.items(ClusterCall.GAMES).stream().map((row) -> Cluster.arguments()
-            .put("game", row.path("name").asText()).put("seatsMin", 1).put("seatsMax", Integer.MAX_VALUE));
+        final Bundle bundle = new Bundle(release.bundle);
+        final List<ObjectNode> games = new ArrayList<>(release.games);
+        if (!release.gameNames().containsAll(bundle.games()))
+        {
+            cluster.items(ClusterCall.GAMES).forEach((row) -> games.add(Cluster.arguments()
+                .put("game", row.path("name").asText()).put("seatsMin", 1).put("seatsMax", Integer.MAX_VALUE)));
+        }
+        bundle.requireGames(games);
     }
 
     /** Each JSON file has a line. The files of the code and of the page are counted. */
