@@ -285,7 +285,7 @@ class AdminServerTest
     @Test
     void shouldNameTheFieldOnEveryRoute() throws Exception
     {
-        for (final ContractCall call : ContractCall.all().stream().filter((it) -> !it.body().isEmpty()).toList())
+        for (final ContractCall call : ContractCall.all().stream().filter((it) -> it.body().contains("{")).toList())
         {
             final ObjectNode valid = (ObjectNode)new ObjectMapper().readTree(call.body());
             for (final String field : valid.propertyStream().map(Map.Entry::getKey).toList())

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/** A valid request to one endpoint, made from the contract. @param body JSON, or an empty text. */
+/** A valid request to one endpoint, made from the contract. @param body JSON, a jar, or an empty text. */
 record ContractCall(String method, String path, String body, String roles)
 {
+    private static final String EMPTY_JAR = "PK\5\6" + "\0".repeat(18);
     private static final Map<String, String> BODIES = Map.of(
-        "createToken", "{\"name\": \"new\", \"role\": \"viewer\"}");
+        "createToken", "{\"name\": \"new\", \"role\": \"viewer\"}",
+        "uploadVersion", EMPTY_JAR);
 
     /** Returns a request for each endpoint, and for each kind of operation. */
     static List<ContractCall> all() throws IOException
