@@ -128,7 +128,10 @@ final class ApiRouter
             .onFailure((refusal) ->
             {
                 // Most clients read no reply before they have sent their body, which is therefore dropped.
-                request.resume();
+                if (!request.isEnded())
+                {
+                    request.resume();
+                }
                 context.fail(refusal);
             });
     }
