@@ -22,14 +22,14 @@ class DeployTest
         final Operator operator = cluster.operator;
         final StudioProject project = StudioProject.in(operator.folder());
         final String first = StudioProject.versionIn(operator.run("deploy counter"));
-        final long old = enter(cluster, "Una");
+        final long old = enter(cluster, "Deploya");
 
         project.write("config/steps.json", "{\n\"size\": \"two\"}");
         assertTrue(operator.execute("config put counter/config/steps.json").err().contains("config/steps.json:2"));
         project.write("config/steps.json", "{\"size\": 2}");
         final String second = StudioProject.versionIn(operator.runRemote("config put counter/config/steps.json"));
 
-        assertEquals(List.of(first, second), versionsOf(operator, old, enter(cluster, "Udo")));
+        assertEquals(List.of(first, second), versionsOf(operator, old, enter(cluster, "Deployo")));
         operator.run("move " + old);
         assertEquals(List.of(first), versionsOf(operator, old));
         assertTrue(operator.run("versions").matches("(?s).*" + second + " +current.*" + first + " +former.*"));
