@@ -99,7 +99,7 @@ public final class SeatSeeds
         switch (message.kind())
         {
             case STATE -> seat.states.restore(message.seq(), message.key(), message.tick(), payload);
-            case CURRENT -> seat.currentStates.set(message.key(), message.tick(), payload);
+            case CURRENT -> seat.currentStates.restore(message.key(), message.tick(), payload);
             case BROADCAST -> instance.seats.storeBroadcast(message.tick(), message.key(), payload);
             default ->
             {

@@ -90,6 +90,12 @@ public final class CurrentStates
         broadcastKeys = newBroadcastKeys;
     }
 
+    /** Adds an own value of a copied seat. Unlike {@link #set} it keeps the bit of 63, which higher keys share. */
+    public void restore(final int key, final long tick, final DirectBuffer state)
+    {
+        own.set(key, tick, state, 0, state.capacity());
+    }
+
     /** Removes all values, for another player. */
     public void reset()
     {
