@@ -2,40 +2,20 @@ package io.muster.match;
 
 import io.aeron.logbuffer.FragmentHandler;
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.Keyword;
-import io.muster.codecs.LogTimeEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.NodeKind;
-import io.muster.codecs.NodeUpEncoder;
 import io.muster.codecs.OfferTicketEncoder;
-import io.muster.codecs.QueueChangedEncoder;
-import io.muster.codecs.QueuePartEncoder;
-import io.muster.codecs.QueueState;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.WithdrawTicketEncoder;
 import io.muster.codecs.fuzz.FrameMutator;
 import io.muster.codecs.match.PlayerAttributes;
-import io.muster.match.link.MatchBackend;
-import io.muster.match.queue.MatchSettings;
-import io.muster.match.queue.QueueHost;
-import io.muster.match.rating.RatingBook;
-import io.muster.match.rating.RatingStore;
-import io.muster.node.capture.Capture;
-import io.muster.node.settings.Settings;
-import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -43,14 +23,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Mutated packets of a session node never throw, neither when they arrive nor in a later pass over the queue. */
-class MatchAgentFuzzTest implements MatchBackend
+class MatchAgentFuzzTest extends TestBackend
 {
     private static final int AGENTS = 100;
     private static final int PACKETS = 2_000;
-    private static final int NODE_ID = 3;
-    private static final int SESSION_ID = 5;
     private static final int USERS = 12;
-    private static final long QUEUE = Keyword.of("duel");
     private static final byte[] DEFINITION = """
         {"game": "arena", "acceptanceSeconds": 1, "ruleSet": {"ruleLanguageVersion": "1.0",
          "playerAttributes": [{"name": "skill", "type": "number"}, {"name": "maps", "type": "string_list"}],
@@ -61,9 +38,6 @@ class MatchAgentFuzzTest implements MatchBackend
 
     private final FrameMutator mutator = new FrameMutator();
     private final SplittableRandom random = mutator.random();
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private long nowMs;
     private long proposedMatchId;
     private int proposals;
     private int malformed;
@@ -73,7 +47,7 @@ class MatchAgentFuzzTest implements MatchBackend
     {
         for (int i = 0; i < AGENTS; i++)
         {
-            final MatchAgent agent = agentWithQueue();
+            final MatchAgent agent = agentWithQueue(DEFINITION);
             for (int packet = 0; packet < PACKETS; packet++)
             {
                 nowMs += 10;
@@ -117,44 +91,6 @@ class MatchAgentFuzzTest implements MatchBackend
             proposedMatchId = update.matchId();
             proposals++;
         }
-    }
-
-    @Override
-    public void onSessionNodeUp(final int nodeId, final String playEndpoint)
-    {
-    }
-
-    @Override
-    public void onSessionNodeGone(final int nodeId)
-    {
-    }
-
-    @Override
-    public void close()
-    {
-    }
-
-    private MatchAgent agentWithQueue()
-    {
-        final MatchSettings settings = new MatchSettings(Settings.of(null, Map.of()));
-        final Counters counters = new Counters();
-        final RatingBook ratings = new RatingBook(RatingStore.NONE, settings.teamRating);
-        final MatchAgent agent = new MatchAgent(() -> TimeUnit.MILLISECONDS.toNanos(nowMs), (listener) -> this,
-            (backend) -> new QueueHost(NODE_ID, settings, backend, ratings, Capture.DISABLED.createRing(), counters),
-            counters, Assertions::fail);
-        agent.onEvent(LogTimeEncoder.TEMPLATE_ID, buffer, 0,
-            new LogTimeEncoder().wrapAndApplyHeader(buffer, 0, header).nowMs(0).limit());
-        agent.onEvent(NodeUpEncoder.TEMPLATE_ID, buffer, 0, new NodeUpEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .nodeId(SESSION_ID).kind(NodeKind.SESSION).playEndpoint("").playerHost("").webSocketUrl("").limit());
-        final QueueChangedEncoder queue = new QueueChangedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .queue(QUEUE).version(1).timeoutMs(60_000).state(QueueState.OPEN).previousPercent((short)0);
-        queue.rangesCount(1).next().low(Long.MIN_VALUE).nodeId(NODE_ID).agreesToMerge(BooleanType.FALSE);
-        queue.previousCount(0);
-        agent.onEvent(QueueChangedEncoder.TEMPLATE_ID, buffer, 0, queue.limit());
-        agent.onEvent(QueuePartEncoder.TEMPLATE_ID, buffer, 0, new QueuePartEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).queue(QUEUE).version(1).isLast(BooleanType.TRUE)
-            .putPart(DEFINITION, 0, DEFINITION.length).limit());
-        return agent;
     }
 
     /** Users 1 and 2 are a party, which sometimes names the invalid user 0. A ticket is replaced after two seconds. */

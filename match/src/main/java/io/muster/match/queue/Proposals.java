@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -184,9 +185,13 @@ final class Proposals
         {
             exclude(first, reply.refused());
         }
+        else if (reply.code() == RefusalCode.CLIENT_OUTDATED && reply.refused().count() > 0)
+        {
+            keepApart(proposal.tickets, reply.sbeRewind().refused());
+        }
         else
         {
-            onRefused(reply);
+            onRefused(reply.sbeRewind());
         }
         settle(proposal);
     }
@@ -213,11 +218,23 @@ final class Proposals
         host.refused.incrementRelease();
         while (instance != null && users.hasNext())
         {
-            final Member excluded = new Member();
-            excluded.userId = users.next().userId();
-            excluded.next = instance.former;
-            instance.former = excluded;
+            instance.exclude(users.next().userId());
         }
+    }
+
+    /** Keeps the tickets that do not fit the current version from the other players of a match. All wait on. */
+    private void keepApart(final List<Ticket> tickets, final MatchCommandAppliedDecoder.RefusedDecoder users)
+    {
+        host.refused.incrementRelease();
+        final List<Ticket> fitting = new ArrayList<>(tickets.stream().filter(Objects::nonNull).toList());
+        final List<Ticket> unfit = new ArrayList<>();
+        while (users.hasNext())
+        {
+            final long userId = users.next().userId();
+            fitting.stream().filter((it) -> it.has(userId)).forEach(unfit::add);
+            fitting.removeAll(unfit);
+        }
+        unfit.forEach((ticket) -> fitting.forEach((other) -> ticket.exclude(other.first.userId)));
     }
 
     private void onRefused(final MatchCommandAppliedDecoder reply)

@@ -29,7 +29,7 @@ public final class Ticket
     }
 
     public Member first;
-    /** The linked players that have left a running instance or were declined by its game; otherwise null. */
+    /** The linked players that it must not meet, such as those that have left its running instance; or null. */
     public Member former;
     public long createdMs;
     /** The value by which tickets are sorted, such as the mean rating of its players. */
@@ -84,6 +84,15 @@ public final class Ticket
     public boolean isBackfill()
     {
         return seatsFree > 0;
+    }
+
+    /** Keeps a user out of all further matches of this ticket. */
+    public void exclude(final long userId)
+    {
+        final Member excluded = new Member();
+        excluded.userId = userId;
+        excluded.next = former;
+        former = excluded;
     }
 
     /** True if a user is one of its players. */

@@ -4,6 +4,7 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.QueueState;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.VersionState;
 import io.muster.codecs.match.TicketContents;
 import io.muster.master.engine.directory.ClientTypes;
 import io.muster.master.engine.directory.Directories;
@@ -18,6 +19,7 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.slab.Hash64;
+import io.muster.master.engine.slab.Slab;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -142,7 +144,10 @@ final class MatchPlacer
             GameTypes.head(command.buffer(), typeIndex), GameTypes.tail(command.buffer(), typeIndex), command);
     }
 
-    /** A ticket that keeps its match from every version ends, since it would spoil each further match. */
+    /**
+     * A ticket that fits no version ends, since it would spoil each further match. A ticket that fits only the trial
+     * waits on, and its match node keeps it apart from the other players of this match.
+     */
     private RefusalCode refusalOfNew(final long typeHead, final long typeTail, final PlaceMatchDecoder command)
     {
         final IntArrayList all = placement.newPlayers();
@@ -153,14 +158,28 @@ final class MatchPlacer
         final RefusalCode refusal = placement.find(typeHead, typeTail, command.seatsMax(), Node.hashOfRegion(region));
         if (refusal == RefusalCode.CLIENT_OUTDATED)
         {
-            refuseUnfit(directories.clientTypes()
-                .liveGameFor(ClientTypes.UNKNOWN, directories.gameTypes().numberOf(typeHead, typeTail)));
-            for (int i = 0; i < refused.size(); i++)
+            final int type = directories.gameTypes().numberOf(typeHead, typeTail);
+            final int trial = directories.versions().gameIn(VersionState.TRIAL, type);
+            refuseUnfit(directories.clientTypes().liveGameFor(ClientTypes.UNKNOWN, type));
+            for (int i = 0; i < players; i++)
             {
-                tickets.end(directories.users().byId(refused.getLong(i)), 0, refusal, CauseText.NONE);
+                if (refused.containsLong(directories.users().id(roster[i])) && !isTicketFitFor(trial, i))
+                {
+                    tickets.end(roster[i], 0, refusal, CauseText.NONE);
+                }
             }
         }
         return refusal;
+    }
+
+    private boolean isTicketFitFor(final int game, final int player)
+    {
+        boolean isFit = game != Slab.NONE;
+        for (int i = 0; i < players && isFit; i++)
+        {
+            isFit = !parties.areTogether(player, i) || directories.clientTypes().isChoice(roster[i], game);
+        }
+        return isFit;
     }
 
     /** Adds the players whose clients cannot read a game to the refused ones. Returns true if there are any. */

@@ -32,6 +32,12 @@ final class PlacedParties
         members += partyIds[count++] == 0 ? 0 : 1;
     }
 
+    /** True if two players of the match have one ticket. */
+    boolean areTogether(final int player, final int other)
+    {
+        return player == other || keys[player] != 0 && keys[player] == keys[other];
+    }
+
     /** Returns the number of players whose parties have tickets. */
     int members()
     {

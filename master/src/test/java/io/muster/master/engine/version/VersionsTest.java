@@ -8,11 +8,15 @@ import io.muster.codecs.DescribeGameEncoder;
 import io.muster.codecs.DescribeVersionEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LayerPolicy;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.MessageLists;
+import io.muster.codecs.PlaceMatchEncoder;
+import io.muster.codecs.PutQueueEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportFitEncoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.VersionAction;
 import io.muster.codecs.VersionLoadedEncoder;
 import io.muster.master.engine.TestLog;
@@ -40,6 +44,7 @@ class VersionsTest
     private final TestNode session = TestNode.session(log, 1).up();
     private final TestNode game = TestNode.game(log, 2, 6, "arena").up();
     private final TestNode other = TestNode.game(log, 3, 6, "arena").up();
+    private final TestNode match = TestNode.match(log, 4).up();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final long[] requestSeqs = new long[USERS + 1];
@@ -132,6 +137,31 @@ class VersionsTest
         game.send((it) -> it.add((into, at) ->
             new ReportFitEncoder().wrapAndApplyHeader(into, at, header).clientTypes(1).gameTypes(2).encodedLength()));
         assertEquals("b", create(1));
+    }
+
+    @Test
+    void shouldEndOnlyTheTicketThatFitsNeitherTheTrialNorTheCurrentVersion()
+    {
+        final long queue = Keyword.of("ranked");
+        match.send((it) -> it.add((into, at) -> new PutQueueEncoder().wrapAndApplyHeader(into, at, header)
+            .commandId(-1).queue(queue).timeoutMs(60_000).putDefinition(new byte[1], 0, 1).encodedLength()));
+        deploy("b", 2, 10);
+        IntStream.rangeClosed(1, 3).forEach((userId) -> announce(userId, userId));
+        session.receive(0, (event, at) -> at);
+
+        match.send((it) -> it.add((into, at) ->
+        {
+            final PlaceMatchEncoder place = new PlaceMatchEncoder().wrapAndApplyHeader(into, at, header).matchId(9)
+                .queue(queue).instanceId(0).gameType(GAME).seatsMax((short)4).isBackfilled(BooleanType.FALSE);
+            final PlaceMatchEncoder.PlayersEncoder players = place.playersCount(3);
+            IntStream.rangeClosed(1, 3).forEach((userId) ->
+                players.next().userId(userId).eventSeq(0).partyId(0).putAttributes(new byte[0], 0, 0));
+            return place.region("").putParameters(new byte[0], 0, 0).encodedLength();
+        }));
+
+        assertEquals(List.of(3L), session.receive(TicketChangedDecoder.TEMPLATE_ID,
+            (event, at) ->
+            new TicketChangedDecoder().wrapAndApplyHeader(event, at, new MessageHeaderDecoder()).userId()));
     }
 
     @Test
