@@ -72,6 +72,8 @@ class UpgradeFromReleaseIT
             operator.run("roll --all --build present" + QUICKLY);
             hero.earnACoin();
             operator.run("backup run --to backups");
+            // The host agent of that release gives the masters 640 MiB, so this is the step of the upgrade notes.
+            operator.run("settings set master.usersMax 850000");
             final String end =
                 operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
             assertTrue(end.contains("feature level " + FeatureLevel.NEWEST), end);
