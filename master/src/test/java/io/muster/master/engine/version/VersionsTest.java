@@ -159,8 +159,7 @@ class VersionsTest
             return place.region("").putParameters(new byte[0], 0, 0).encodedLength();
         }));
 
-        assertEquals(List.of(3L), session.receive(TicketChangedDecoder.TEMPLATE_ID,
-            (event, at) ->
+        assertEquals(List.of(3L), session.receive(TicketChangedDecoder.TEMPLATE_ID, (event, at) ->
             new TicketChangedDecoder().wrapAndApplyHeader(event, at, new MessageHeaderDecoder()).userId()));
     }
 
