@@ -215,6 +215,7 @@
             <validValue name="FROM_MASTER" description="Received from the master, or from a replica as the result of a query">5</validValue>
             <validValue name="TO_MASTER" description="Sent to the master, or to a replica as a query">6</validValue>
             <validValue name="JOURNAL" description="A call of a game, or an action of the game; peer is the instance">7</validValue>
+            <validValue name="CALL" sinceVersion="6" description="A run of a method of a service, or its result; peer is the call">8</validValue>
         </enum>
         <enum name="ClusterSetting" encodingType="uint8" description="A limit or timeout that affects results. It is replicated state; the first leader of a new log takes it from the master.* settings">
             <validValue name="NODES_MAX" description="master.nodesMax">1</validValue>
@@ -482,6 +483,47 @@
             <validValue name="DELETE" description="Deletes a document">2</validValue>
             <validValue name="ADD" description="Adds to a balance, or takes from it">3</validValue>
         </enum>
+        <enum name="Trigger" encodingType="uint8" description="The cause of a call of a service">
+            <validValue name="PLAYER" description="A player calls a method">1</validValue>
+            <validValue name="BACKEND" description="The studio's backend calls a method">2</validValue>
+            <validValue name="JOB" description="A job is due">3</validValue>
+            <validValue name="ACCOUNT_CREATED" description="The first use of an account">4</validValue>
+            <validValue name="LOGGED_IN" description="A login">5</validValue>
+            <validValue name="ACCOUNT_DELETED" description="An account is about to be erased">6</validValue>
+            <validValue name="MATCH_ENDED" description="The result of a game">7</validValue>
+            <validValue name="SEASON_CLOSED" description="The final rank in a season">8</validValue>
+            <validValue name="TIMER" description="A timer is due">9</validValue>
+            <validValue name="TICKET" description="The check of a ticket">10</validValue>
+            <validValue name="NAME" description="The check of a name">11</validValue>
+            <validValue name="CHAT" description="The check of a chat message">12</validValue>
+        </enum>
+        <enum name="EffectKind" encodingType="uint8" description="Something that a call of a service has read or wants done. Each kind names its fields">
+            <validValue name="WANT" description="The call must run again with the document of collection and name; with the whole collection if the name is empty">1</validValue>
+            <validValue name="READ" description="The call has read the document of collection and name; the whole collection if the name is empty">2</validValue>
+            <validValue name="READ_BALANCE" description="The call has read the balance of name; all balances if the name is empty">3</validValue>
+            <validValue name="PUT" description="Stores contents under collection and name">4</validValue>
+            <validValue name="DELETE" description="Deletes the document of collection and name">5</validValue>
+            <validValue name="ADD" description="Adds amount to the balance of name">6</validValue>
+            <validValue name="TRANSFER" description="Moves amount of name to account">7</validValue>
+            <validValue name="OFFER" description="Offers a trade to account. The name is its id, amount its expiry, and contents are JSON with given and wanted">8</validValue>
+            <validValue name="ACCEPT" description="Completes the offer of account with the id in name">9</validValue>
+            <validValue name="WITHDRAW" description="Takes back the offer with the id in name">10</validValue>
+            <validValue name="CLAIM" description="Claims the key in contents">11</validValue>
+            <validValue name="NOTIFY" description="Sends account the notice of the type name, with the JSON in contents">12</validValue>
+            <validValue name="SCORE" description="Reports amount to the leaderboard in collection">13</validValue>
+            <validValue name="EVENT" description="Records the event of name, with the JSON in contents">14</validValue>
+            <validValue name="SCHEDULE" description="Sets the timer of name to the time in amount. Contents are a type, a space and JSON">15</validValue>
+            <validValue name="CANCEL" description="Removes the timer of name">16</validValue>
+            <validValue name="SEND" description="Sets a timer of account that is due at once, with contents as for SCHEDULE">17</validValue>
+        </enum>
+        <composite name="argumentsString" description="The arguments of a player's call: at most 4,096 bytes of JSON">
+            <type name="length" primitiveType="uint16" maxValue="4096"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="valueString" description="A value of a service: at most 16,000 bytes of JSON">
+            <type name="length" primitiveType="uint16" maxValue="16000"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
         <composite name="sentChatText" semanticType="CHAT_TEXT_TOO_LONG" description="A player's message: at most 500 bytes of UTF-8">
             <type name="length" primitiveType="uint16" maxValue="500"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
@@ -859,6 +901,19 @@
             <validValue name="VERSION_UNKNOWN" sinceVersion="6" description="The cluster has no such version of the games, or the version has no such file">481</validValue>
             <validValue name="VERSIONS_FULL" sinceVersion="6" description="Too many versions of the games are in use">482</validValue>
             <validValue name="VERSION_NOT_LOADED" sinceVersion="6" description="A game node has not loaded the version">483</validValue>
+            <validValue name="CALL_DECLINED" sinceVersion="6" description="The service has refused the call; the detail is the code of its author">494</validValue>
+            <validValue name="CALL_FAILED" sinceVersion="6" description="The method of the service has thrown an exception, or has not ended in time">495</validValue>
+            <validValue name="METHOD_UNKNOWN" sinceVersion="6" description="No service has this method">496</validValue>
+            <validValue name="METHOD_FORBIDDEN" sinceVersion="6" description="Only the studio's backend may call this method">497</validValue>
+            <validValue name="ARGUMENTS_INVALID" sinceVersion="6" description="The arguments do not fit the method">498</validValue>
+            <validValue name="SERVICES_AWAY" sinceVersion="6" description="No game node runs the services; retry later">499</validValue>
+            <validValue name="DOCUMENT_UNREADABLE" sinceVersion="6" description="A document of the account does not fit its record">500</validValue>
+            <validValue name="DOCUMENT_IN_PLAY" sinceVersion="6" description="A game has loaded the collection that the call would change">501</validValue>
+            <validValue name="RECEIVER_UNKNOWN" sinceVersion="6" description="The other account does not exist, or was deleted">502</validValue>
+            <validValue name="RECEIVER_BANNED" sinceVersion="6" description="The other account is banned">503</validValue>
+            <validValue name="RECEIVER_FULL" sinceVersion="6" description="The other account cannot take the assets">504</validValue>
+            <validValue name="OFFER_UNKNOWN" sinceVersion="6" description="The offer does not exist any more, or is for another account">505</validValue>
+            <validValue name="KEY_CLAIMED" sinceVersion="6" description="Another call has claimed the key">506</validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
@@ -889,6 +944,7 @@
             <validValue name="HOLD" description="The primary holds its outputs from here on, and the master counts its commands. In a saved game, id is the count before the first SavedCommand">11</validValue>
             <validValue name="LOAD" description="The primary loads the account id with the fence number. A takeover before the join releases its documents">12</validValue>
             <validValue name="STOP" sinceVersion="6" description="The master has removed the instance. Only a saved game has this step">13</validValue>
+            <validValue name="CLOCK" sinceVersion="6" description="The game's clock was corrected: id is the new time of tick 0">14</validValue>
         </enum>
         <enum name="PayloadKind" encodingType="uint8" description="The buffer of an instance in which a payload is kept">
             <validValue name="OUTPUT" description="An unacknowledged output of a place">1</validValue>
@@ -1839,6 +1895,7 @@
         <field name="isUnlisted" id="16" type="BooleanType" sinceVersion="5" description="As in StartInstance"/>
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <field name="version" id="85" type="Keyword" sinceVersion="6" description="The version of the game; 0 for a game on the class path"/>
+        <field name="tickZeroMs" id="86" type="int64" sinceVersion="6" description="The time of tick 0 by the game's clock, in milliseconds since 1970"/>
         <group name="parameterAttributes" id="8" dimensionType="attributeGroup" sinceVersion="2" description="As in StartInstance">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
@@ -1951,6 +2008,7 @@
         <field name="hasResult" id="38" type="BooleanType" sinceVersion="5" description="TRUE if the game has reported its result"/>
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <field name="version" id="85" type="Keyword" sinceVersion="6" description="The version of the game; 0 for a game on the class path"/>
+        <field name="tickZeroMs" id="86" type="int64" sinceVersion="6" description="The time of tick 0 by the game's clock, in milliseconds since 1970"/>
         <group name="attributes" id="8" dimensionType="groupSizeEncoding">
             <field name="value" id="9" type="int64"/>
             <field name="number" id="10" type="uint8" description="In the order of the game type"/>
@@ -2558,6 +2616,7 @@
         <field name="instanceId" id="5" type="int64" description="The instance that has made the score, or 0"/>
         <field name="tick" id="6" type="int64"/>
         <field name="subValue" id="7" type="int32"/>
+        <field name="isOfService" id="8" type="BooleanType" sinceVersion="6" description="TRUE if a service has made the score. The master keeps more of these keys"/>
     </sbe:message>
     <sbe:message name="ChangeLeaderboard" id="652" semanticType="world>master" sinceVersion="5" description="An operator's change of a leaderboard">
         <field name="key" id="1" type="int64" description="As in ReportScore"/>
@@ -2853,6 +2912,7 @@
         <field name="userId" id="1" type="int64"/>
         <field name="accountId" id="2" type="int64"/>
         <field name="nodeId" id="3" type="int32"/>
+        <field name="isOfKnownUser" id="4" type="BooleanType" sinceVersion="6" description="TRUE if the login has taken over the account's user. That concerns only the hook of services"/>
     </sbe:message>
     <sbe:message name="ResultNoted" id="697" semanticType="master>world" sinceVersion="5" description="An entry of the feed: the result of a game. A result of more than 40 players takes several entries">
         <field name="instanceId" id="1" type="int64"/>
@@ -3242,7 +3302,7 @@
         <field name="lastEntry" id="3" type="int64"/>
     </sbe:message>
 
-    <sbe:message name="BalancesChanged" id="865" semanticType="session>player" sinceVersion="6" description="The balances may have changed, so read them again. Only a connection that has made a call gets this message">
+    <sbe:message name="BalancesChanged" id="865" semanticType="session>player" sinceVersion="6" description="The balances or the notices may have changed, so read them again. Only a connection that has made a call gets this message">
         <field name="accountId" id="1" type="int64"/>
     </sbe:message>
 
@@ -4692,5 +4752,125 @@
     </sbe:message>
     <sbe:message name="FitRecord" id="986" semanticType="master>master" sinceVersion="6" description="A recent ReportFit">
         <field name="pair" id="1" type="int64" description="A hash of both types"/>
+    </sbe:message>
+    <sbe:message name="CallService" id="1000" semanticType="player>world" sinceVersion="6" description="Calls a method of a service. The reply is ServiceReplied. A repeat gets the first reply. After STORE_AWAY to a later attempt the call may or may not have been applied">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="writer" id="3" type="int64" description="As in WriteDocument"/>
+        <field name="number" id="4" type="int64" description="As in WriteDocument"/>
+        <data name="method" id="5" type="keyString" description="Such as shop.buy"/>
+        <data name="arguments" id="6" type="argumentsString" description="An object with the parameters by name"/>
+    </sbe:message>
+    <sbe:message name="ServiceReplied" id="1001" semanticType="world>player" sinceVersion="6" description="The effects of a call are in the store">
+        <field name="callId" id="1" type="int64"/>
+        <field name="changesBalances" id="3" type="BooleanType" description="If TRUE, the session node also sends BalancesChanged"/>
+        <data name="result" id="2" type="valueString"/>
+    </sbe:message>
+    <sbe:message name="ReadNotices" id="1002" semanticType="player>world" sinceVersion="6" description="Marks notices as handled, and reads the next ones. BalancesChanged announces new notices. The reply is NoticesRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="handled" id="3" type="int64" description="The number of the last notice that the player has handled, or 0"/>
+    </sbe:message>
+    <sbe:message name="NoticesRead" id="1003" semanticType="world>player" sinceVersion="6" description="The oldest notices that are not handled; none at the end">
+        <field name="callId" id="1" type="int64"/>
+        <group name="notices" id="2" dimensionType="shortGroup">
+            <field name="number" id="3" type="int64"/>
+            <field name="timeMs" id="4" type="int64"/>
+            <field name="sender" id="5" type="int64" description="The account of the call, or 0"/>
+            <data name="name" id="6" type="keyString" description="The simple name of the record"/>
+            <data name="contents" id="7" type="valueString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ServicesOffered" id="1004" semanticType="game>world" sinceVersion="6" description="The services that a game node runs. It repeats this message">
+        <field name="version" id="1" type="Keyword"/>
+        <field name="nodeId" id="2" type="int32" description="The sender"/>
+        <field name="isDeployed" id="3" type="BooleanType" description="TRUE for the current version, and FALSE for the own jars of the node"/>
+        <group name="methods" id="4" dimensionType="groupSizeEncoding">
+            <field name="trigger" id="5" type="Trigger"/>
+            <data name="name" id="6" type="keyString" description="As in RunCall"/>
+            <data name="label" id="7" type="keyString" description="Such as shop.buy"/>
+            <data name="schedule" id="8" type="scheduleString" description="Of a job"/>
+            <data name="zone" id="9" type="zoneString" description="Of a job"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="RunCall" id="1005" semanticType="world>game" sinceVersion="6" description="Runs a method of a service once, which changes nothing. The reply is CallRan">
+        <field name="requestId" id="1" type="int64" description="Returned in the reply"/>
+        <field name="callId" id="2" type="int64" description="Names the call in ledgers, crashes and captures"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="timeMs" id="4" type="int64"/>
+        <field name="nodeId" id="5" type="int32" description="The sender"/>
+        <field name="trigger" id="6" type="Trigger"/>
+        <group name="balances" id="7" dimensionType="groupSizeEncoding">
+            <field name="amount" id="8" type="int64"/>
+            <data name="asset" id="9" type="keyString"/>
+        </group>
+        <group name="collections" id="10" dimensionType="groupSizeEncoding" description="Those whose documents are all here">
+            <field name="collection" id="11" type="Keyword"/>
+        </group>
+        <group name="documents" id="12" dimensionType="groupSizeEncoding">
+            <field name="collection" id="13" type="Keyword"/>
+            <field name="version" id="14" type="int64" description="0 if the document does not exist"/>
+            <data name="name" id="15" type="keyString"/>
+            <data name="contents" id="16" type="documentBytes"/>
+        </group>
+        <data name="name" id="17" type="keyString" description="The method, the type of a timer, or empty for a hook"/>
+        <data name="arguments" id="18" type="valueString"/>
+        <data name="key" id="19" type="varSecret" description="For the random numbers"/>
+    </sbe:message>
+    <sbe:message name="CallRan" id="1006" semanticType="game>world" sinceVersion="6" description="The result of RunCall">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="callId" id="2" type="int64"/>
+        <field name="version" id="3" type="Keyword" description="That has run"/>
+        <field name="code" id="4" type="RefusalCode"/>
+        <group name="effects" id="5" dimensionType="groupSizeEncoding" description="In their order">
+            <field name="collection" id="6" type="Keyword"/>
+            <field name="account" id="7" type="int64"/>
+            <field name="amount" id="8" type="int64"/>
+            <field name="kind" id="9" type="EffectKind"/>
+            <data name="name" id="10" type="keyString"/>
+            <data name="contents" id="11" type="documentBytes"/>
+        </group>
+        <data name="text" id="12" type="valueString" description="The result, or the detail of a refusal"/>
+    </sbe:message>
+    <sbe:message name="SwitchHooks" id="1007" semanticType="world>master" sinceVersion="6" description="Says which hooks the services have">
+        <field name="hasLogins" id="1" type="BooleanType" description="The feed needs LoginNoted"/>
+        <field name="hasResults" id="2" type="BooleanType" description="The feed needs ResultNoted"/>
+        <field name="checksTickets" id="3" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="TicketChecksSwitched" id="1008" semanticType="master>session" sinceVersion="6" description="Follows a change, and the registration while checks are on">
+        <field name="isOn" id="1" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="CheckTicket" id="1009" semanticType="session>world" sinceVersion="6" description="Lets the services check a ticket. The reply is TicketChecked">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="checkId" id="2" type="int64" description="Differs for each ticket of the session node"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32" description="The sender"/>
+        <group name="queues" id="5" dimensionType="queueGroup">
+            <field name="queue" id="6" type="Keyword"/>
+        </group>
+        <data name="attributes" id="7" type="attributesMessage"/>
+    </sbe:message>
+    <sbe:message name="TicketChecked" id="1010" semanticType="world>session" sinceVersion="6" description="The attributes with which a ticket may wait, or its refusal">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="checkId" id="2" type="int64" description="Differs for each ticket of the session node"/>
+        <field name="code" id="3" type="RefusalCode"/>
+        <data name="attributes" id="4" type="attributesMessage"/>
+        <data name="detail" id="5" type="reasonString"/>
+    </sbe:message>
+    <sbe:message name="HooksRecord" id="1011" semanticType="master>master" sinceVersion="6" description="The last SwitchHooks, while it names a hook">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="hasLogins" id="2" type="BooleanType"/>
+        <field name="hasResults" id="3" type="BooleanType"/>
+        <field name="checksTickets" id="4" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="CallKeyRecord" id="1012" semanticType="master>master" sinceVersion="6" description="The key of a score of a service that was applied lately">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="key" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="GameClockSet" id="1013" semanticType="game>game" sinceVersion="6" description="A step in a journal: the host corrected the game's clock between two ticks">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="tickZeroMs" id="4" type="int64" description="As in GameBegun"/>
     </sbe:message>
 </sbe:messageSchema>

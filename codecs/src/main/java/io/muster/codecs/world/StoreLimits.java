@@ -15,7 +15,7 @@ public final class StoreLimits
     public static final int MESSAGE_BYTES_MAX = 120 * 1024;
     /**
      * Documents of one owner. A write beyond this limit or the next two is refused with OWNER_FULL. The documents of
-     * {@link #RATINGS} and {@link #FRIENDS} do not count.
+     * {@link #RATINGS}, {@link #FRIENDS} and {@link #SERVICES} do not count.
      */
     public static final int OWNER_DOCUMENTS_MAX = 1_024;
     /** Bytes of all documents of one owner. */
@@ -33,10 +33,24 @@ public final class StoreLimits
     /** The collection with the friends and blocks of an account. Only world nodes read and write it. */
     public static final long FRIENDS = Keyword.of(".friends");
 
+    /**
+     * The collection with the bookkeeping of services, which only world nodes read and write. A document whose name
+     * begins with a digit is work that waits, and the first 13 digits are the epoch time at which it is due.
+     */
+    public static final long SERVICES = Keyword.of(".muster");
+    /** The list of an account with the notices from services. */
+    public static final String NOTICES = "notices";
+
     /** The version in the result of a repeated write whose first result a later write has replaced. */
     public static final long VERSION_FORGOTTEN = -1;
 
     private StoreLimits()
     {
+    }
+
+    /** True for a collection that operators and exports do not show as documents. */
+    public static boolean isInternal(final long collection)
+    {
+        return collection == FRIENDS || collection == SERVICES;
     }
 }
