@@ -1,5 +1,7 @@
 package io.muster.game;
 
+import io.muster.game.runner.SavedDocuments;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +56,25 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
             }
         }
         return null;
+    }
+
+    /** Returns the document {@link Saved#MAIN} of a record from {@link GameType#saved}, or its defaults. */
+    public <T extends Record> T load(final Class<T> record)
+    {
+        return load(record, Saved.MAIN);
+    }
+
+    /** Returns a document of a record from {@link GameType#saved}, or its defaults if there is none. */
+    public <T extends Record> T load(final Class<T> record, final String name)
+    {
+        return SavedDocuments.read(record, document(SavedDocuments.collectionOf(record), name));
+    }
+
+    /** Returns the change that saves a value, and keeps the fields of the loaded document that its record lacks. */
+    public Change saving(final String name, final Record value)
+    {
+        final String collection = SavedDocuments.collectionOf(value.getClass());
+        return Change.store(collection, name, SavedDocuments.write(value, document(collection, name)));
     }
 
     /** Returns the documents of a collection in the order of their names. */

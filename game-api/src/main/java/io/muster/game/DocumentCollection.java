@@ -1,10 +1,12 @@
 package io.muster.game;
 
+import io.muster.game.runner.SavedDocuments;
+
 /**
  * The declaration of a collection, in which each account has its own documents by name. All games of a cluster that
  * declare the same name share the documents, and should declare the same rules.
  *
- * @param name       1 to 12 of {@code a-z 0-9 - _ .}, and neither {@link #RATINGS} nor {@code .friends}.
+ * @param name       1 to 12 of {@code a-z 0-9 - _ .}, and not {@link #RATINGS}, {@code .friends} or {@code .muster}.
  * @param bytesMax   the limit of one document, 1 to {@link #BYTES_MAX}.
  * @param isPublic   true if every player may read the documents. Otherwise only their owner may.
  * @param isWritable true if a player may write its own documents. Otherwise only games may.
@@ -21,6 +23,12 @@ public record DocumentCollection(String name, int bytesMax, boolean isPublic, bo
     public static DocumentCollection of(final String name, final int bytesMax)
     {
         return new DocumentCollection(name, bytesMax, false, false);
+    }
+
+    /** Declares the collection of a {@link Saved} record in the same way. */
+    public static DocumentCollection of(final Class<?> record)
+    {
+        return of(SavedDocuments.collectionOf(record), BYTES_MAX);
     }
 
     /** Returns this collection with documents that every player may read, such as profiles. */

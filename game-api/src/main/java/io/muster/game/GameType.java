@@ -108,6 +108,15 @@ public interface GameType
         return List.of();
     }
 
+    /**
+     * Returns the {@link Saved} records that the game loads. Each needs its entry in {@link #collections}, which a
+     * typed game gets by itself. A player with such a document that cannot be read is declined.
+     */
+    default List<Class<?>> saved()
+    {
+        return List.of();
+    }
+
     /** Returns the leaderboards that a game node creates for {@link Stage#score}, unless they exist. */
     default List<Leaderboard> leaderboards()
     {

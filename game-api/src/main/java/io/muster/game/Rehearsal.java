@@ -6,6 +6,7 @@ import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.service.ServiceRehearsal;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -142,6 +143,7 @@ public final class Rehearsal extends LegacyRehearsal
         rethrow(prepared.failure());
         runner = new GameRunner(setup, prepared.game(), new Recorder());
         runner.rehearse();
+        runner.setClock(ServiceRehearsal.START_MS);
         runner.init();
         applyEffects();
     }
@@ -309,6 +311,12 @@ public final class Rehearsal extends LegacyRehearsal
     public void skipTicks(final int count)
     {
         runner.advance(currentTick() + count);
+    }
+
+    /** Sets {@link Stage#nowMs}, which starts at {@link ServiceRehearsal#START_MS} and advances with the ticks. */
+    public void setNowMs(final long nowMs)
+    {
+        runner.setClock(runner.timeOf(0) + nowMs - runner.stage().nowMs());
     }
 
     /** Runs a number of ticks. */
@@ -488,6 +496,7 @@ public final class Rehearsal extends LegacyRehearsal
         check(!from.isOver(), "the game is over");
         final Stage stage = from.stage();
         runner.advance(stage.tick());
+        runner.setClock(from.timeOf(0));
         runner.stage().random().useKey(stage.random().key());
         runner.stage().random().restore(stage.random().state());
         for (int place = 0; place < from.placesMax(); place++)

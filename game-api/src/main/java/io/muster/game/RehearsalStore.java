@@ -1,12 +1,14 @@
 package io.muster.game;
 
 import io.muster.game.WriteOutcome.Cause;
+import io.muster.game.runner.GameTrade;
 import io.muster.game.runner.GameWrite;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The store of a {@link Rehearsal}: accounts in memory, with the rules of the real store. A test presets and inspects
@@ -88,6 +90,38 @@ public final class RehearsalStore
 
     /** Applies all changes of a seat's write or none. @param writer null for a preset. */
     WriteOutcome apply(final GameWrite write, final long fence, final Rehearsal writer)
+    {
+        final Change last = write.changes().get(write.changes().size() - 1);
+        return GameTrade.is(last) ? trade(write, GameTrade.of(last), writer) : applyOwn(write, fence, writer);
+    }
+
+    private WriteOutcome trade(final GameWrite write, final GameTrade trade, final Rehearsal writer)
+    {
+        final List<Change> spends = write.changes().subList(0, write.changes().size() - 1);
+        final String reason =
+            spends.get(0).contents().getStringWithoutLengthUtf8(0, spends.get(0).contents().capacity());
+        final WriteOutcome outcome = applyOwn(new GameWrite(write.number(), write.accountId(), spends), 0, writer);
+        if (outcome.isStored())
+        {
+            final Map<String, Long> wanted = new TreeMap<>(trade.wanted());
+            final List<Change> given =
+                spends.stream().map((it) -> Change.grant(it.name(), -it.delta(), reason)).toList();
+            final List<Change> both = new ArrayList<>();
+            wanted.forEach((asset, amount) -> both.add(Change.spend(asset, amount, reason)));
+            both.addAll(given);
+            change(write.accountId(), change(trade.account(), both) != Cause.NONE ? given :
+                wanted.keySet().stream().map((asset) -> Change.grant(asset, wanted.get(asset), reason)).toList());
+        }
+        return outcome;
+    }
+
+    /** For {@link io.muster.game.service.ServiceRehearsal}: like {@link #preset}, but returns a refusal. */
+    public Cause change(final long accountId, final List<Change> changes)
+    {
+        return applyOwn(new GameWrite(0, accountId, changes), fenceOf(accountId), null).cause();
+    }
+
+    private WriteOutcome applyOwn(final GameWrite write, final long fence, final Rehearsal writer)
     {
         final long id = write.accountId();
         final List<Change> changes = write.changes();

@@ -1,6 +1,7 @@
 package io.muster.game;
 
 import io.muster.game.runner.ConfigFiles;
+import io.muster.game.runner.GameTrade;
 import org.agrona.DirectBuffer;
 
 import java.util.Map;
@@ -46,6 +47,15 @@ public interface Stage extends LegacyStage
 
     /** Returns the number of the current or last tick; 0 before the first. */
     long tick();
+
+    /**
+     * Returns the time of the current or last tick, in milliseconds since 1970 UTC. The time is the same on a standby
+     * and in a replay, follows the clock of the game node within about half a second, and never goes back.
+     */
+    default long nowMs()
+    {
+        throw new UnsupportedOperationException("this stage has no clock");
+    }
 
     /** Returns the number of seats of this instance. Seats are numbered from 0. */
     int seatsMax();
@@ -341,6 +351,38 @@ public interface Stage extends LegacyStage
     default long store(final Player player, final String collection, final String name, final String text)
     {
         return write(player, Change.store(collection, name, text));
+    }
+
+    /** Makes a {@link #write} of the document {@link Saved#MAIN} of a record from {@link GameType#saved}. */
+    default long save(final Player player, final Record value)
+    {
+        return write(player, player.account().saving(Saved.MAIN, value));
+    }
+
+    /** Makes a {@link #trade} in which the second player gives nothing. */
+    default long transfer(
+        final Player from, final Player to, final String asset, final long amount, final String reason)
+    {
+        return trade(from, Map.of(asset, amount), to, Map.of(), reason);
+    }
+
+    /**
+     * Exchanges assets between two accounts: both sides or neither, also if a node fails in between. The outcome of
+     * this {@link #write} says if the first player's assets have gone into escrow. {@link Game#balanceChanged} then
+     * brings the changes of the second player, and the first player's gain; or its refund, if the second player lacks
+     * its side or cannot take the other.
+     *
+     * @param given  by the first player; not empty.
+     * @param wanted from the second player.
+     */
+    default long trade(
+        final Player first,
+        final Map<String, Long> given,
+        final Player second,
+        final Map<String, Long> wanted,
+        final String reason)
+    {
+        return write(first, new GameTrade(second.accountId(), wanted).changes(given, reason));
     }
 
     /** Makes a {@link #write} that deletes a document. */

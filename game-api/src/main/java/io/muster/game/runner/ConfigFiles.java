@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -46,8 +47,14 @@ public final class ConfigFiles
      */
     public static Map<String, String> check(final GameType type)
     {
+        return check(type.configs());
+    }
+
+    /** Reads the balance data of some records, as {@link #check(GameType)} does. */
+    public static Map<String, String> check(final List<Class<?>> records)
+    {
         final Map<String, String> publicParts = new LinkedHashMap<>();
-        for (final Class<?> record : new LinkedHashSet<>(type.configs()))
+        for (final Class<?> record : new LinkedHashSet<>(records))
         {
             if (publicParts.put(nameOf(record), PublicConfig.jsonOf(valueOf(record))) != null)
             {
@@ -79,8 +86,7 @@ public final class ConfigFiles
             throw new IllegalArgumentException(record.getName() + " must be a record with @Config");
         }
 
-        final String name = !config.value().isEmpty() ? config.value() : record.getSimpleName()
-            .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_", "-").toLowerCase(Locale.ROOT);
+        final String name = config.value().isEmpty() ? wordsOf(record) : config.value();
         if (!name.matches("[a-z0-9-]{1,64}"))
         {
             throw new IllegalArgumentException(
@@ -88,6 +94,13 @@ public final class ConfigFiles
         }
 
         return name;
+    }
+
+    /** Returns {@code loot-table} for the class {@code LootTable}. */
+    static String wordsOf(final Class<?> type)
+    {
+        return type.getSimpleName()
+            .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_", "-").toLowerCase(Locale.ROOT);
     }
 
     private static String textOf(final Class<?> record, final String file)

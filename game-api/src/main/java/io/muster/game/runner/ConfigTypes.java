@@ -38,7 +38,7 @@ final class ConfigTypes
         }
     }
 
-    private static boolean isValid(final Type type)
+    static boolean isValid(final Type type)
     {
         final Class<?> raw = rawOf(type);
         if (type instanceof ParameterizedType generic)

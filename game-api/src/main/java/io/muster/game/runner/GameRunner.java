@@ -3,6 +3,7 @@ package io.muster.game.runner;
 import io.muster.game.Arrival;
 import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
+import io.muster.game.Document;
 import io.muster.game.Game;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
@@ -75,7 +76,7 @@ public final class GameRunner
 
     /**
      * Returns the game's decision if a player may take a free place. A locked room declines a seat without asking the
-     * game. A player that returns from a transfer is never declined.
+     * game. So does a document that cannot be read. Otherwise a player that returns from a transfer is never declined.
      */
     public boolean joinAttempt(final int seat, final Player player)
     {
@@ -85,6 +86,12 @@ public final class GameRunner
         final ClassLoader outer = ContextLoaders.swap(loader);
         try
         {
+            final Document unreadable = SavedDocuments.firstUnreadable(setup.type().saved(), player.account());
+            if (unreadable != null)
+            {
+                stage.declineText = "DOCUMENT_UNREADABLE " + unreadable.collection() + "/" + unreadable.name();
+                return false;
+            }
             return isRunning() && (isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
                 (isBack || !stage.room.isLocked()) && (game.joinAttempt(seat, player) || isBack));
         }
@@ -509,6 +516,18 @@ public final class GameRunner
     public boolean hasResult()
     {
         return stage.hasResult;
+    }
+
+    /** Returns the value of {@link Stage#nowMs} in a tick. */
+    public long timeOf(final long tick)
+    {
+        return stage.timeOf(tick);
+    }
+
+    /** Sets the game's clock by the time of tick 0. */
+    public void setClock(final long tickZeroMs)
+    {
+        stage.tickZeroMs = tickZeroMs;
     }
 
     /** Sets if the game has reported its result, so that a later one is ignored: to restore a state. */

@@ -40,6 +40,7 @@ final class GameStage implements Stage
     final GameRoom room;
     boolean hasResult;
     boolean isRehearsed;
+    long tickZeroMs;
     IntConsumer beforeRelease;
     IntConsumer beforeJoin = (place) -> {};
     /** True while the game decides on a player or a spectator. */
@@ -156,6 +157,17 @@ final class GameStage implements Stage
     public long tick()
     {
         return tick;
+    }
+
+    @Override
+    public long nowMs()
+    {
+        return timeOf(tick);
+    }
+
+    long timeOf(final long someTick)
+    {
+        return tickZeroMs + someTick * 1000 / setup.type().ticksPerSecond();
     }
 
     @Override

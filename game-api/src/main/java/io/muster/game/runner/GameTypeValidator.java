@@ -12,6 +12,9 @@ import java.util.Set;
 /** Checks that a game type respects the limits of {@link GameType}. */
 public final class GameTypeValidator
 {
+    /** The collections that only world nodes use. */
+    static final Set<String> MUSTER_COLLECTIONS = Set.of(".friends", ".muster");
+
     private GameTypeValidator()
     {
     }
@@ -52,7 +55,8 @@ public final class GameTypeValidator
         final List<DocumentCollection> collections = type.collections();
         require(collections != null && collections.size() <= GameType.COLLECTIONS_MAX,
             subject + " must declare a list of at most " + GameType.COLLECTIONS_MAX + " collections");
-        final Set<String> names = new HashSet<>(Set.of(DocumentCollection.RATINGS, ".friends"));
+        final Set<String> names = new HashSet<>(MUSTER_COLLECTIONS);
+        names.add(DocumentCollection.RATINGS);
         for (final DocumentCollection collection : collections)
         {
             final String name = collection == null ? null : collection.name();
@@ -63,6 +67,8 @@ public final class GameTypeValidator
                 declares + ", which must allow documents of 1 to " + DocumentCollection.BYTES_MAX + " bytes");
             require(type.usesStore(), declares + ", so usesStore() must be true");
         }
+        type.saved().forEach((record) -> require(names.contains(SavedDocuments.collectionOf(record)),
+            subject + " must declare the collection of " + record.getSimpleName()));
     }
 
     private static boolean isWithin(final int value, final int max)

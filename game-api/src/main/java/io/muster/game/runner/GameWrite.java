@@ -16,10 +16,11 @@ public record GameWrite(long number, long accountId, List<Change> changes)
     /** True if there is a change, and all names, reasons, amounts and versions are valid. */
     public boolean isWellFormed()
     {
-        return !changes.isEmpty() && changes.stream().allMatch(GameWrite::isValid);
+        return !changes.isEmpty() && changes.stream().allMatch(GameWrite::isValid) &&
+            changes.stream().filter(GameTrade::is).allMatch((it) -> GameTrade.of(it).isWellFormed(this));
     }
 
-    private static boolean isValid(final Change change)
+    static boolean isValid(final Change change)
     {
         if (change.name().isEmpty() || !isShortText(change.name()))
         {

@@ -113,6 +113,10 @@ final class GameWrites
 
     private DocumentCollection collectionOf(final Change change)
     {
+        if (GameTrade.is(change))
+        {
+            return DocumentCollection.of("", DocumentCollection.BYTES_MAX);
+        }
         return type.collections().stream().filter((it) -> it.name().equals(change.collection())).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("the game type " + type.name() +
                 " does not declare the collection '" + change.collection() + "': see GameType.collections()"));

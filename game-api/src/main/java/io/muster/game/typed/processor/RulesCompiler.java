@@ -2,6 +2,8 @@ package io.muster.game.typed.processor;
 
 import io.muster.game.Config;
 import io.muster.game.GameType;
+import io.muster.game.Saved;
+import io.muster.game.service.Service;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
 
@@ -15,23 +17,25 @@ import java.util.TreeSet;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic;
 import javax.tools.StandardLocation;
 
-/** Generates the game type of each class with {@link Rules}, and registers the types as services. */
+/** Generates the game type of each class with {@link Rules}, and lists those types and the services. */
 public final class RulesCompiler extends AbstractProcessor
 {
     private static final String SERVICES = "META-INF/services/" + GameType.class.getName();
 
     private final Set<String> generated = new TreeSet<>();
 
+    private ServiceIndex services;
+
     @Override
     public Set<String> getSupportedAnnotationTypes()
     {
-        return Set.of(Rules.class.getPackageName() + ".*", Config.class.getName(), Config.class.getName() + ".*");
+        return Set.of(Rules.class.getPackageName() + ".*", Config.class.getName(), Config.class.getName() + ".*",
+            Saved.class.getName(), Service.class.getPackageName() + ".*");
     }
 
     @Override
@@ -46,10 +50,14 @@ public final class RulesCompiler extends AbstractProcessor
         round.getElementsAnnotatedWith(Input.class).stream()
             .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
             .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
-        round.getElementsAnnotatedWith(Config.class).stream().filter((type) -> type.getKind() != ElementKind.RECORD)
-            .forEach((type) -> report(new Mistake(type, "@Config is for a record")));
+        services = services == null ? new ServiceIndex(processingEnv) : services;
         try
         {
+            services.add(round);
+            if (round.processingOver())
+            {
+                services.write();
+            }
             for (final TypeElement game : ElementFilter.typesIn(round.getElementsAnnotatedWith(Rules.class)))
             {
                 generate(game);
@@ -59,6 +67,10 @@ public final class RulesCompiler extends AbstractProcessor
             {
                 register();
             }
+        }
+        catch (final Mistake mistake)
+        {
+            report(mistake);
         }
         catch (final IOException ex)
         {

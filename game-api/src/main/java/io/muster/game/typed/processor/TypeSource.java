@@ -2,12 +2,15 @@ package io.muster.game.typed.processor;
 
 import io.muster.game.Config;
 import io.muster.game.GameType;
+import io.muster.game.Saved;
+import io.muster.game.runner.SavedDocuments;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
 import io.muster.game.typed.TypedEvent;
 import io.muster.game.typed.TypedGame;
 import io.muster.game.typed.wire.Shape;
 
+import java.lang.annotation.Annotation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.annotation.processing.Messager;
@@ -41,7 +45,7 @@ final class TypeSource
     private static final int MESSAGES_MAX = 200;
     private static final Map<String, String> LISTS = new TreeMap<>(Map.of(
         "attributes", "io.muster.game.Attribute", "collections", "io.muster.game.DocumentCollection",
-        "configs", "Class<?>",
+        "configs", "Class<?>", "saved", "Class<?>",
         "leaderboards", "io.muster.game.Leaderboard", "tags", "String", "tradableAssets", "String"));
 
     final String packageName;
@@ -212,18 +216,25 @@ final class TypeSource
             }
         }
 
-        lists.merge("configs", configs(), (declared, found) ->
-            "java.util.stream.Stream.concat(" + found + ".stream(), " + declared + ".stream()).distinct().toList()");
+        final BinaryOperator<String> both = (declared, found) ->
+            "java.util.stream.Stream.concat(" + found + ".stream(), " + declared + ".stream()).distinct().toList()";
+        lists.merge("configs", listOf(Config.class,
+            Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))), both);
+        if (lists.containsKey("saved") || typesIn(game).anyMatch((it) -> it.getAnnotation(Saved.class) != null))
+        {
+            lists.merge("saved", listOf(Saved.class, typesIn(game)), both);
+            lists.put("collections", SavedDocuments.class.getName() + ".withThoseOf(saved(), " +
+                lists.getOrDefault("collections", "java.util.List.of()") + ")");
+        }
         lists.forEach((name, value) -> add.accept("java.util.List<" + LISTS.get(name) + "> " + name, value));
         return methods.toString();
     }
 
-    /** Returns the expression for the records of balance data in the game, and in its package outside all games. */
-    private String configs()
+    /** Returns the expression for those of some types that have an annotation. */
+    private String listOf(final Class<? extends Annotation> annotation, final Stream<TypeElement> types)
     {
-        final List<TypeElement> records =
-            Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))
-            .filter((it) -> it.getAnnotation(Config.class) != null).toList();
+        final List<TypeElement> records = types
+            .filter((it) -> it.getAnnotation(annotation) != null).toList();
         records.forEach((it) -> codecs.requireVisible(it, it));
         return records.stream().map((it) -> it + ".class").sorted()
             .collect(Collectors.joining(", ", "java.util.List.<Class<?>>of(", ")"));

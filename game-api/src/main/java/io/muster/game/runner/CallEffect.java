@@ -1,0 +1,84 @@
+package io.muster.game.runner;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Something that a call has read or wants done. Fields that a kind does not name are 0 or empty.
+ *
+ * @param contents UTF-8, except for PUT.
+ */
+public record CallEffect(Verb kind, String collection, String name, long account, long amount, byte[] contents)
+{
+    /** The kinds, with the names of the schema. Each comment names the fields of its kind. */
+    public enum Verb
+    {
+        /** The call must run again with a document; with all of a collection if the name is empty. */
+        WANT,
+
+        /** The call has read a document, or all of a collection if the name is empty. */
+        READ,
+
+        /** The call has read the balance of a name, or all balances if the name is empty. */
+        READ_BALANCE,
+
+        /** Collection, name and contents. */
+        PUT,
+
+        /** Collection and name. */
+        DELETE,
+
+        /** The asset as name, and a positive or negative amount. */
+        ADD,
+
+        /** The receiving account, the asset as name, and the amount. */
+        TRANSFER,
+
+        /** The account, the id as name, the time of expiry as amount, and JSON with given and wanted. */
+        OFFER,
+
+        /** The offering account, and the id as name. */
+        ACCEPT,
+
+        /** The id as name. */
+        WITHDRAW,
+
+        /** The key as contents. */
+        CLAIM,
+
+        /** The account, the record as name, and its JSON. */
+        NOTIFY,
+
+        /** The leaderboard as collection, and the value as amount. */
+        SCORE,
+
+        /** The name of the event, and the JSON of its fields. */
+        EVENT,
+
+        /** The timer as name, its time as amount, and the record and its JSON with a space between them. */
+        SCHEDULE,
+
+        /** The timer as name. */
+        CANCEL,
+
+        /** The account, and contents as for SCHEDULE. */
+        SEND
+    }
+
+    /** Returns the contents as a text. */
+    public String text()
+    {
+        return new String(contents, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String toString()
+    {
+        return Stream.of(kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+            collection + (collection.isEmpty() || name.isEmpty() ? "" : "/") + name, amount == 0 ? "" : "" + amount,
+            account == 0 ? "" : "account " + account, text())
+            .filter((it) -> !it.isEmpty()).collect(Collectors.joining(" "));
+    }
+}

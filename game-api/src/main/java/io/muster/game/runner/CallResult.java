@@ -1,0 +1,19 @@
+package io.muster.game.runner;
+
+import java.util.List;
+
+/**
+ * The end of a run of a call.
+ *
+ * @param code    NONE, or the name of a refusal. The effects of a refused call are only its reads.
+ * @param text    the JSON of the result; the author's code for CALL_DECLINED; or the detail of another refusal.
+ * @param failure what the method has thrown by mistake, or null.
+ */
+public record CallResult(String code, String text, List<CallEffect> effects, Throwable failure)
+{
+    /** The code of a call that has succeeded, and of one that must run again with more documents. */
+    public static final String NONE = "NONE";
+
+    /** The code of a {@link io.muster.game.service.CallRefusal}. */
+    public static final String DECLINED = "CALL_DECLINED";
+}

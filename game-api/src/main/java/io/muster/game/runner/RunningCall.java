@@ -1,0 +1,431 @@
+package io.muster.game.runner;
+
+import io.muster.game.Account;
+import io.muster.game.AttributeSchema;
+import io.muster.game.Change;
+import io.muster.game.Document;
+import io.muster.game.DocumentCollection;
+import io.muster.game.GameEvent;
+import io.muster.game.GameRandom;
+import io.muster.game.runner.CallEffect.Verb;
+import io.muster.game.service.Call;
+import io.muster.game.service.CallRefusal;
+import io.muster.game.service.Notice;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Collects the reads and effects of one run. It checks their form; the store checks if they are possible. */
+public final class RunningCall implements Call
+{
+    private static final int TIMER_BYTES_MAX = 32;
+    private static final int KEY_BYTES_MAX = 4_096;
+    private static final int OFFER_ASSETS_MAX = 16;
+
+    /** The name of a row has 13 digits for its time. */
+    private static final long TIME_MS_MAX = 9_999_999_999_999L;
+
+    private final List<CallEffect> effects = new ArrayList<>();
+    private final Set<List<Object>> reads = new HashSet<>();
+    private final Map<String, Long> balances;
+
+    /** By collection and name. A null value is a document that does not exist. */
+    private final Map<String, Map<String, Document>> documents = new HashMap<>();
+    private final GameRandom random = new GameRandom(0);
+    private final CallInput input;
+    private final boolean isCheck;
+
+    private int bytes;
+
+    /** It is kept, so that a method cannot catch it and go on. */
+    private Stop stop;
+
+    /** Ends a run early, for a reason of Muster's. */
+    private static final class Stop extends Error
+    {
+        private static final long serialVersionUID = 1;
+
+        private final String code;
+
+        Stop(final String code, final String detail)
+        {
+            super(detail, null, false, false);
+            this.code = code;
+        }
+    }
+
+    /** @param isCheck true if the call may have no effects. */
+    public RunningCall(final CallInput input, final boolean isCheck)
+    {
+        this.input = input;
+        this.isCheck = isCheck;
+        balances = new TreeMap<>(input.account().balances());
+        input.account().documents().forEach((it) -> collection(it.collection()).put(it.name(),
+            it.version() == Change.ABSENT ? null : it));
+        random.useKey(input.key());
+    }
+
+    /** Runs a method, which returns the JSON of its result. Errors of the JVM are thrown as by {@link GameRunner}. */
+    public CallResult run(final Supplier<String> method)
+    {
+        String text = "";
+        Throwable thrown = null;
+        try
+        {
+            text = within(method.get());
+        }
+        catch (final Throwable ex)
+        {
+            thrown = GameErrors.rethrowIfFatal(ex);
+        }
+        if (stop == null && thrown == null)
+        {
+            return new CallResult(CallResult.NONE, text, effects, null);
+        }
+        effects.removeIf((it) -> it.kind().compareTo(Verb.READ_BALANCE) > 0);
+        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null) :
+            thrown instanceof CallRefusal refusal ? new CallResult(CallResult.DECLINED, refusal.code(), effects, null) :
+            new CallResult(thrown instanceof SavedDocuments.Unreadable ? "DOCUMENT_UNREADABLE" : "CALL_FAILED", "",
+            effects, thrown);
+    }
+
+    /** Refuses the call with a code of the schema, unless a condition holds. */
+    void refuseUnless(final boolean condition, final String code, final String detail)
+    {
+        stop = stop == null && !condition ? new Stop(code, detail) : stop;
+        if (stop != null)
+        {
+            throw stop;
+        }
+    }
+
+    @Override
+    public long accountId()
+    {
+        return input.account().id();
+    }
+
+    @Override
+    public long id()
+    {
+        return input.id();
+    }
+
+    @Override
+    public long nowMs()
+    {
+        return input.nowMs();
+    }
+
+    @Override
+    public GameRandom random()
+    {
+        return random;
+    }
+
+    @Override
+    public <T> T config(final Class<T> record)
+    {
+        return ConfigFiles.valueOf(record);
+    }
+
+    @Override
+    public long balance(final String asset)
+    {
+        read(Verb.READ_BALANCE, "", named(asset));
+        return balances.getOrDefault(asset, 0L);
+    }
+
+    @Override
+    public Map<String, Long> balances()
+    {
+        read(Verb.READ_BALANCE, "", "");
+        return new Account(0, balances, List.of()).balances();
+    }
+
+    @Override
+    public void grant(final String asset, final long amount)
+    {
+        change(asset, amountOf(amount, 0));
+    }
+
+    @Override
+    public void spend(final String asset, final long amount)
+    {
+        change(asset, -amountOf(amount, 0));
+    }
+
+    private void change(final String asset, final long delta)
+    {
+        if (delta != 0)
+        {
+            add(Verb.ADD, named(asset), 0, delta, "");
+            balances.merge(asset, delta, Long::sum);
+        }
+    }
+
+    @Override
+    public <T extends Record> T load(final Class<T> record, final String name)
+    {
+        return SavedDocuments.read(record, document(SavedDocuments.collectionOf(record), name));
+    }
+
+    @Override
+    public <T extends Record> Map<String, T> loadAll(final Class<T> record)
+    {
+        final String collection = SavedDocuments.collectionOf(record);
+        readDocuments(collection, "");
+        final Map<String, T> values = new TreeMap<>();
+        collection(collection).values().stream().filter(Objects::nonNull)
+            .forEach((it) -> values.put(it.name(), SavedDocuments.read(record, it)));
+        return values;
+    }
+
+    @Override
+    public void save(final String name, final Record value)
+    {
+        final String collection = SavedDocuments.collectionOf(value.getClass());
+        store(collection, name, new UnsafeBuffer(utf8(SavedDocuments.write(value, document(collection, name)))));
+    }
+
+    @Override
+    public void delete(final Class<? extends Record> record, final String name)
+    {
+        final String collection = SavedDocuments.collectionOf(record);
+        add(new CallEffect(Verb.DELETE, collection, named(name), 0, 0, new byte[0]));
+        collection(collection).put(name, null);
+    }
+
+    @Override
+    public Document document(final String collection, final String name)
+    {
+        readDocuments(wordOf(collection), named(name));
+        return collection(collection).get(name);
+    }
+
+    @Override
+    public void store(final String collection, final String name, final DirectBuffer contents)
+    {
+        refuseUnless(!collection.equals(DocumentCollection.RATINGS), "WRITE_MALFORMED", "no service writes ratings");
+        refuseUnless(contents.capacity() <= DocumentCollection.BYTES_MAX, "DOCUMENT_TOO_LARGE", "");
+        final byte[] copy = new byte[contents.capacity()];
+        contents.getBytes(0, copy);
+        add(new CallEffect(Verb.PUT, wordOf(collection), named(name), 0, 0, copy));
+        collection(collection).put(name, new Document(collection, name, Change.ANY_VERSION, contents));
+    }
+
+    private void readDocuments(final String collection, final String name)
+    {
+        if (input.collections() != null && !input.collections().contains(collection) &&
+            !collection(collection).containsKey(name))
+        {
+            read(Verb.WANT, collection, name);
+            refuseUnless(false, CallResult.NONE, "");
+        }
+        read(Verb.READ, collection, name);
+    }
+
+    private Map<String, Document> collection(final String name)
+    {
+        return documents.computeIfAbsent(name, (same) -> new HashMap<>());
+    }
+
+    @Override
+    public void transfer(final long toAccountId, final String asset, final long amount)
+    {
+        add(Verb.TRANSFER, named(asset), other(toAccountId), amountOf(amount, 1), "");
+        balances.merge(asset, -amount, Long::sum);
+    }
+
+    @Override
+    public long offer(
+        final long toAccountId, final Map<String, Long> given, final Map<String, Long> wanted, final long expiresMs)
+    {
+        refuseUnless(!given.isEmpty() && given.size() <= OFFER_ASSETS_MAX && wanted.size() <= OFFER_ASSETS_MAX,
+            "WRITE_MALFORMED", "an offer gives 1 to 16 assets, and wants at most 16");
+        Stream.of(given, wanted).forEach((side) -> side.forEach((asset, amount) -> amountOf(amount, 1)));
+        Stream.of(given, wanted).forEach((side) -> side.keySet().forEach(this::named));
+        final long id = random.nextLong() & Change.AMOUNT_MAX;
+        add(Verb.OFFER, Long.toString(id), other(toAccountId), timeOf(expiresMs),
+            Json.print(JsonValues.treeOf(Map.of("given", given, "wanted", wanted))));
+        given.forEach((asset, amount) -> balances.merge(asset, -amount, Long::sum));
+        return id;
+    }
+
+    @Override
+    public void accept(final long fromAccountId, final long offerId)
+    {
+        add(Verb.ACCEPT, unsettled(offerId), other(fromAccountId), 0, "");
+    }
+
+    @Override
+    public void withdraw(final long offerId)
+    {
+        add(Verb.WITHDRAW, unsettled(offerId), 0, 0, "");
+    }
+
+    private String unsettled(final long offerId)
+    {
+        final String name = Long.toString(offerId);
+        refuseUnless(effects.stream().noneMatch((it) -> it.name().equals(name) &&
+            (it.kind() == Verb.ACCEPT || it.kind() == Verb.WITHDRAW)), "OFFER_UNKNOWN", "");
+        return name;
+    }
+
+    @Override
+    public void claim(final String key)
+    {
+        refuseUnless(!key.isEmpty() && utf8(key).length <= KEY_BYTES_MAX, "WRITE_MALFORMED",
+            "a key has 1 to " + KEY_BYTES_MAX + " bytes");
+        refuseUnless(effects.stream().noneMatch((it) -> it.kind() == Verb.CLAIM &&
+            Arrays.equals(it.contents(), utf8(key))), "KEY_CLAIMED", "");
+        add(Verb.CLAIM, "", 0, 0, key);
+    }
+
+    @Override
+    public void notify(final long accountId, final Record notice)
+    {
+        if (!notice.getClass().isAnnotationPresent(Notice.class))
+        {
+            throw new IllegalArgumentException(notice.getClass().getName() + " must have @Notice");
+        }
+        add(Verb.NOTIFY, named(notice.getClass().getSimpleName()), account(accountId), 0, jsonOf(notice));
+    }
+
+    @Override
+    public void score(final String board, final long value)
+    {
+        refuseUnless(accountId() != 0, "ACCOUNT_REQUIRED", "");
+        add(new CallEffect(Verb.SCORE, wordOf(board), "", 0, value, new byte[0]));
+    }
+
+    @Override
+    public void record(final GameEvent event)
+    {
+        refuseUnless(!event.isTooLong(), "PAYLOAD_TOO_LARGE", "the fields of the event are too long");
+        add(Verb.EVENT, event.name(), 0, 0, event.fields().toString());
+        event.clear();
+    }
+
+    @Override
+    public void schedule(final String name, final long dueMs, final Record value)
+    {
+        add(Verb.SCHEDULE, timer(name), 0, timeOf(dueMs), messageOf(value));
+    }
+
+    @Override
+    public void cancel(final String name)
+    {
+        add(Verb.CANCEL, timer(name), 0, 0, "");
+    }
+
+    @Override
+    public void send(final long accountId, final Record value)
+    {
+        add(Verb.SEND, "", accountId == 0 ? 0 : account(accountId), 0, messageOf(value));
+    }
+
+    private String messageOf(final Record value)
+    {
+        return named(value.getClass().getSimpleName()) + " " + jsonOf(value);
+    }
+
+    private String jsonOf(final Record value)
+    {
+        return within(Json.print(JsonValues.treeOf(value)));
+    }
+
+    private String within(final String json)
+    {
+        refuseUnless(utf8(json).length <= VALUE_BYTES_MAX, "PAYLOAD_TOO_LARGE",
+            "a value has at most " + VALUE_BYTES_MAX + " bytes of JSON");
+        return json;
+    }
+
+    private void read(final Verb kind, final String collection, final String name)
+    {
+        if (reads.add(List.of(kind, collection, name)))
+        {
+            add(new CallEffect(kind, collection, name, 0, 0, new byte[0]));
+        }
+    }
+
+    private void add(final Verb kind, final String name, final long account, final long amount, final String text)
+    {
+        add(new CallEffect(kind, "", name, account, amount, utf8(text)));
+    }
+
+    private void add(final CallEffect effect)
+    {
+        if (isCheck && effect.kind().compareTo(Verb.READ_BALANCE) > 0)
+        {
+            throw new IllegalStateException("a check has no effects, but this one has: " + effect);
+        }
+        bytes += effect.contents().length;
+        refuseUnless(effects.size() < EFFECTS_MAX && bytes <= EFFECT_BYTES_MAX, "PAYLOAD_TOO_LARGE",
+            "a call has at most " + EFFECTS_MAX + " effects with " + EFFECT_BYTES_MAX + " bytes");
+        effects.add(effect);
+    }
+
+    private String named(final String name)
+    {
+        refuseUnless(!name.isEmpty() && GameWrite.isShortText(name), "WRITE_MALFORMED",
+            "a name has 1 to " + Change.NAME_BYTES_MAX + " bytes, and no control character");
+        return name;
+    }
+
+    private String timer(final String name)
+    {
+        refuseUnless(!name.isEmpty() && utf8(name).length <= TIMER_BYTES_MAX, "WRITE_MALFORMED",
+            "the name of a timer has 1 to " + TIMER_BYTES_MAX + " bytes");
+        return named(name);
+    }
+
+    private String wordOf(final String word)
+    {
+        refuseUnless(AttributeSchema.isWord(word) && !GameTypeValidator.MUSTER_COLLECTIONS.contains(word),
+            "WRITE_MALFORMED", "a collection or a leaderboard is 1 to 12 of a-z 0-9 - _ .");
+        return word;
+    }
+
+    private long amountOf(final long amount, final long least)
+    {
+        refuseUnless(amount >= least && amount <= Change.AMOUNT_MAX, "WRITE_MALFORMED",
+            "an amount is from " + least + " to 2^53 - 1");
+        return amount;
+    }
+
+    private static long timeOf(final long epochMs)
+    {
+        return Math.max(0, Math.min(epochMs, TIME_MS_MAX));
+    }
+
+    private long account(final long accountId)
+    {
+        refuseUnless(accountId > 0 && accountId <= Change.AMOUNT_MAX, "RECEIVER_UNKNOWN", "");
+        return accountId;
+    }
+
+    private long other(final long accountId)
+    {
+        refuseUnless(accountId != accountId(), "RECEIVER_UNKNOWN", "the receiver must be another account");
+        return account(accountId);
+    }
+
+    private static byte[] utf8(final String text)
+    {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,148 @@
+package io.muster.game.runner;
+
+import io.muster.game.service.Call;
+import io.muster.game.service.Callable;
+import io.muster.game.service.Hook;
+import io.muster.game.service.Job;
+import io.muster.game.service.MatchEnd;
+import io.muster.game.service.On;
+import io.muster.game.service.SeasonRank;
+import io.muster.game.service.Ticket;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A method of a service that Muster may call.
+ *
+ * @param label      such as {@code shop.buy}.
+ * @param trigger    as in {@link CallInput}. A method for players may also be called by the backend.
+ * @param name       as in {@link CallInput}.
+ * @param parameters those after the call, by their names.
+ */
+public record ServiceMethod(String label, String trigger, String name, Map<String, Type> parameters, Method method)
+{
+    static final String PLAYER = "PLAYER";
+    static final String BACKEND = "BACKEND";
+    static final String JOB = "JOB";
+
+    private static final Map<Hook, Class<?>> CHECKED =
+        Map.of(Hook.TICKET, Ticket.class, Hook.NAME, String.class, Hook.CHAT, String.class);
+    private static final Map<Hook, Class<?>> PASSED =
+        Map.of(Hook.MATCH_ENDED, MatchEnd.class, Hook.SEASON_CLOSED, SeasonRank.class);
+
+    /**
+     * Checks a method.
+     *
+     * @param names of the parameters after the call.
+     * @throws IllegalArgumentException if Muster cannot call the method; the message names it.
+     */
+    static ServiceMethod of(final String service, final Method method, final List<String> names)
+    {
+        final String label = service + "." + method.getName();
+        final Type[] types = method.getGenericParameterTypes();
+        require(label.matches("[\\w.-]{1,48}"), label, "must have a name of at most 48 letters and digits");
+        require(types.length > 0 && types[0] == Call.class, label, "must have a Call as its first parameter");
+        require(annotationsOf(method) == 1, label, "must have only one of @Callable, @On and @Job");
+        final Map<String, Type> parameters = new LinkedHashMap<>();
+        IntStream.range(1, types.length).forEach((i) -> parameters.put(names.get(i - 1), types[i]));
+        Stream.concat(parameters.values().stream(), Stream.of(method.getGenericReturnType()))
+            .filter((type) -> type != void.class).forEach((type) -> checkType(label, type));
+
+        final Callable callable = method.getAnnotation(Callable.class);
+        final Hook hook = method.isAnnotationPresent(On.class) ? method.getAnnotation(On.class).value() : null;
+        final String trigger = hook != null ? hook.name() : callable == null ? JOB :
+            callable.value() == Callable.Callers.PLAYERS ? PLAYER : BACKEND;
+        if (callable == null)
+        {
+            checkSignature(label, method, hook);
+        }
+        return new ServiceMethod(label, trigger, hook == Hook.TIMER ? method.getParameterTypes()[1].getSimpleName() :
+            hook == null ? label : "", parameters, Reflection.opened(method));
+    }
+
+    static long annotationsOf(final Method method)
+    {
+        return Stream.of(Callable.class, On.class, Job.class).filter(method::isAnnotationPresent).count();
+    }
+
+    private static void checkType(final String label, final Type type)
+    {
+        require(ConfigTypes.isValid(type), label, "cannot take or return a " + type.getTypeName() +
+            "; use a boolean, int, long, float, double, String, enum, record, List, Map or Optional");
+        ConfigTypes.recordsIn(type).forEach((record) -> ConfigTypes.check(label, record));
+    }
+
+    /** @param hook null for a job. */
+    private static void checkSignature(final String label, final Method method, final Hook hook)
+    {
+        final List<Class<?>> further = List.of(method.getParameterTypes()).subList(1, method.getParameterCount());
+        final Class<?> result = hook == null ? void.class : CHECKED.getOrDefault(hook, void.class);
+        final Class<?> value = result != void.class ? result : hook == null ? null : PASSED.get(hook);
+        final boolean fits = hook == Hook.TIMER ? further.size() == 1 && further.get(0).isRecord() :
+            further.equals(value == null ? List.of() : List.of(value));
+        require(fits && method.getReturnType() == result, label, "must be " + result.getSimpleName() + " " +
+            method.getName() + "(Call" + (hook == Hook.TIMER ? ", a record)" :
+            value == null ? ")" : ", " + value.getSimpleName() + ")"));
+    }
+
+    private static void require(final boolean condition, final String label, final String rule)
+    {
+        if (!condition)
+        {
+            throw new IllegalArgumentException("the method " + label + " " + rule);
+        }
+    }
+
+    /** True for a method with {@link Callable}. */
+    public boolean isCallable()
+    {
+        return trigger.equals(PLAYER) || trigger.equals(BACKEND);
+    }
+
+    /** True if players may call the method. */
+    public boolean isForPlayers()
+    {
+        return trigger.equals(PLAYER);
+    }
+
+    /** Runs the method once, on this thread. */
+    CallResult run(final CallInput input)
+    {
+        final RunningCall call = new RunningCall(input, method.getReturnType() != void.class && !isCallable());
+        return call.run(() ->
+        {
+            final Object[] arguments = Stream.concat(Stream.of(call), Stream.of(argumentsOf(input, call))).toArray();
+            final Object result = Reflection.call(
+                () -> method.invoke(Reflection.constructorOf(method.getDeclaringClass()).newInstance(), arguments));
+            return method.getReturnType() == void.class ? "null" : Json.print(JsonValues.treeOf(result));
+        });
+    }
+
+    private Object[] argumentsOf(final CallInput input, final RunningCall call)
+    {
+        if (!isCallable())
+        {
+            return parameters.values().stream()
+                .map((type) -> JsonValues.LENIENT.valueOf(Json.parse(name, input.arguments()), type, name)).toArray();
+        }
+        try
+        {
+            if (Json.parse("the arguments", input.arguments()) instanceof Map<?, ?> members)
+            {
+                return JsonValues.STRICT.valuesOf(members, parameters, "");
+            }
+            throw new IllegalArgumentException("the arguments must be an object");
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            call.refuseUnless(false, "ARGUMENTS_INVALID", ex.getMessage());
+            throw ex;
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.muster.game.runner;
+
+import io.muster.game.Config;
+import io.muster.game.Saved;
+import io.muster.game.service.Hook;
+import io.muster.game.service.Notice;
+import io.muster.game.service.Service;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The services of one jar. Immutable, and any thread may run a call. */
+public final class ServiceSet
+{
+    /**
+     * The file of a jar that the compiler writes. Each line is a class with {@code @Service}, {@code @Notice} or
+     * {@code @Config}; or a class, a method and the names of its parameters, separated by spaces.
+     */
+    public static final String INDEX = "META-INF/muster/services";
+
+    /** A jar without services. */
+    public static final ServiceSet NONE = new ServiceSet(List.of(), Map.of());
+
+    private static final int METHODS_MAX = 256;
+
+    /** By trigger and name. The methods for players are under the trigger of the backend. */
+    private final Map<String, ServiceMethod> methods = new TreeMap<>();
+    private final List<Class<?>> classes;
+
+    private ServiceSet(final List<Class<?>> classes, final Map<String, List<String>> parameterNames)
+    {
+        this.classes = classes;
+        for (final Class<?> type : with(Service.class))
+        {
+            final String service = nameOf(type);
+            Reflection.constructorOf(type);
+            Stream.of(type.getDeclaredMethods()).filter((it) -> ServiceMethod.annotationsOf(it) > 0)
+                .forEach((it) -> add(ServiceMethod.of(service, it, namesOf(it, parameterNames))));
+        }
+        with(Notice.class).forEach((record) -> ConfigTypes.check("@Notice", record));
+        with(Saved.class).forEach(SavedDocuments::collectionOf);
+    }
+
+    /** Returns the services of some classes, for a test. Parameters have their names only with {@code -parameters}. */
+    public static ServiceSet of(final Class<?>... services)
+    {
+        return new ServiceSet(List.of(services), Map.of());
+    }
+
+    /**
+     * Loads the services of a jar.
+     *
+     * @param index the lines of {@link #INDEX}.
+     * @throws IllegalArgumentException if a service or its balance data is not valid.
+     */
+    public static ServiceSet load(final ClassLoader loader, final List<String> index)
+    {
+        final List<Class<?>> classes = new ArrayList<>();
+        final Map<String, List<String>> parameterNames = new HashMap<>();
+        for (final String line : index)
+        {
+            final List<String> words = List.of(line.split(" "));
+            if (words.size() == 1)
+            {
+                classes.add((Class<?>)Reflection.call(() -> Class.forName(line, true, loader)));
+            }
+            else
+            {
+                parameterNames.put(words.get(0) + " " + words.get(1), words.subList(2, words.size()));
+            }
+        }
+        final ServiceSet services = new ServiceSet(classes, parameterNames);
+        ConfigFiles.check(services.with(Config.class));
+        return services;
+    }
+
+    private static String nameOf(final Class<?> service)
+    {
+        final String given = service.getAnnotation(Service.class).value();
+        final String name = given.isEmpty() ? ConfigFiles.wordsOf(service) : given;
+        if (!name.matches("[a-z][a-z0-9-]{0,15}"))
+        {
+            throw new IllegalArgumentException(
+                service.getName() + " needs a name of 1 to 16 of a-z 0-9 - in its @Service, not '" + name + "'");
+        }
+        return name;
+    }
+
+    private static List<String> namesOf(final Method method, final Map<String, List<String>> parameterNames)
+    {
+        final List<String> listed = parameterNames.get(method.getDeclaringClass().getName() + " " + method.getName());
+        return listed != null && listed.size() == method.getParameterCount() - 1 ? listed :
+            Stream.of(method.getParameters()).skip(1).map(Parameter::getName).toList();
+    }
+
+    private void add(final ServiceMethod method)
+    {
+        final ServiceMethod other = methods.put(keyOf(method.trigger(), method.name()), method);
+        if (other != null || methods.size() > METHODS_MAX)
+        {
+            throw new IllegalArgumentException(other == null ? "a jar has at most " + METHODS_MAX + " such methods" :
+                "the methods " + other.label() + " and " + method.label() + " are both for " +
+                (method.isCallable() ? "one name" : (method.trigger() + " " + method.name()).strip()));
+        }
+    }
+
+    private static String keyOf(final String trigger, final String name)
+    {
+        return (trigger.equals(ServiceMethod.PLAYER) ? ServiceMethod.BACKEND : trigger) + " " + name;
+    }
+
+    /** Returns the classes with an annotation. */
+    public List<Class<?>> with(final Class<? extends Annotation> annotation)
+    {
+        return classes.stream().filter((it) -> it.isAnnotationPresent(annotation)).toList();
+    }
+
+    /** Returns all methods, in the order of their triggers and names. */
+    public List<ServiceMethod> methods()
+    {
+        return List.copyOf(methods.values());
+    }
+
+    /** Returns the method for a trigger and a name, or null. It may be one that players must not call. */
+    public ServiceMethod find(final String trigger, final String name)
+    {
+        return methods.get(keyOf(trigger, name));
+    }
+
+    /** Runs a call once, on this thread. */
+    public CallResult run(final CallInput input)
+    {
+        final ServiceMethod method = find(input.trigger(), input.name());
+        if (method == null || input.trigger().equals(ServiceMethod.PLAYER) && !method.isForPlayers())
+        {
+            return new CallResult(method == null ? "METHOD_UNKNOWN" : "METHOD_FORBIDDEN", "", List.of(), null);
+        }
+        final CallResult result =
+            ContextLoaders.call(method.method().getDeclaringClass().getClassLoader(), () -> method.run(input));
+        return result.effects().stream()
+            .filter((it) -> it.kind() == CallEffect.Verb.SCHEDULE || it.kind() == CallEffect.Verb.SEND)
+            .map((it) -> new String(it.contents(), StandardCharsets.UTF_8).split(" ", 2)[0])
+            .filter((record) -> find(Hook.TIMER.name(), record) == null).findFirst()
+            .map((record) -> new CallResult("CALL_FAILED", "", List.of(),
+                new IllegalStateException("no method with @On(Hook.TIMER) takes a " + record)))
+            .orElse(result);
+    }
+}

@@ -1,0 +1,137 @@
+package io.muster.game.service;
+
+import io.muster.game.Document;
+import io.muster.game.GameEvent;
+import io.muster.game.GameRandom;
+import io.muster.game.Saved;
+import org.agrona.DirectBuffer;
+
+import java.util.Map;
+
+/**
+ * One run of a method of a {@link Service}: what it may read, and its effects. The effects happen together and once
+ * when the method has returned. None happens if the method throws, or if an effect is not possible; the caller then
+ * receives a code such as {@code BALANCE_TOO_LOW}. Reads include the earlier effects of the same call.
+ * <p>
+ * A name or an amount that is not valid refuses the call with {@code WRITE_MALFORMED}, so both may come from a player.
+ * Names have the limits of {@link Change}.
+ */
+public interface Call
+{
+    /** Effects and reads of one call. Beyond this limit or the next two the call is refused with PAYLOAD_TOO_LARGE. */
+    int EFFECTS_MAX = 256;
+
+    /** Bytes of all documents that a call saves, and of its other effects. */
+    int EFFECT_BYTES_MAX = 80 * 1024;
+
+    /** Bytes of the JSON of a result, a notice or the value of a timer. */
+    int VALUE_BYTES_MAX = 16_000;
+
+    /** Returns the account for which the call runs; 0 for a job, and for a backend that names no account. */
+    long accountId();
+
+    /** Returns the number by which the ledger, the crashes and {@code muster replay call} name this call. */
+    long id();
+
+    /** Returns the epoch time at which the call began. */
+    long nowMs();
+
+    /** Returns secret random numbers. A repeat of the call gets the first reply, so a player cannot draw again. */
+    GameRandom random();
+
+    /** Returns the balance data of a {@link io.muster.game.Config} record. */
+    <T> T config(Class<T> record);
+
+    /** Refuses the call unless a condition holds. @see CallRefusal */
+    default void require(final boolean condition, final String code)
+    {
+        if (!condition)
+        {
+            throw new CallRefusal(code);
+        }
+    }
+
+    /** Returns the amount of a currency or an item. */
+    long balance(String asset);
+
+    /** Returns all amounts that are not zero, in the order of their names. */
+    Map<String, Long> balances();
+
+    /** Adds to a balance. An amount of 0 does nothing. The ledger has the name of the method as the reason. */
+    void grant(String asset, long amount);
+
+    /** Takes from a balance. An amount of 0 does nothing. */
+    void spend(String asset, long amount);
+
+    /** Returns the document {@link Saved#MAIN} of a record, or its defaults if there is none. */
+    default <T extends Record> T load(final Class<T> record)
+    {
+        return load(record, Saved.MAIN);
+    }
+
+    /** Returns a document of a {@link Saved} record, or its defaults if there is none. */
+    <T extends Record> T load(Class<T> record, String name);
+
+    /** Returns all documents of a {@link Saved} record, in the order of their names. */
+    <T extends Record> Map<String, T> loadAll(Class<T> record);
+
+    /** Saves a value as the document {@link Saved#MAIN} of its record. */
+    default void save(final Record value)
+    {
+        save(Saved.MAIN, value);
+    }
+
+    /** Saves a value. The call is refused with {@code DOCUMENT_IN_PLAY} while a game has loaded its collection. */
+    void save(String name, Record value);
+
+    /** Deletes a document if it exists. */
+    void delete(Class<? extends Record> record, String name);
+
+    /** Returns a document of bytes, or null. */
+    Document document(String collection, String name);
+
+    /** Creates or replaces a document of bytes with a whole buffer. */
+    void store(String collection, String name, DirectBuffer contents);
+
+    /** Moves an amount of at least 1 to another account, which may be offline. */
+    void transfer(long toAccountId, String asset, long amount);
+
+    /**
+     * Offers a trade to another account. What is given leaves this account now, and returns if the offer expires.
+     *
+     * @return the id that {@link #accept} and {@link #withdraw} need. Send it to the other account in a notice.
+     */
+    long offer(long toAccountId, Map<String, Long> given, Map<String, Long> wanted, long expiresMs);
+
+    /** Completes the trade that another account has offered, or is refused with {@code OFFER_UNKNOWN}. */
+    void accept(long fromAccountId, long offerId);
+
+    /** Takes back an own offer, or is refused with {@code OFFER_UNKNOWN}. */
+    void withdraw(long offerId);
+
+    /** Claims a key, such as a voucher, for good. If any call has claimed it, this is refused with KEY_CLAIMED. */
+    void claim(String key);
+
+    /** Sends a {@link Notice} to an account, which receives it now or at its next login. */
+    void notify(long accountId, Record notice);
+
+    /** Reports a score of this account to a leaderboard. */
+    void score(String board, long value);
+
+    /** Adds an event of this account to the studio's event stream, and empties the object. */
+    void record(GameEvent event);
+
+    /**
+     * Sets a timer, which passes a value to the method with {@link Hook#TIMER} for its record.
+     *
+     * @param name  1 to 32 bytes. The timer replaces an earlier timer of this account with that name.
+     * @param dueMs epoch time.
+     */
+    void schedule(String name, long dueMs, Record value);
+
+    /** Removes a timer of this account, if there is one. */
+    void cancel(String name);
+
+    /** Passes a value to the method with {@link Hook#TIMER} for its record, as a later call for any account. */
+    void send(long accountId, Record value);
+}

@@ -1,0 +1,149 @@
+package io.muster.game.service;
+
+import io.muster.game.Change;
+import io.muster.game.RehearsalStore;
+import io.muster.game.WriteOutcome;
+import io.muster.game.runner.CallEffect;
+import io.muster.game.runner.CallEffect.Verb;
+import io.muster.game.runner.Json;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Applies the effects of rehearsed calls, all or none, with the rules of a world node. */
+final class RehearsedEffects
+{
+    private static final String REASON = "rehearsal";
+
+    final RehearsalStore store;
+
+    private final Set<String> keys = new HashSet<>();
+    private final List<Due> waiting = new ArrayList<>();
+    private final List<Due> delivered = new ArrayList<>();
+
+    /** An effect for an account: a timer, an offer, or something that was delivered. */
+    record Due(long accountId, long dueMs, CallEffect effect)
+    {
+    }
+
+    RehearsedEffects(final RehearsalStore store)
+    {
+        this.store = store;
+    }
+
+    /** Returns NONE, or the code of the refusal. */
+    String apply(final long accountId, final List<CallEffect> effects)
+    {
+        final List<Change> changes = new ArrayList<>();
+        for (final CallEffect it : effects)
+        {
+            final Due offer = offerOf(accountId, it);
+            if (offer == null && (it.kind() == Verb.ACCEPT || it.kind() == Verb.WITHDRAW))
+            {
+                return "OFFER_UNKNOWN";
+            }
+            if (it.kind() == Verb.CLAIM && keys.contains(it.text()))
+            {
+                return "KEY_CLAIMED";
+            }
+            changes.addAll(changesOf(it, offer));
+        }
+        final WriteOutcome.Cause cause = store.change(accountId, changes);
+        if (cause == WriteOutcome.Cause.NONE)
+        {
+            effects.forEach((it) -> deliver(accountId, it));
+        }
+        return cause.name();
+    }
+
+    private Due offerOf(final long accountId, final CallEffect effect)
+    {
+        final boolean isAccept = effect.kind() == Verb.ACCEPT;
+        return waiting.stream()
+            .filter((it) -> it.effect.kind() == Verb.OFFER && it.effect.name().equals(effect.name()) &&
+            (isAccept ? it.accountId == effect.account() && it.effect.account() == accountId :
+                it.accountId == accountId))
+            .findFirst().orElse(null);
+    }
+
+    private static List<Change> changesOf(final CallEffect it, final Due offer)
+    {
+        return switch (it.kind())
+        {
+            case PUT -> List.of(
+                Change.store(it.collection(), it.name(), new UnsafeBuffer(it.contents()), 0, it.contents().length));
+            case DELETE -> List.of(Change.delete(it.collection(), it.name()));
+            case ADD -> List.of(add(it.name(), it.amount()));
+            case TRANSFER -> List.of(add(it.name(), -it.amount()));
+            case OFFER -> side(it, "given", -1);
+            case WITHDRAW -> side(offer.effect, "given", 1);
+            case ACCEPT ->
+                Stream.concat(side(offer.effect, "wanted", -1).stream(), side(offer.effect, "given", 1).stream())
+                    .toList();
+            default -> List.of();
+        };
+    }
+
+    private static List<Change> side(final CallEffect offer, final String name, final int sign)
+    {
+        return ((Map<?, ?>)((Map<?, ?>)Json.parse("offer", offer.text())).get(name)).entrySet().stream()
+            .map((it) -> add((String)it.getKey(), sign * (Long)it.getValue())).toList();
+    }
+
+    private static Change add(final String asset, final long delta)
+    {
+        return delta > 0 ? Change.grant(asset, delta, REASON) : Change.spend(asset, -delta, REASON);
+    }
+
+    private void deliver(final long accountId, final CallEffect it)
+    {
+        if (it.kind() == Verb.SCHEDULE || it.kind() == Verb.CANCEL)
+        {
+            waiting.removeIf((due) ->
+                due.accountId == accountId && due.effect.kind() == Verb.SCHEDULE &&
+                due.effect.name().equals(it.name()));
+        }
+        switch (it.kind())
+        {
+            case TRANSFER -> store.change(it.account(), List.of(add(it.name(), it.amount())));
+            case OFFER, SCHEDULE -> waiting.add(new Due(accountId, it.amount(), it));
+            case SEND -> waiting.add(new Due(it.account(), 0, it));
+            case WITHDRAW -> waiting.remove(offerOf(accountId, it));
+            case ACCEPT ->
+            {
+                store.change(it.account(), side(offerOf(accountId, it).effect, "wanted", 1));
+                waiting.remove(offerOf(accountId, it));
+            }
+            case CLAIM -> keys.add(it.text());
+            case NOTIFY -> delivered.add(new Due(it.account(), 0, it));
+            default -> delivered.add(new Due(accountId, 0, it));
+        }
+    }
+
+    /** Removes and returns the first timer or offer that is due at a time, or returns null. */
+    Due takeDue(final long nowMs)
+    {
+        final Due first =
+            waiting.stream().filter((it) -> it.dueMs <= nowMs).min(Comparator.comparingLong(Due::dueMs)).orElse(null);
+        waiting.remove(first);
+        return first;
+    }
+
+    void refund(final Due offer)
+    {
+        store.change(offer.accountId, side(offer.effect, "given", 1));
+    }
+
+    List<String> textsOf(final Verb kind, final long accountId, final Function<CallEffect, String> text)
+    {
+        return delivered.stream().filter((it) -> it.accountId == accountId && it.effect.kind() == kind)
+            .map((it) -> text.apply(it.effect)).toList();
+    }
+}
