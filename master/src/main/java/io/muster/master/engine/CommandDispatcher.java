@@ -62,6 +62,7 @@ import io.muster.codecs.StandbyFailedDecoder;
 import io.muster.codecs.StandbyReadyDecoder;
 import io.muster.codecs.StoreTicketDecoder;
 import io.muster.codecs.SuspendNodeDecoder;
+import io.muster.codecs.SwitchHooksDecoder;
 import io.muster.codecs.UnmuteAccountDecoder;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
@@ -133,6 +134,7 @@ final class CommandDispatcher
     private final ScheduleSeasonDecoder scheduleSeason = new ScheduleSeasonDecoder();
     private final ReleaseSeasonDecoder releaseSeason = new ReleaseSeasonDecoder();
     private final RestoreScoreDecoder restoreScore = new RestoreScoreDecoder();
+    private final SwitchHooksDecoder switchHooks = new SwitchHooksDecoder();
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
     private final RestateBanDecoder restateBan = new RestateBanDecoder();
@@ -310,6 +312,8 @@ final class CommandDispatcher
                 leaderboards.on(restoreScore.wrapAndApplyHeader(buffer, offset, header));
             case ReleaseSeasonDecoder.TEMPLATE_ID ->
                 leaderboards.on(releaseSeason.wrapAndApplyHeader(buffer, offset, header));
+            case SwitchHooksDecoder.TEMPLATE_ID ->
+                stream.hooks().on(switchHooks.wrapAndApplyHeader(buffer, offset, header));
             case OfferStoreDecoder.TEMPLATE_ID -> on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
             case DeclareCollectionDecoder.TEMPLATE_ID ->
                 on(from, declareCollection.wrapAndApplyHeader(buffer, offset, header));

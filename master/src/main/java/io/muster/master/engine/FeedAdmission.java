@@ -65,7 +65,7 @@ final class FeedAdmission
         return switch (FrameSchema.templateId(command.buffer(), command.offset()))
         {
             case ReportScoreDecoder.TEMPLATE_ID -> leaderboards.hasRoomFor(++scores) ? 0 : SCORE_RECORDS;
-            case ReportResultDecoder.TEMPLATE_ID -> stream.isOn() ? command.length() : 0;
+            case ReportResultDecoder.TEMPLATE_ID -> stream.wantsResults() ? command.length() : 0;
             default -> 0;
         };
     }

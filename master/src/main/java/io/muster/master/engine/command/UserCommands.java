@@ -123,6 +123,10 @@ public final class UserCommands
             final long loginId =
                 command.userId() == 0 ? LoginIds.of(command.keyGeneration()) : LoginIds.of(generation) + 1;
             users.table().slab().put(user, UserFields.KEY_GENERATION, LoginIds.with(generation, loginId));
+            if (command.userId() == 0 && loginId != LoginIds.of(generation))
+            {
+                features.onAccountLoggedInAgain(user);
+            }
         }
     }
 

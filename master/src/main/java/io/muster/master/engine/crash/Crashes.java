@@ -6,6 +6,7 @@ import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.TraceLineRecordDecoder;
 import io.muster.codecs.crash.CrashLimits;
+import io.muster.codecs.world.ServiceCalls;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.index.GroupIndex;
@@ -92,7 +93,8 @@ public final class Crashes
     public void on(final Node from, final ReportCrashDecoder command)
     {
         final long instanceId = command.instanceId();
-        if (instanceId <= 0 || !directories.instances().hasExisted(instanceId))
+        final boolean isOfCall = directories.settings().level().hasFairPlay() && ServiceCalls.isId(instanceId);
+        if (instanceId <= 0 || !isOfCall && !directories.instances().hasExisted(instanceId))
         {
             return;
         }

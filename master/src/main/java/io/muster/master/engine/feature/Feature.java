@@ -59,6 +59,11 @@ public interface Feature
     {
     }
 
+    /** A new login with a credential takes over the user of its account. {@link #onUserEntered} follows. */
+    default void onAccountLoggedInAgain(final int user)
+    {
+    }
+
     /** An account is deleted, and has no user any more. The notification may be repeated. */
     default void onAccountDeleted(final long accountId)
     {

@@ -110,6 +110,15 @@ public final class Features implements SeatFeature
     }
 
     @Override
+    public void onAccountLoggedInAgain(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onAccountLoggedInAgain(user);
+        }
+    }
+
+    @Override
     public void onAccountDeleted(final long accountId)
     {
         for (final Feature feature : features)

@@ -1,5 +1,6 @@
 package io.muster.master.engine.leaderboard;
 
+import io.muster.codecs.CallKeyRecordDecoder;
 import io.muster.codecs.LeaderboardKeyRecordDecoder;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
@@ -16,24 +17,37 @@ final class AppliedKeys
     /** Beyond this number the oldest key is forgotten. */
     static final int KEYS_MAX = 2_048;
 
-    private static final TableDefinition KEYS = new TableDefinition(
+    /** The same for the scores of services, which are many more, and must not push out the keys of operators. */
+    private static final int CALL_KEYS_MAX = 32_768;
+
+    static final KeyTable OF_OPERATORS = new KeyTable(new TableDefinition(
         "score-keys", LeaderboardKeyRecordDecoder.TEMPLATE_ID, LeaderboardKeyRecordDecoder.BLOCK_LENGTH)
-        .limit(KEYS_MAX)
-        .neverWarns()
-        .recordBytes(48)
-        .firstLevel(FeatureLevel.WORLD);
+        .firstLevel(FeatureLevel.WORLD).recordBytes(48), KEYS_MAX);
+    static final KeyTable OF_SERVICES = new KeyTable(new TableDefinition(
+        "call-keys", CallKeyRecordDecoder.TEMPLATE_ID, CallKeyRecordDecoder.BLOCK_LENGTH)
+        .firstLevel(FeatureLevel.FAIR_PLAY).recordBytes(72), CALL_KEYS_MAX);
 
-    private static final Field ID = KEYS.id("id", LeaderboardKeyRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
-    private static final Field KEY =
-        KEYS.number("key", LeaderboardKeyRecordDecoder.keyEncodingOffset(), Long.BYTES, IndexDefinition.Kind.UNIQUE);
-
+    private final KeyTable fields;
     private final Table table;
     private final UniqueIndex byKey;
 
-    AppliedKeys(final Tables tables)
+    /** The records of both tables have the same fields. */
+    record KeyTable(TableDefinition definition, int keysMax, Field id, Field key)
     {
-        table = tables.add(KEYS);
-        byKey = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, KEY);
+        KeyTable(final TableDefinition table, final int keysMax)
+        {
+            this(table.limit(keysMax).neverWarns(), keysMax,
+                table.id("id", LeaderboardKeyRecordDecoder.recordIdEncodingOffset(), Long.BYTES),
+                table.number("key", LeaderboardKeyRecordDecoder.keyEncodingOffset(), Long.BYTES,
+                IndexDefinition.Kind.UNIQUE));
+        }
+    }
+
+    AppliedKeys(final Tables tables, final KeyTable fields)
+    {
+        this.fields = fields;
+        table = tables.add(fields.definition);
+        byKey = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, fields.key);
     }
 
     /** False for the key 0, which the commands of games have. */
@@ -46,11 +60,11 @@ final class AppliedKeys
     {
         if (table.slab().isFull())
         {
-            table.remove(table.find(table.nextId() - KEYS_MAX));
+            table.remove(table.find(table.nextId() - fields.keysMax));
         }
         final int slot = table.allocate();
-        table.slab().put(slot, ID, table.takeId());
-        table.slab().put(slot, KEY, key);
+        table.slab().put(slot, fields.id, table.takeId());
+        table.slab().put(slot, fields.key, key);
         table.link(slot);
     }
 }

@@ -46,6 +46,7 @@ public final class Leaderboards implements Feature
     private final SeasonDirectory seasons;
     private final ScoreDirectory scores;
     private final AppliedKeys keys;
+    private final AppliedKeys serviceKeys;
     private final SeasonCycle cycle;
     private final ParkedScores parked;
     private final FeatureLevel level;
@@ -75,7 +76,8 @@ public final class Leaderboards implements Feature
         boards = new BoardDirectory(directories.tables(), directories.samples());
         seasons = new SeasonDirectory(directories.tables(), boards);
         scores = new ScoreDirectory(directories.tables(), seasons);
-        keys = new AppliedKeys(directories.tables());
+        keys = new AppliedKeys(directories.tables(), AppliedKeys.OF_OPERATORS);
+        serviceKeys = new AppliedKeys(directories.tables(), AppliedKeys.OF_SERVICES);
         outboxes = events.outboxes();
         refusals = events.refusals();
         cycle = new SeasonCycle(boards, seasons, scores, directories.nodes(), outboxes, feed, clock);
@@ -230,14 +232,25 @@ public final class Leaderboards implements Feature
         if (begin(from, command.key()))
         {
             final RefusalCode code = score(command);
-            if (command.key() == 0 && isAnnounced(code))
+            if (isOfPlay(command) && isAnnounced(code))
             {
                 feed.append(refusal.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).board(command.board())
                     .accountId(command.accountId()).value(command.value()).subValue(command.subValue())
                     .instanceId(command.instanceId()).tick(command.tick()).code(code).limit());
             }
-            end(from, command.key(), code);
+            final boolean isOfService = command.key() != 0 && isOfPlay(command);
+            if (isOfService && code == RefusalCode.NONE)
+            {
+                serviceKeys.add(command.key());
+            }
+            end(from, isOfService ? 0 : command.key(), code);
         }
+    }
+
+    /** True for a score of a game or a service, and false for that of an operator. */
+    private boolean isOfPlay(final ReportScoreDecoder command)
+    {
+        return command.key() == 0 || level.hasFairPlay() && command.isOfService() == BooleanType.TRUE;
     }
 
     /** A game gets no reply, so a world node tells the studio. Nothing is owed to a deleted account. */
@@ -262,7 +275,7 @@ public final class Leaderboards implements Feature
         final boolean isFirst = scores.find(season, command.accountId()) == Slab.NONE;
         RefusalCode code =
             scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
-        if (code == RefusalCode.SCORES_FULL && command.key() == 0 && level.hasFairPlay())
+        if (code == RefusalCode.SCORES_FULL && isOfPlay(command) && level.hasFairPlay())
         {
             code = parked.park(season, command);
         }
@@ -276,7 +289,7 @@ public final class Leaderboards implements Feature
             feed.append(
                 banWanted.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).accountId(command.accountId()).limit());
         }
-        if (code == RefusalCode.NONE && command.key() != 0)
+        if (code == RefusalCode.NONE && !isOfPlay(command))
         {
             describe(season, scores.find(season, command.accountId()));
         }
@@ -388,7 +401,7 @@ public final class Leaderboards implements Feature
     {
         replyBuffer.setMemory(0, replyBuffer.capacity(), (byte)0);
         reply.wrapAndApplyHeader(replyBuffer, 0, outboxes.header()).key(key);
-        if (keys.contains(key))
+        if (keys.contains(key) || serviceKeys.contains(key))
         {
             reply.isRepeated(BooleanType.TRUE);
             sendReply(from);

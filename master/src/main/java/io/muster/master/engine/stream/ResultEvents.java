@@ -44,7 +44,7 @@ public final class ResultEvents
     /** True if results are wanted. The other methods may be called only then. */
     public boolean isOn()
     {
-        return stream.isOn();
+        return stream.wantsResults();
     }
 
     /** Adds a player to the next result, unless its rank is 0. */

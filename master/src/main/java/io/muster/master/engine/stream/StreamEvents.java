@@ -17,6 +17,7 @@ import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 
@@ -41,6 +42,7 @@ public final class StreamEvents implements Feature
     private final UserDirectory users;
     private final OutboxWriter outboxes;
     private final Feed feed;
+    private final ServiceHooks hooks;
 
     /** @param directories receives the table, which has its one record while the stream is on. */
     public StreamEvents(final Directories directories, final OutboxWriter outboxes, final Feed feed)
@@ -50,6 +52,18 @@ public final class StreamEvents implements Feature
         users = directories.users();
         this.outboxes = outboxes;
         this.feed = feed;
+        hooks = new ServiceHooks(directories, outboxes);
+    }
+
+    public ServiceHooks hooks()
+    {
+        return hooks;
+    }
+
+    /** True if the results of games go to the feed. */
+    public boolean wantsResults()
+    {
+        return isOn() || hooks.wantResults();
     }
 
     /** True while the world nodes have a sink. */
@@ -84,6 +98,7 @@ public final class StreamEvents implements Feature
     @Override
     public void onNodeRegistered(final Node node)
     {
+        hooks.onNodeRegistered(node);
         if (isOn() && node.kind() == NodeKind.GAME)
         {
             outboxes.send(node, encodeSwitched());
@@ -108,16 +123,31 @@ public final class StreamEvents implements Feature
         onLogin(user);
     }
 
+    @Override
+    public void onAccountLoggedInAgain(final int user)
+    {
+        if (hooks.wantLogins() && feed.hasSpareRoom())
+        {
+            appendLogin(user, BooleanType.TRUE);
+        }
+    }
+
+    private void appendLogin(final int user, final BooleanType isOfKnownUser)
+    {
+        append(login.wrapAndApplyHeader(feed.scratch(), 0, feed.header()).userId(users.id(user))
+            .accountId(users.accountId(user)).nodeId(users.nodeId(user)).isOfKnownUser(isOfKnownUser).limit());
+    }
+
     private void onLogin(final int user)
     {
-        if (isOn() && !feed.hasSpareRoom())
+        final boolean isWanted = isOn() || hooks.wantLogins() && users.accountId(user) != 0;
+        if (isWanted && !feed.hasSpareRoom())
         {
             countLost();
         }
-        else if (isOn())
+        else if (isWanted)
         {
-            append(login.wrapAndApplyHeader(feed.scratch(), 0, feed.header())
-                .userId(users.id(user)).accountId(users.accountId(user)).nodeId(users.nodeId(user)).limit());
+            appendLogin(user, BooleanType.FALSE);
         }
     }
 
@@ -132,7 +162,7 @@ public final class StreamEvents implements Feature
         }
     }
 
-    /** Appends the message in the scratch buffer of the feed, while the stream is on. */
+    /** Appends the message in the scratch buffer of the feed. */
     public void append(final int length)
     {
         if (!feed.append(length))
@@ -144,7 +174,10 @@ public final class StreamEvents implements Feature
     private void countLost()
     {
         final int slot = table.find(RECORD_ID);
-        table.slab().put(slot, LOST, table.slab().get(slot, LOST) + 1);
+        if (slot != Slab.NONE)
+        {
+            table.slab().put(slot, LOST, table.slab().get(slot, LOST) + 1);
+        }
     }
 
     @Override
