@@ -34,6 +34,8 @@ import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StoredTicketDecoder;
 import io.muster.codecs.TickOutputsDecoder;
 import io.muster.codecs.TicketChangedDecoder;
+import io.muster.codecs.TicketCheckedDecoder;
+import io.muster.codecs.TicketChecksSwitchedDecoder;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
@@ -64,6 +66,8 @@ final class BackendMessageDispatcher implements BackendListener
     private static final Flow RESULTS_FOR_PLAYERS = Flow.of("replica>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TicketChecksSwitchedDecoder ticketChecksSwitched = new TicketChecksSwitchedDecoder();
+    private final TicketCheckedDecoder ticketChecked = new TicketCheckedDecoder();
     private final UserGuildChangedDecoder userGuildChanged = new UserGuildChangedDecoder();
     private final GuildChangedDecoder guildChanged = new GuildChangedDecoder();
     private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
@@ -174,6 +178,8 @@ final class BackendMessageDispatcher implements BackendListener
             case UserPartyChangedDecoder.TEMPLATE_ID ->
                 features.parties.on(userPartyChanged.wrapAndApplyHeader(buffer, offset, header));
             case LogTimeDecoder.TEMPLATE_ID -> features.tickets.on(logTime.wrapAndApplyHeader(buffer, offset, header));
+            case TicketChecksSwitchedDecoder.TEMPLATE_ID ->
+                features.tickets.on(ticketChecksSwitched.wrapAndApplyHeader(buffer, offset, header));
             case StoredTicketDecoder.TEMPLATE_ID ->
                 features.tickets.on(storedTicket.wrapAndApplyHeader(buffer, offset, header));
             case TicketChangedDecoder.TEMPLATE_ID ->
@@ -307,6 +313,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatFlushed.wrapAndApplyHeader(buffer, offset, header));
             case SeatWaitsForStoreDecoder.TEMPLATE_ID ->
                 features.outages.on(seatWaitsForStore.wrapAndApplyHeader(buffer, offset, header));
+            case TicketCheckedDecoder.TEMPLATE_ID ->
+                features.tickets.on(ticketChecked.wrapAndApplyHeader(buffer, offset, header));
             case TicketUpdateDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketUpdate.wrapAndApplyHeader(buffer, offset, header));
             case AuthenticatedDecoder.TEMPLATE_ID ->

@@ -113,7 +113,7 @@ final class SessionFeatures
         acks = new EventAckCollector(clock, publisher, commands);
         drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
-        tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
+        tickets = new TicketHandler(clock, players, publisher, keys, backend, world, counters.tickets);
         presences = new PresenceWatches(clock, players, publisher, backend, nodeId);
         friends = new FriendHandler(clock, players, publisher, world, backend, presences, this::onBlocksChanged);
         parties = new PartyMembers(players);

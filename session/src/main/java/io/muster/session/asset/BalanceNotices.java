@@ -82,7 +82,8 @@ public final class BalanceNotices implements Feature
         }
     }
 
-    private void send(final Player player)
+    /** Sends a notice now, or as soon as the connection has room. */
+    public void send(final Player player)
     {
         changed.wrapAndApplyHeader(message, 0, header).accountId(player.accountId);
         due.set(player.slot(), !publisher.trySend(player, message, message.capacity()));

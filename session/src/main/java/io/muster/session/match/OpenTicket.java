@@ -16,7 +16,9 @@ final class OpenTicket
     /** As the player has named them, with repetitions. */
     final LongArrayList queues = new LongArrayList();
     final LongArrayList party = new LongArrayList();
+    /** The attributes for the match nodes, and those from the player. A check may have changed the former. */
     final ExpandableArrayBuffer attributes = new ExpandableArrayBuffer();
+    final ExpandableArrayBuffer submitted = new ExpandableArrayBuffer();
     Player player;
     TicketFacts facts;
     long userId;
@@ -28,6 +30,11 @@ final class OpenTicket
     long proof;
     int entryCount;
     int attributeBytes;
+    int submittedBytes;
+    /** 0 unless it waits for its check. */
+    long checkId;
+    long checkDueNs;
+    int checkAttempts;
     int index;
     /** The reason for which it is ending; NONE while it may be matched. */
     RefusalCode endCode;
@@ -90,6 +97,7 @@ final class OpenTicket
         dueNs = nowNs;
         entryCount = 0;
         proof = 0;
+        checkId = 0;
         queues.clear();
         party.clear();
         endCode = RefusalCode.NONE;

@@ -9,11 +9,14 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StoredTicketDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.codecs.TicketChangedDecoder;
+import io.muster.codecs.TicketCheckedDecoder;
+import io.muster.codecs.TicketChecksSwitchedDecoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.match.TicketClock;
 import io.muster.session.backend.Backend;
@@ -24,6 +27,7 @@ import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
+import io.muster.session.world.WorldNodes;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -58,6 +62,7 @@ public final class TicketHandler implements Feature
     private final TicketPublisher publisher;
     private final TicketRouter router;
     private final TicketHandover handover;
+    private final TicketChecks checks;
     private final TicketFacts[] factsBySlot;
     private final AtomicCounter openCount;
     private int cursor;
@@ -69,14 +74,15 @@ public final class TicketHandler implements Feature
         final PlayerPublisher playerPublisher,
         final UserKeys keys,
         final Backend backend,
-        final int nodeId,
+        final WorldNodes world,
         final AtomicCounter openCount)
     {
         this.clock = clock;
         this.players = players;
         this.keys = keys;
         this.openCount = openCount;
-        publisher = new TicketPublisher(backend, playerPublisher, nodeId);
+        publisher = new TicketPublisher(backend, playerPublisher, world.ownNodeId());
+        checks = new TicketChecks(world);
         router = new TicketRouter(publisher);
         handover = new TicketHandover(backend, playerPublisher, keys);
         factsBySlot = new TicketFacts[players.slots()];
@@ -140,6 +146,9 @@ public final class TicketHandler implements Feature
         message.wrapAttributes(attributes);
         ticket.attributeBytes = attributes.capacity();
         ticket.attributes.putBytes(0, attributes, 0, ticket.attributeBytes);
+        ticket.submittedBytes = ticket.attributeBytes;
+        ticket.submitted.putBytes(0, attributes, 0, ticket.submittedBytes);
+        checks.begin(ticket, clock.nanoTime());
         content = TextHash.mix(content + TextHash.of(attributes)) + ticket.party.hashCode();
         ticket.content = content;
         final boolean isResumed = message.proof() != 0 && message.proof() == keys.ticketProof(ticket.userId,
@@ -159,6 +168,28 @@ public final class TicketHandler implements Feature
         {
             refuse(ticket, RefusalCode.QUEUE_UNKNOWN, "");
         }
+    }
+
+    public void on(final TicketChecksSwitchedDecoder event)
+    {
+        checks.isOn = event.isOn() == BooleanType.TRUE;
+    }
+
+    public void on(final TicketCheckedDecoder packet)
+    {
+        final Player player = checks.playerOf(packet);
+        final OpenTicket ticket = player == null ? null : ticketOf(player);
+        if (ticket == null || ticket.checkId != packet.checkId() || ticket.endCode != RefusalCode.NONE)
+        {
+            return;
+        }
+        ticket.checkId = 0;
+        ticket.attributeBytes = packet.getAttributes(ticket.attributes, 0, PlayerAttributes.BYTES_MAX);
+        if (packet.code() != RefusalCode.NONE)
+        {
+            refuse(ticket, packet.code(), packet.detail());
+        }
+        update(ticket);
     }
 
     public void on(final Player player, final CancelTicketDecoder message)
@@ -369,6 +400,7 @@ public final class TicketHandler implements Feature
     public void onRegistered()
     {
         router.clear();
+        checks.isOn = false;
     }
 
     /** Withdraws and stores the ticket without ending it. The player submits it again on its next connection. */
@@ -413,7 +445,8 @@ public final class TicketHandler implements Feature
                 publisher.end(ticket);
             }
         }
-        else if ((!ticket.player.awaitsBlocks || router.isTimedOut(ticket, nowMs() - ticket.createdMs)) &&
+        else if ((!checks.holds(ticket, nowNs) && !ticket.player.awaitsBlocks ||
+            router.isTimedOut(ticket, nowMs() - ticket.createdMs)) &&
             (nowNs - ticket.dueNs >= 0 || ticket.proposal != null))
         {
             end(ticket, router.route(ticket, Math.max(0, nowMs() - ticket.createdMs), nowNs));

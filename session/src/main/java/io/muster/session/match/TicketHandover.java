@@ -94,7 +94,7 @@ final class TicketHandover
         {
             party.next().userId(ticket.party.getLong(i));
         }
-        return restored.putAttributes(ticket.attributes, 0, ticket.attributeBytes).limit();
+        return restored.putAttributes(ticket.submitted, 0, ticket.submittedBytes).limit();
     }
 
     /** Repeats the commands that met back-pressure. */

@@ -1,9 +1,11 @@
 package io.muster.session.world;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ServiceRepliedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.session.CycleClock;
@@ -27,6 +29,8 @@ public final class CallForwarder
     private static final int CALL_ID_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int ATTEMPT_OFFSET = CALL_ID_OFFSET + Long.BYTES;
 
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ServiceRepliedDecoder replied = new ServiceRepliedDecoder();
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
     private final CycleClock clock;
     private final WorldNodes world;
@@ -90,6 +94,11 @@ public final class CallForwarder
                 player.login.onConfirmed(clock.nanoTime());
             }
             publisher.callReply(player, reply);
+            if (FrameSchema.templateId(reply, 0) == ServiceRepliedDecoder.TEMPLATE_ID &&
+                replied.wrapAndApplyHeader(reply, 0, header).changesBalances() == BooleanType.TRUE)
+            {
+                balances.send(player);
+            }
         }
     }
 }
