@@ -200,6 +200,7 @@ final class EventRouter implements LinkListener
         if (event.kindRaw() == NodeKind.WORLD.value())
         {
             players.onWorldNodeUp(event.nodeId(), event.playEndpoint());
+            agent.services.onWorldNodeUp(event.nodeId());
         }
         else
         {
@@ -226,6 +227,7 @@ final class EventRouter implements LinkListener
     private void on(final NodeGoneDecoder event)
     {
         players.onNodeGone(event.nodeId());
+        agent.services.onNodeGone(event.nodeId());
         for (int i = 0; i < workers.count(); i++)
         {
             workers.at(i).sendNodeGone(event.nodeId());

@@ -6,6 +6,7 @@ import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.saved.SaveChannel;
+import io.muster.game.service.ServiceHost;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.game.version.VersionReports;
@@ -39,6 +40,7 @@ public final class GameAgent implements Agent
     final HostCounters counters;
     final NodeResume resume;
     final NodeStop stop;
+    final ServiceHost services;
 
     private final NanoClock clock;
     private final WorkerPool workers;
@@ -70,8 +72,10 @@ public final class GameAgent implements Agent
         final HostEnvironment environment,
         final HostCounters counters,
         final StepLimits stepLimits,
-        final VersionReports versions)
+        final VersionReports versions,
+        final ServiceHost services)
     {
+        this.services = services;
         this.clock = clock;
         this.counters = counters;
         workers = new WorkerPool(channels);
@@ -81,7 +85,7 @@ public final class GameAgent implements Agent
         blockedSteps = new BlockedSteps(workers, commands, settings.limits.standbyTimeoutNs());
         store = environment.store();
         events = environment.events();
-        packets = new PacketRouter(workers, store, events, counters);
+        packets = new PacketRouter(workers, store, events, services, counters);
         deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
         saves = environment.saves();
@@ -173,7 +177,7 @@ public final class GameAgent implements Agent
         watchdog.check(nowNs);
         blockedSteps.check(nowNs);
         commands.versions.poll(nowNs);
-        return sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
+        return services.poll(nowNs, toPlayers) + sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
             players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs) +
             (stop.hasBegun() ? 0 : resume.poll(master, nowNs)) +
             stop.poll(master, maySaveGames(), nowNs);

@@ -4,6 +4,9 @@ import io.muster.game.GameType;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.runner.ServiceSet;
+import io.muster.game.service.ServiceHost;
+import io.muster.game.service.ServiceTools;
 import io.muster.game.store.StoreClient;
 import io.muster.game.version.VersionLibrary;
 import io.muster.game.version.VersionReports;
@@ -34,7 +37,8 @@ public final class GameHost implements AutoCloseable
         final Counters counters,
         final HostEnvironment environment)
     {
-        this(settings, types, new VersionLibrary(types), VersionSource.NONE, clock, counters, environment);
+        this(settings, types, new VersionLibrary(types), VersionSource.NONE, clock, counters, environment,
+            ServiceTools.inline(0, ServiceSet.NONE));
     }
 
     /** @param library has the types, and receives the versions that the source loads. */
@@ -45,7 +49,8 @@ public final class GameHost implements AutoCloseable
         final VersionSource source,
         final NanoClock clock,
         final Counters counters,
-        final HostEnvironment environment)
+        final HostEnvironment environment,
+        final ServiceTools services)
     {
         counted = new InstanceCounters(counters);
         stepLimits = new StepLimits(clock, settings.stepMaxNs, settings.stuckMaxNs);
@@ -61,9 +66,10 @@ public final class GameHost implements AutoCloseable
                 environment.reports()),
                 environment.loader(), environment.secrets(), counters));
         }
-        agent = new GameAgent(
-            clock, channels, types, settings, environment, new HostCounters(counters, counted), stepLimits,
-            new VersionReports(library, source, settings.types.isBlank(), environment.reports()::onError));
+        final VersionReports versions =
+            new VersionReports(library, source, settings.types.isBlank(), environment.reports()::onError);
+        agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted),
+            stepLimits, versions, new ServiceHost(services, versions, environment.reports()));
     }
 
     public GameAgent agent()

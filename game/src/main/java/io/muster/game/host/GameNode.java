@@ -10,8 +10,10 @@ import io.muster.game.guard.GameThread;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
+import io.muster.game.runner.ServiceSet;
 import io.muster.game.saved.SaveChannel;
 import io.muster.game.saved.SaveThread;
+import io.muster.game.service.ServiceTools;
 import io.muster.game.spool.SpoolDirectory;
 import io.muster.game.store.SpoolThread;
 import io.muster.game.store.StoreEnvironment;
@@ -55,6 +57,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
@@ -135,7 +138,7 @@ public final class GameNode implements Node
             log);
         saves.loadVersions(library);
         final GameHost host = new GameHost(game, gameTypes.types(), library, masterFiles(spool, threads),
-            SystemNanoClock.INSTANCE, counters, environment);
+            SystemNanoClock.INSTANCE, counters, environment, serviceTools(threads));
         fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
             .filter((worker) -> worker.roleName().equals(thread.getName()))
             .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),
@@ -190,6 +193,13 @@ public final class GameNode implements Node
     {
         return new MasterFiles(new VersionTransfer(link.members.all(), node.status.tokenFile()),
             (types) -> gameTypes.checkVersion(types, spool.channel().isServed), threads::wake);
+    }
+
+    private ServiceTools serviceTools(final NodeThreads threads)
+    {
+        final ExecutorService methods = ServiceTools.newThreads();
+        resources.add(methods::shutdownNow);
+        return new ServiceTools(node.nodeId, methods, threads::wake, capture.createRing(), ServiceSet.NONE);
     }
 
     private GameTypeRegistry runningTypes(final GameAgent agent)

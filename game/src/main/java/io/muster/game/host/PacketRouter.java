@@ -7,11 +7,13 @@ import io.muster.codecs.EventsAppendedDecoder;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RunCallDecoder;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.service.ServiceHost;
 import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
@@ -49,12 +51,18 @@ final class PacketRouter implements FragmentHandler
     private final WorkerPool workers;
     private final StoreChannel store;
     private final EventSender events;
+    private final ServiceHost services;
     private final HostCounters counters;
     private long packets;
 
     PacketRouter(
-        final WorkerPool workers, final StoreChannel store, final EventSender events, final HostCounters counters)
+        final WorkerPool workers,
+        final StoreChannel store,
+        final EventSender events,
+        final ServiceHost services,
+        final HostCounters counters)
     {
+        this.services = services;
         this.workers = workers;
         this.store = store;
         this.events = events;
@@ -117,6 +125,10 @@ final class PacketRouter implements FragmentHandler
         else if (FrameSchema.templateId(buffer, offset) == EventsAppendedDecoder.TEMPLATE_ID)
         {
             events.on(eventsAppended.wrapAndApplyHeader(buffer, offset, header));
+        }
+        else if (FrameSchema.templateId(buffer, offset) == RunCallDecoder.TEMPLATE_ID)
+        {
+            services.onRunCall(buffer, offset, length);
         }
         else
         {

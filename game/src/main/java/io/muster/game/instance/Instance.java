@@ -41,6 +41,8 @@ public final class Instance implements InstanceAccounts.JoinListener
         RUNNING, LINGERING, GONE
     }
 
+    private static final long CLOCK_ERROR_MS_MAX = 500;
+
     /** The position of the instance in a tick wheel. Only the wheel uses these four fields. */
     TickWheel wheel;
     int wheelSlot;
@@ -100,6 +102,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
     public boolean start()
     {
+        runner.setClock(host.events().nowMs());
         final boolean isStarted = prepared.failure() == null && runner.init();
         if (!isStarted)
         {
@@ -448,8 +451,27 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         else if (!steps.isStalled())
         {
+            correctClock(newTick, nowNs);
             tick(newTick, accounts != null && accounts.isPaused(), nowNs);
         }
+    }
+
+    /** A clock that is behind, as after a restart, jumps. A clock that is ahead stands still, and never goes back. */
+    private void correctClock(final long newTick, final long nowNs)
+    {
+        final long nodeMs = host.events().nowMs();
+        final long lagMs = nodeMs - runner.timeOf(newTick);
+        if (Math.abs(lagMs) > CLOCK_ERROR_MS_MAX && nodeMs > 0 && isRunning() && runner.stage().featureLevel() >= 6)
+        {
+            setClock(runner.timeOf(0) + Math.max(lagMs, runner.stage().nowMs() - runner.timeOf(newTick)), nowNs);
+        }
+    }
+
+    void setClock(final long tickZeroMs, final long nowNs)
+    {
+        step(StepKind.CLOCK, tickZeroMs, 0, "", nowNs);
+        runner.setClock(tickZeroMs);
+        game.recordClock(tickZeroMs);
     }
 
     void tick(final long newTick, final boolean isPaused, final long nowNs)

@@ -238,7 +238,7 @@ public final class MasterPublisher
         final int subValue)
     {
         reportScore.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).key(0).board(board).accountId(accountId)
-            .value(value).instanceId(instanceId).tick(tick).subValue(subValue);
+            .value(value).instanceId(instanceId).tick(tick).subValue(subValue).isOfService(BooleanType.FALSE);
         send(reportScore.encodedLength());
     }
 

@@ -219,6 +219,7 @@ public final class Replica
             case TICK -> instance.tick(step.id(), step.number() != 0, nowNs);
             case VACATE -> instance.vacate(step.id(), MessageConverter.reason((int)step.number()), nowNs);
             case END -> instance.end(SeatReason.get((short)step.number()), step.text(), nowNs);
+            case CLOCK -> instance.setClock(step.id(), nowNs);
             case STOP -> instance.stop(nowNs);
             case NODE_GONE -> instance.onNodeGone((int)step.id(), nowNs);
             case NODE_STOPPING -> instance.nodeStopping(nowNs);

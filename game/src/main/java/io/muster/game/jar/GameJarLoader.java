@@ -76,7 +76,7 @@ final class GameJarLoader
         }
     }
 
-    private static List<GameType> typesOf(final ClassLoader loader)
+    private static List<GameType> typesOf(final JarVersion loader)
     {
         final List<GameType> types = ServiceLoader.load(GameType.class, loader).stream()
             .filter((provider) -> provider.type().getClassLoader() == loader)
@@ -91,6 +91,7 @@ final class GameJarLoader
         types.forEach(ConfigFiles::check);
         // This may run the static initializer of a game, whose failure is that of the jar.
         types.forEach(GameType::leaderboards);
+        loader.loadServices();
         return types;
     }
 }

@@ -1,8 +1,11 @@
 package io.muster.game.jar;
 
 import io.muster.codecs.Keyword;
+import io.muster.codecs.leaderboard.SeasonSchedule;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
+import io.muster.game.runner.ServiceSet;
+import io.muster.game.service.Job;
 import io.muster.node.version.VersionFile;
 import org.agrona.CloseHelper;
 
@@ -11,12 +14,15 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.CodeSource;
+import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.zip.CRC32C;
@@ -39,6 +45,8 @@ public final class JarVersion extends URLClassLoader
     private final JarFile classes;
     private final long checksum;
     private final long version;
+
+    private ServiceSet services = ServiceSet.NONE;
 
     private JarVersion(final File jar) throws IOException
     {
@@ -119,6 +127,28 @@ public final class JarVersion extends URLClassLoader
     public long checksum()
     {
         return checksum;
+    }
+
+    /** Returns the services of the jar. */
+    public ServiceSet services()
+    {
+        return services;
+    }
+
+    /** @throws IllegalArgumentException if a service is not valid. */
+    void loadServices()
+    {
+        final JarEntry index = classes.getJarEntry(ServiceSet.INDEX);
+        try (InputStream in = index == null ? InputStream.nullInputStream() : classes.getInputStream(index))
+        {
+            services = ServiceSet.load(this, new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        services.methods().stream().map((it) -> it.method().getAnnotation(Job.class)).filter(Objects::nonNull)
+            .forEach((job) -> SeasonSchedule.of(job.value(), job.zone()));
     }
 
     /** Returns the private copy of the jar. */

@@ -5,6 +5,7 @@ import io.muster.codecs.GameAwayDecoder;
 import io.muster.codecs.GameBackDecoder;
 import io.muster.codecs.GameBalanceChangedDecoder;
 import io.muster.codecs.GameBegunDecoder;
+import io.muster.codecs.GameClockSetDecoder;
 import io.muster.codecs.GameDrainingDecoder;
 import io.muster.codecs.GameHandOverDecoder;
 import io.muster.codecs.GameInputDecoder;
@@ -106,6 +107,8 @@ final class CallReplayer
                 on(new GameBalanceChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case GameTimerDecoder.TEMPLATE_ID -> on(timer.wrapAndApplyHeader(buffer, offset, header));
             case GameTickedDecoder.TEMPLATE_ID -> tick();
+            case GameClockSetDecoder.TEMPLATE_ID -> call("correction of the clock", () ->
+                runner.setClock(new GameClockSetDecoder().wrapAndApplyHeader(buffer, offset, header).tickZeroMs()));
             case GameDrainingDecoder.TEMPLATE_ID -> call("nodeStopping", runner::nodeStopping);
             case GameTerminatedDecoder.TEMPLATE_ID -> call("terminate", runner::terminate);
             default -> throw new JournalException(FOREIGN, "message " + templateId + " does not belong to a journal");
@@ -207,6 +210,7 @@ final class CallReplayer
         runner = new GameRunner(setup, prepared.game(), outputs);
         message.wrapRandomKey(bytes);
         runner.stage().random().useKey(bytes);
+        runner.setClock(Math.max(0, message.tickZeroMs()));
         runner.init();
         return prepared.checksum() == loadedChecksum ? null :
             "live: loaded data with checksum " + loadedChecksum + ", replay: " + prepared.checksum();

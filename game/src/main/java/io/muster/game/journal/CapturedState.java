@@ -36,6 +36,7 @@ final class CapturedState
     final long tick;
     final long loadedChecksum;
     final long writeCount;
+    final long tickZeroMs;
     /** Values of attributes by number. */
     final TreeMap<Integer, Long> attributes = new TreeMap<>();
     final Timers timers = new Timers();
@@ -63,6 +64,7 @@ final class CapturedState
         loadedChecksum = hasPlayers ? message.loadedChecksum() : 0;
         writeCount = message.actingVersion() >= GameStateDecoder.writeCountSinceVersion() ? message.writeCount() : 0;
         version = message.actingVersion();
+        tickZeroMs = Math.max(0, message.tickZeroMs());
         hasRoom = version >= GameStateDecoder.labelSinceVersion();
         origin = MessageConverter.origin(
             message.matchId(), message.queue(), message.code(), message.isUnlisted(), message.area());
@@ -144,6 +146,7 @@ final class CapturedState
     {
         // The key tells the feature level, on which the start of a game may depend.
         runner.stage().random().useKey(randomKey);
+        runner.setClock(tickZeroMs);
         runner.init();
         restoreHostsPart(runner);
         runner.restore(bytes, 0, bytes.capacity());

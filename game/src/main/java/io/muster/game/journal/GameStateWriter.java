@@ -89,7 +89,7 @@ final class GameStateWriter
             .seatsMax((short)cursor.seatsMax)
             .version(cursor.version)
             .loadedChecksum(cursor.loadedChecksum)
-            .writeCount(runner.writeCount())
+            .writeCount(runner.writeCount()).tickZeroMs(runner.timeOf(0))
             .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code).area(cursor.area)
             .isLocked(MessageConverter.flag(runner.room().isLocked()))
             .isUnlisted(MessageConverter.flag(runner.room().isUnlisted()))

@@ -5,6 +5,7 @@ import io.muster.codecs.GameAwayEncoder;
 import io.muster.codecs.GameBackEncoder;
 import io.muster.codecs.GameBalanceChangedEncoder;
 import io.muster.codecs.GameBegunEncoder;
+import io.muster.codecs.GameClockSetEncoder;
 import io.muster.codecs.GameDrainingEncoder;
 import io.muster.codecs.GameHandOverEncoder;
 import io.muster.codecs.GameInputEncoder;
@@ -42,6 +43,7 @@ final class JournalCallWriter
     private final GameWrittenEncoder written = new GameWrittenEncoder();
     private final GameTimerEncoder timer = new GameTimerEncoder();
     private final GameTickedEncoder ticked = new GameTickedEncoder();
+    private final GameClockSetEncoder clockSet = new GameClockSetEncoder();
     private final GameDrainingEncoder draining = new GameDrainingEncoder();
     private final GameTerminatedEncoder terminated = new GameTerminatedEncoder();
     private final CaptureRing capture;
@@ -66,7 +68,7 @@ final class JournalCallWriter
             final GameBegunEncoder.ParameterAttributesEncoder attributes =
                 begun.wrapAndApplyHeader(capture.buffer(), index, header)
                     .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
-                    .seed(stage.random().state())
+                    .seed(stage.random().state()).tickZeroMs(stage.nowMs())
                     .putGameType(cursor.gameType, 0)
                     .seatsMax((short)cursor.seatsMax)
                     .version(cursor.version).loadedChecksum(cursor.loadedChecksum)
@@ -228,6 +230,17 @@ final class JournalCallWriter
             new GameBalanceChangedEncoder().wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat)
                 .delta(change.delta()).balance(change.balance()).asset(change.asset()).reason(change.reason());
+            capture.commit();
+        }
+    }
+
+    void clockSet(final JournalCursor cursor, final long tickZeroMs)
+    {
+        final int index = cursor.claim(capture, GameClockSetEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            clockSet.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).tickZeroMs(tickZeroMs);
             capture.commit();
         }
     }

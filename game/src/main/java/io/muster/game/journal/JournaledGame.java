@@ -127,6 +127,12 @@ public final class JournaledGame implements WrappingGame
         journal.outputs.recorded(cursor, event);
     }
 
+    /** Records that the host has corrected the game's clock. */
+    public void recordClock(final long tickZeroMs)
+    {
+        journal.calls.clockSet(cursor.forUser(0), tickZeroMs);
+    }
+
     /** Records that the game has ended. */
     public void recordEnd()
     {

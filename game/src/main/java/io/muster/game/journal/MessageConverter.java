@@ -201,7 +201,7 @@ public final class MessageConverter
     /** Returns the message value of the collection of a valid change; 0 for a balance. */
     public static long collectionOf(final Change change)
     {
-        return change.isOfDocument() ? Keyword.of(change.collection()) : Keyword.NONE;
+        return change.collection().isEmpty() ? Keyword.NONE : Keyword.of(change.collection());
     }
 
     /** Returns the length of the entries of a group of balances. */

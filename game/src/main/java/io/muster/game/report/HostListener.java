@@ -27,6 +27,12 @@ public interface HostListener extends ErrorHandler
     {
     }
 
+    /** A method of a service has thrown, or has not ended in time. */
+    default void onCallFailed(final String method, final long callId, final Throwable thrown)
+    {
+        onError(thrown);
+    }
+
     /** Removes and returns the next report for the master's list of crashes, or returns null. */
     default CrashCommands nextCrash()
     {

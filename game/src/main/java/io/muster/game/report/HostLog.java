@@ -67,6 +67,15 @@ public final class HostLog implements HostListener
     }
 
     @Override
+    public void onCallFailed(final String method, final long callId, final Throwable thrown)
+    {
+        failures.onError(new IllegalStateException(
+            "muster: " + ErrorCode.CALL_FAILED.code() + " call " + callId + " of " + method + " has failed: " + thrown,
+                thrown));
+        crashes.add(Crash.of(callId, method.substring(0, method.indexOf('.')), 0, CrashKind.THREW, thrown));
+    }
+
+    @Override
     public void onWorkerStuck(final int worker, final long instanceId)
     {
         final String problem = "the game of instance " + instanceId + " does not return; worker " + worker +

@@ -49,6 +49,12 @@ public final class EventRecorder
         return new EventRecorder(rings, clock, ring, heldTypeId);
     }
 
+    /** Returns the time of this node, or 0 on a host without a clock. */
+    public long nowMs()
+    {
+        return clock.time();
+    }
+
     /** Copies an event that was held for the game agent. */
     public void forward(final DirectBuffer message, final int offset, final int length)
     {

@@ -2,6 +2,7 @@ package io.muster.game.version;
 
 import io.muster.game.GameType;
 import io.muster.game.jar.JarVersion;
+import io.muster.game.runner.ServiceSet;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
@@ -57,6 +58,11 @@ public final class LoadedVersion
     public Path file()
     {
         return loader == null ? null : loader.file();
+    }
+
+    public ServiceSet services()
+    {
+        return loader == null ? ServiceSet.NONE : loader.services();
     }
 
     public boolean isDropped()

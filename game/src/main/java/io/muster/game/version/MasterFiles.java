@@ -1,5 +1,6 @@
 package io.muster.game.version;
 
+import io.muster.game.Config;
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
@@ -83,6 +84,8 @@ public final class MasterFiles implements VersionSource
                 files.put("types/" + type.name(), typed.shape().text().getBytes(UTF_8));
             }
         }
+        ConfigFiles.check(version.services().with(Config.class))
+            .forEach((name, json) -> files.put("config/" + name, json.getBytes(UTF_8)));
         ZipFiles.write(scratch, files);
         masters.store(VersionFile.publicOf(version.name), scratch);
     }

@@ -4,6 +4,7 @@ import io.muster.codecs.Keyword;
 import io.muster.game.GameType;
 import io.muster.game.jar.JarVersion;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,6 +109,12 @@ public final class VersionLibrary implements AutoCloseable
     synchronized List<LoadedVersion> all()
     {
         return List.copyOf(loaded.values());
+    }
+
+    /** Returns the versions of the games of the node's registration, those of jars first. */
+    synchronized List<LoadedVersion> own()
+    {
+        return own.values().stream().distinct().sorted(Comparator.comparing((it) -> it.name == Keyword.NONE)).toList();
     }
 
     synchronized boolean isOwn(final LoadedVersion version)

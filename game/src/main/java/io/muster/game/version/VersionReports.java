@@ -58,6 +58,9 @@ public final class VersionReports
     private final boolean takesAllGames;
     private final Consumer<CodedException> onFailure;
     private boolean hasVersions;
+    private List<LoadedVersion> serving;
+    private boolean servesCurrent;
+    private boolean isServingDue;
     private int ownChanges;
     private volatile List<GameType> deployed = List.of();
     private volatile boolean isLoading;
@@ -102,9 +105,25 @@ public final class VersionReports
         return isLoading;
     }
 
+    /**
+     * Returns the versions whose services this node runs: the current version, or without one the node's own jars. It
+     * is null below feature level 6 and while the current version is not loaded, and a new list after each change.
+     */
+    public List<LoadedVersion> serving()
+    {
+        return serving;
+    }
+
+    /** True if {@link #serving} is the current version. */
+    public boolean servesCurrent()
+    {
+        return servesCurrent;
+    }
+
     public void onRules(final ClusterRules rules)
     {
         hasVersions = rules.hasFairPlay();
+        isServingDue = hasVersions;
     }
 
     /** Forgets all that the master knew of this incarnation. */
@@ -165,6 +184,12 @@ public final class VersionReports
         {
             ownChanges = library.changes();
             reportOwn();
+            updateServing();
+        }
+        if (isServingDue)
+        {
+            isServingDue = false;
+            updateServing();
         }
         for (int i = transfers.size() - 1; i >= 0; i--)
         {
@@ -315,8 +340,17 @@ public final class VersionReports
         commands.add(Declarations.bytesOf(message.buffer(), message.limit()));
     }
 
+    private void updateServing()
+    {
+        final Long current = listed.keySet().stream().filter((it) -> listed.get(it) == VersionState.CURRENT).findFirst()
+            .orElse(null);
+        servesCurrent = current != null;
+        serving = current == null ? library.own() : library.get(current) == null ? null : List.of(library.get(current));
+    }
+
     private void updateStatus()
     {
+        updateServing();
         isLoading = transfers.stream().anyMatch((it) -> it.isLoad && it.attempts < SILENT_ATTEMPTS &&
             listed.get(it.name) == VersionState.CURRENT);
         deployed = Stream.of(VersionState.TRIAL, VersionState.CURRENT)

@@ -3,12 +3,16 @@ package io.muster.game.worker;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
+import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.OutputLimits;
+import io.muster.game.store.StoreChannel;
+import io.muster.game.store.StoreClient;
+import io.muster.game.stream.EventSender;
 import io.muster.game.version.VersionLibrary;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
@@ -42,6 +46,8 @@ final class WorkerFixture
     /** Formats the commands and packets of the worker. */
     BiFunction<DirectBuffer, Integer, String> summary = MessageSummary::of;
     final WorkerAgent worker;
+    /** The epoch time at the start; 0 for a host without a clock. */
+    long startMs;
     private long nowNs;
 
     WorkerFixture(final InstanceLimits limits, final GameType... others)
@@ -56,8 +62,15 @@ final class WorkerFixture
         types.add(scriptedGames);
         counted = new InstanceCounters(counters);
         worker = new WorkerAgent(0, () -> nowNs, channel, new VersionLibrary(types), new InstanceHost(
-            limits, channel.commands(), channel.toPlayers(), journal, counted, failures::add), loading::add,
+            limits, new StepLimits(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE), channel.commands(), channel.toPlayers(),
+            journal, new StoreClient(new StoreChannel(), 0), new EventSender(1, 1 << 16, this::epochMs).newRecorder(),
+            counted, failures::add), loading::add,
             new Random(1), counters);
+    }
+
+    long epochMs()
+    {
+        return startMs == 0 ? 0 : startMs + TimeUnit.NANOSECONDS.toMillis(nowNs);
     }
 
     /** Returns the first game that was created. */

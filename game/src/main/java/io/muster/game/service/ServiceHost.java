@@ -1,0 +1,198 @@
+package io.muster.game.service;
+
+import io.muster.codecs.CaptureWay;
+import io.muster.codecs.Keyword;
+import io.muster.game.report.HostListener;
+import io.muster.game.runner.CallEffect;
+import io.muster.game.runner.ServiceMethod;
+import io.muster.game.runner.ServiceSet;
+import io.muster.game.version.LoadedVersion;
+import io.muster.game.version.VersionReports;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Offers the services of this node to the world nodes, and runs their calls. Owned by the game agent's thread. */
+public final class ServiceHost
+{
+    /** A run has its reply after this time at the latest. */
+    static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Runs without a reply. A further run is dropped, and its world node repeats it. */
+    private static final int RUNS_MAX = 4_096;
+
+    /** An offer is lost until a world node is connected, so its repeats begin soon, and then slow down. */
+    private static final long OFFER_NS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long OFFER_NS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    /** The least time between two equal crashes, which would otherwise push all others out of the list. */
+    private static final long CRASH_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final IntHashSet worldNodes = new IntHashSet();
+    private final Deque<PendingRun> pending = new ArrayDeque<>();
+    private final Queue<PendingRun> answered = new ConcurrentLinkedQueue<>();
+    private final Map<ServiceMethod, MethodLane> lanes = new IdentityHashMap<>();
+    private final Map<String, Long> crashedNs = new HashMap<>();
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final ServiceTools tools;
+    private final VersionReports versions;
+    private final HostListener reports;
+
+    private List<LoadedVersion> offered;
+    private byte[] offer;
+    private long offerNs;
+    private long offerPauseNs;
+    private long nowNs;
+
+    public ServiceHost(final ServiceTools tools, final VersionReports versions, final HostListener reports)
+    {
+        this.tools = tools;
+        this.versions = versions;
+        this.reports = reports;
+    }
+
+    public void onWorldNodeUp(final int nodeId)
+    {
+        worldNodes.add(nodeId);
+        offered = null;
+    }
+
+    public void onNodeGone(final int nodeId)
+    {
+        worldNodes.remove(nodeId);
+    }
+
+    /** @param packet a well-formed RunCall. */
+    public void onRunCall(final DirectBuffer packet, final int offset, final int length)
+    {
+        if (pending.size() == RUNS_MAX || versions.serving() == null)
+        {
+            return;
+        }
+        final byte[] message = new byte[length];
+        packet.getBytes(offset, message);
+        final PendingRun run = new PendingRun(message, nowNs, (it) ->
+        {
+            answered.add(it);
+            tools.wake().run();
+        });
+        pending.add(run);
+        for (final LoadedVersion version : versions.serving())
+        {
+            final ServiceMethod method = servicesOf(version).find(run.input.trigger(), run.input.name());
+            if (method != null && version.hold())
+            {
+                version.use();
+                run.version = version;
+                run.services = servicesOf(version);
+                lanes.computeIfAbsent(method, (same) -> new MethodLane(tools.threads())).add(run);
+                return;
+            }
+        }
+        run.run();
+    }
+
+    private ServiceSet servicesOf(final LoadedVersion version)
+    {
+        return version.file() == null ? tools.builtIn() : version.services();
+    }
+
+    /** Sends replies and offers. Allocates nothing without them. @return work done. */
+    public int poll(final long cycleNs, final MessageHandler toNodes)
+    {
+        nowNs = cycleNs;
+        while (!pending.isEmpty() && (pending.peek().isAnswered() || nowNs - pending.peek().arrivedNs >= ANSWER_NS))
+        {
+            pending.remove().expire();
+        }
+        int work = 0;
+        for (PendingRun run = answered.poll(); run != null; run = answered.poll(), work++)
+        {
+            reply(run, toNodes);
+        }
+        offer(toNodes);
+        return work;
+    }
+
+    private void reply(final PendingRun run, final MessageHandler toNodes)
+    {
+        if (run.result != null)
+        {
+            final byte[] reply = CallMessages.encode(
+                run.requestId, run.input.id(), run.version == null ? Keyword.NONE : run.version.name, run.result);
+            view.wrap(reply);
+            toNodes.onMessage(run.nodeId, view, 0, reply.length);
+            if (run.result.effects().stream().noneMatch((it) -> it.kind() == CallEffect.Verb.WANT))
+            {
+                capture(run.input.id(), run.message);
+                capture(run.input.id(), reply);
+            }
+            if (run.result.failure() != null)
+            {
+                report(run.services.find(run.input.trigger(), run.input.name()).label(), run);
+            }
+        }
+        if (run.version != null)
+        {
+            run.version.release();
+        }
+    }
+
+    private void capture(final long callId, final byte[] message)
+    {
+        tools.capture().beginBatch();
+        final int index = tools.capture().claim(CaptureWay.CALL, callId, 0, message.length);
+        if (index > 0)
+        {
+            tools.capture().buffer().putBytes(index, message);
+            tools.capture().commit();
+        }
+    }
+
+    private void report(final String method, final PendingRun run)
+    {
+        final Throwable failure = run.result.failure();
+        crashedNs.values().removeIf((it) -> nowNs - it >= CRASH_NS);
+        if (crashedNs.putIfAbsent(method + failure.getClass() + Stream.of(failure.getStackTrace()).limit(3).toList(),
+            nowNs) == null)
+        {
+            reports.onCallFailed(method, run.input.id(), failure);
+        }
+    }
+
+    private void offer(final MessageHandler toNodes)
+    {
+        final List<LoadedVersion> serving = versions.serving();
+        if (serving != offered && serving != null)
+        {
+            offered = serving;
+            offer = CallMessages.encodeOffer(tools.nodeId(), serving.isEmpty() ? Keyword.NONE : serving.get(0).name,
+                versions.servesCurrent(), serving.stream().flatMap((it) -> servicesOf(it).methods().stream()).toList());
+            offerNs = nowNs;
+            offerPauseNs = OFFER_NS_MIN;
+        }
+        if (serving != null && nowNs - offerNs >= 0)
+        {
+            offerNs = nowNs + offerPauseNs;
+            offerPauseNs = Math.min(2 * offerPauseNs, OFFER_NS_MAX);
+            lanes.values().removeIf(MethodLane::isIdle);
+            view.wrap(offer);
+            for (final IntHashSet.IntIterator nodes = worldNodes.iterator(); nodes.hasNext();)
+            {
+                toNodes.onMessage(nodes.nextValue(), view, 0, offer.length);
+            }
+        }
+    }
+}
