@@ -105,7 +105,8 @@ public final class WorldAgent implements Agent, LinkListener
     {
         final long nowNs = clock.nanoTime();
         counters.debts.setRelease(isShipper ? features.debts().poll(nowNs) : 0);
-        return offerStore() + features.poll(nowNs) + outbox.flush(backend) +
+        return offerStore() + features.poll(nowNs) + features.services().poll(nowNs, isShipper) +
+            outbox.flush(backend) +
             outbox.queries().flush(backend, nodeId, nowNs) + backend.poll(nowNs, packets);
     }
 
@@ -200,6 +201,7 @@ public final class WorldAgent implements Agent, LinkListener
     {
         peers.remove(event.nodeId());
         backend.onPeerGone(event.nodeId());
+        features.services().onNodeGone(event.nodeId());
     }
 
     /** The master takes the slots away with the same command, and senders repeat what this node leaves unanswered. */

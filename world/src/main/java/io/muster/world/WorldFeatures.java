@@ -6,10 +6,14 @@ import io.muster.codecs.AppendEventsDecoder;
 import io.muster.codecs.AssetDefinedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.BanWantedDecoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.CallRanDecoder;
+import io.muster.codecs.CallServiceDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckChatDecoder;
 import io.muster.codecs.CheckNameDecoder;
+import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.ConfirmCredentialDecoder;
 import io.muster.codecs.CountChatDecoder;
@@ -46,6 +50,7 @@ import io.muster.codecs.ReadGuildBalancesDecoder;
 import io.muster.codecs.ReadGuildDocumentDecoder;
 import io.muster.codecs.ReadLeaderboardDecoder;
 import io.muster.codecs.ReadLedgerDecoder;
+import io.muster.codecs.ReadNoticesDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
@@ -56,7 +61,9 @@ import io.muster.codecs.ScoreParkedDecoder;
 import io.muster.codecs.ScoreRefusalNotedDecoder;
 import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonUnscheduledDecoder;
+import io.muster.codecs.ServicesOfferedDecoder;
 import io.muster.codecs.StoreChatMarkDecoder;
+import io.muster.codecs.Trigger;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.UserRenamedDecoder;
 import io.muster.codecs.WatchChatsDecoder;
@@ -85,6 +92,7 @@ import io.muster.world.friend.FriendLists;
 import io.muster.world.guild.GuildCalls;
 import io.muster.world.guild.GuildFeed;
 import io.muster.world.guild.GuildOperations;
+import io.muster.world.leaderboard.LeaderboardChanges;
 import io.muster.world.leaderboard.Leaderboards;
 import io.muster.world.leaderboard.ParkedScores;
 import io.muster.world.leaderboard.RefusedScores;
@@ -94,6 +102,8 @@ import io.muster.world.moderation.MuteCommands;
 import io.muster.world.moderation.ReportCalls;
 import io.muster.world.moderation.ReportQueue;
 import io.muster.world.profile.ProfileCalls;
+import io.muster.world.service.ServiceEnvironment;
+import io.muster.world.service.Services;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
 import io.muster.world.stream.GameEvents;
@@ -102,6 +112,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
+import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -141,6 +152,7 @@ public final class WorldFeatures
     private final GuildFeed guildFeed;
     private final FriendCalls friends;
     private final ProfileCalls profiles;
+    private final Services services;
 
     /** Creates the features without accounts, for a simulation. */
     public WorldFeatures(final Outbox outbox, final Store store)
@@ -150,7 +162,8 @@ public final class WorldFeatures
 
     public WorldFeatures(final Outbox outbox, final Store store, final AccountMessages accounts)
     {
-        this(outbox, store, accounts, EventPublisher.OFF, (warning) -> {});
+        this(outbox, store, accounts, EventPublisher.OFF,
+            new ServiceEnvironment(0, System::currentTimeMillis, new SecureRandom()), (warning) -> {});
     }
 
     public WorldFeatures(
@@ -158,6 +171,7 @@ public final class WorldFeatures
         final Store database,
         final AccountMessages accounts,
         final EventPublisher events,
+        final ServiceEnvironment environment,
         final Consumer<String> warnings)
     {
         final Store store = new ReportingStore(database, outbox);
@@ -169,13 +183,17 @@ public final class WorldFeatures
         feed = new FeedReader(this::laneOf, this::onFeed, events::stored, outbox, warnings);
         debts = new Debts(store, accounts.profiles(), warnings);
         refusedScores = new RefusedScores(events, warnings);
-        leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), debts);
+        final LeaderboardChanges scores = new LeaderboardChanges(outbox);
+        services = new Services(
+            store, outbox, new Services.Neighbours(accounts.profiles(), events, debts, scores), environment, warnings);
+        leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), debts, scores, services.hooks()::onRanked);
         chat = new Chat(store, outbox);
-        chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles());
+        chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles(),
+            (accountId, text) -> services.hooks().checkText(Trigger.CHAT, accountId, text));
         mutes = new MuteCommands(outbox, events);
         reports = new ReportQueue(store, events);
         reportCalls = new ReportCalls(reports, chat, outbox);
-        nodeRequests = new NodeRequests(store, outbox);
+        nodeRequests = new NodeRequests(store, outbox, services::withWork, services::onStored);
         playerReads = new PlayerReads(store, outbox, collections, accounts.profiles());
         ledgerReads = new LedgerReads(store, outbox);
         assets = new Assets(outbox);
@@ -197,6 +215,12 @@ public final class WorldFeatures
     void onAccepted()
     {
         accounts.onAccepted();
+        services.onAccepted();
+    }
+
+    public Services services()
+    {
+        return services;
     }
 
     /** Returns the channels, for the pages of operators. */
@@ -248,6 +272,11 @@ public final class WorldFeatures
                 Owners.ofBoard(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header).archiveId(), 0));
             case BanWantedDecoder.TEMPLATE_ID ->
                 FeedLane.of(new BanWantedDecoder().wrapAndApplyHeader(message, 0, header).accountId());
+            case LoginNotedDecoder.TEMPLATE_ID -> !services.hooks().has(Trigger.LOGGED_IN) ? FeedLane.EVENTS :
+                FeedLane.of(Math.max(0, new LoginNotedDecoder().wrapAndApplyHeader(message, 0, header).accountId()));
+            case ResultNotedDecoder.TEMPLATE_ID -> !services.hooks().has(Trigger.MATCH_ENDED) ? FeedLane.EVENTS :
+                FeedLane.of(Owners.ofService(
+                "result " + new ResultNotedDecoder().wrapAndApplyHeader(message, 0, header).instanceId()));
             default -> FeedLane.EVENTS;
         };
     }
@@ -259,9 +288,9 @@ public final class WorldFeatures
         return switch (FrameSchema.templateId(message, 0))
         {
             case LoginNotedDecoder.TEMPLATE_ID ->
-                masterEvents.on(entry, new LoginNotedDecoder().wrapAndApplyHeader(message, 0, header));
+                on(entry, new LoginNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case ResultNotedDecoder.TEMPLATE_ID ->
-                masterEvents.on(entry, new ResultNotedDecoder().wrapAndApplyHeader(message, 0, header));
+                on(entry, new ResultNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case NodeEndNotedDecoder.TEMPLATE_ID ->
                 masterEvents.on(entry, new NodeEndNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case LossNotedDecoder.TEMPLATE_ID ->
@@ -281,6 +310,27 @@ public final class WorldFeatures
                 mutes.on(entry, new AccountMuteChangedDecoder().wrapAndApplyHeader(message, 0, header));
             default -> CompletableFuture.completedFuture(null);
         };
+    }
+
+    private CompletableFuture<?> on(final FeedEntry entry, final LoginNotedDecoder login)
+    {
+        if (login.isOfKnownUser() != BooleanType.TRUE)
+        {
+            masterEvents.on(entry, login);
+        }
+        return withEvent(services.hooks().on(entry, login), Trigger.LOGGED_IN);
+    }
+
+    private CompletableFuture<?> on(final FeedEntry entry, final ResultNotedDecoder result)
+    {
+        masterEvents.on(entry, result);
+        return withEvent(services.hooks().on(entry, result.sbeRewind()), Trigger.MATCH_ENDED);
+    }
+
+    /** Only the lane of events waits for the event by itself. */
+    private CompletableFuture<?> withEvent(final CompletableFuture<Void> stored, final Trigger hook)
+    {
+        return services.hooks().has(hook) ? CompletableFuture.allOf(stored, events.stored()) : stored;
     }
 
     DeclaredCollections collections()
@@ -364,6 +414,12 @@ public final class WorldFeatures
                 accounts.on(new CheckNameDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LoadFriendsDecoder.TEMPLATE_ID ->
                 friends.on(new LoadFriendsDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ServicesOfferedDecoder.TEMPLATE_ID ->
+                services.on(new ServicesOfferedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CallRanDecoder.TEMPLATE_ID ->
+                services.on(new CallRanDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CheckTicketDecoder.TEMPLATE_ID ->
+                services.on(new CheckTicketDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PlayerCallDecoder.TEMPLATE_ID ->
             {
                 return on(new PlayerCallDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -420,6 +476,10 @@ public final class WorldFeatures
                 playerWrites.on(caller, new WriteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             case DeleteDocumentDecoder.TEMPLATE_ID ->
                 playerWrites.on(caller, new DeleteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case CallServiceDecoder.TEMPLATE_ID ->
+                services.on(caller, new CallServiceDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReadNoticesDecoder.TEMPLATE_ID ->
+                services.on(caller, new ReadNoticesDecoder().wrapAndApplyHeader(call, 0, header));
             case ReportMessageDecoder.TEMPLATE_ID ->
                 reportCalls.on(caller, new ReportMessageDecoder().wrapAndApplyHeader(call, 0, header));
             case ReadProfilesDecoder.TEMPLATE_ID ->

@@ -37,8 +37,10 @@ import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
 import io.muster.world.operator.OperatorPages;
+import io.muster.world.operator.ServicePages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
+import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.store.DatabaseStore;
 import io.muster.world.stream.EventPublisher;
 import io.muster.world.stream.SinkThreads;
@@ -48,6 +50,8 @@ import io.muster.world.web.ReadApiSettings;
 import io.muster.world.web.ReadSources;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
+
+import java.security.SecureRandom;
 
 /** A world node: a media driver, the store, accounts, the agent and a status page. It never captures packets. */
 public final class WorldNode implements Node
@@ -102,9 +106,10 @@ public final class WorldNode implements Node
         final Outbox outbox = new Outbox(threads::wake);
         final EventPublisher events = resources.add(stream).connect(store, threads::wake, WorldNode::warn);
         final Accounts accounts = resources.add(
-            new Accounts(accountSettings, store, outbox, events, counters, System::currentTimeMillis, WorldNode::warn))
-            .start(onFailure);
-        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events, WorldNode::warn);
+            new Accounts(accountSettings, store, outbox, events, counters, System::currentTimeMillis, WorldNode::warn));
+        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events,
+            new ServiceEnvironment(node.nodeId, System::currentTimeMillis, new SecureRandom()), WorldNode::warn);
+        accounts.use(features.services().hooks()).start(onFailure);
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
@@ -137,13 +142,14 @@ public final class WorldNode implements Node
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
         new DocumentPages(store, features.collections()).addTo(commands);
+        new ServicePages(features.services(), accounts.operations(), store).addTo(commands);
         new ChatPages(features.chat(), events).addTo(commands);
         new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new DebtPages(features.debts()).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
-            .metrics(stream::writeTo)
+            .metrics(stream::writeTo).metrics(features.services().statistics()::writeTo)
             .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
                 () -> problemOf(store, agent)))
             .start();

@@ -25,13 +25,16 @@ final class AccountCalls
     private final Passwords passwords;
     private final IdentityProviders providers;
     private final EpochClock clock;
+    private final Supplier<AccountHooks> hooks;
 
     AccountCalls(
         final AccountChanges changes,
         final Passwords passwords,
         final IdentityProviders providers,
-        final EpochClock clock)
+        final EpochClock clock,
+        final Supplier<AccountHooks> hooks)
     {
+        this.hooks = hooks;
         this.changes = changes;
         database = changes.database();
         this.passwords = passwords;
@@ -71,8 +74,13 @@ final class AccountCalls
 
     CompletableFuture<Account> rename(final Caller call, final String name)
     {
-        return read(call).thenCompose(
-            (first) -> AccountRefusal.restartIfOvertaken(() -> changeOnce(call, renaming(first, name))));
+        return read(call).thenCompose((first) -> checked(call, name).thenCompose(
+            (given) -> AccountRefusal.restartIfOvertaken(() -> changeOnce(call, renaming(first, given)))));
+    }
+
+    private CompletableFuture<String> checked(final Caller call, final String name)
+    {
+        return hooks.get().checkName(call.accountId(), name).thenApply(AccountRefusal::nameOf);
     }
 
     /** A name that was given since the call began stays, since the call may be a late repeat of an earlier call. */
@@ -89,8 +97,9 @@ final class AccountCalls
         return read(call).thenCompose((first) -> AccountRefusal.restartIfOvertaken(() -> switch (kind)
         {
             case EMAIL -> linkPassword(call, CredentialKey.ofEmail(subject), NO_CHANGE, secret);
-            case NAME -> linkPassword(call, CredentialKey.ofName(first.id()),
-                subject.isEmpty() ? NO_CHANGE : renaming(first, subject), secret);
+            case NAME -> subject.isEmpty() ? linkPassword(call, CredentialKey.ofName(first.id()), NO_CHANGE, secret) :
+                checked(call, subject).thenCompose((name) ->
+                linkPassword(call, CredentialKey.ofName(first.id()), renaming(first, name), secret));
             default -> providers.verify(call, kind, secret)
                 .thenCompose((key) -> changeOnce(call, (sql, locked) -> addCredential(sql, locked, key)));
         }));

@@ -16,6 +16,7 @@ import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
 import io.muster.world.sql.Sql;
 import io.muster.world.store.Document;
+import io.muster.world.store.DueNames;
 import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListRange;
@@ -55,8 +56,11 @@ public final class AccountExport
             AccountRefusal.require(state.code() == RefusalCode.NONE, state.code());
             new TreeMap<>(state.balances()).forEach(json.putObject("balances")::put);
             final ArrayNode documents = json.putArray("documents");
-            state.documents().stream().filter((document) -> document.collection() != StoreLimits.FRIENDS)
+            state.documents().stream().filter((document) -> !StoreLimits.isInternal(document.collection()))
                 .forEach((document) -> write(document, documents.addObject()));
+            final ArrayNode waiting = json.putArray("waitingWork");
+            state.documents().stream().filter((it) -> DueNames.dueMsOf(it.collection(), it.name()) != Long.MAX_VALUE)
+                .forEach((document) -> write(document, waiting.addObject()));
             return new FriendLists(store).toJson(account.id()).exceptionally((error) ->
             {
                 throw new AccountRefusal(FriendRefusal.codeOf(error));
@@ -67,6 +71,7 @@ public final class AccountExport
             return addLedger(store, account.id(), Long.MAX_VALUE, json.putArray("ledger"));
         }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete))
             .thenCompose((ignored) -> addMessages(store, account.id(), json.putObject("messages")))
+            .thenCompose((ignored) -> addNotices(store, account.id(), json.putArray("notices")))
             .thenCompose((ignored) -> addChannelMessages(store, account.id(), json.putArray("channelMessages")))
             .thenApply((ignored) -> json);
     }
@@ -104,6 +109,12 @@ public final class AccountExport
             .map((kind) -> Chat.listOf(ChatChannels.of(kind, owner)))
             .map((list) -> addMessages(store, list, 0, json.putArray(list.name())::add))
             .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static CompletableFuture<Void> addNotices(final Store store, final long id, final ArrayNode json)
+    {
+        return addEntries(store, new ListKey(id, StoreLimits.NOTICES), 0, (it) ->
+            json.addObject().put("timeMs", it.timeMs()).put("text", new String(it.contents(), StandardCharsets.UTF_8)));
     }
 
     /** Reads one channel after the other, so that an export does not fill the queues of the store. */
@@ -163,10 +174,7 @@ public final class AccountExport
             {
                 return CompletableFuture.completedFuture(page.isEmpty());
             }
-            page.forEach((it) -> entries.addObject().put("entry", it.entry()).put("timeMs", it.timeMs())
-                .put("asset", it.asset()).put("delta", it.delta()).put("balance", it.balance())
-                .put("counterAccount", it.counterAccount()).put("reason", it.reason())
-                .put("instanceId", it.instanceId()));
+            page.forEach((it) -> entries.add(it.toJson()));
             return addLedger(store, owner, page.get(page.size() - 1).entry(), entries);
         });
     }

@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.world.link.CheckedText;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,6 +41,16 @@ public final class AccountRefusal extends RuntimeException
             }
         }
         return null;
+    }
+
+    /** Returns the name that a service has approved. @throws AccountRefusal if the service has refused it. */
+    static String nameOf(final CheckedText checked)
+    {
+        if (checked.code() != RefusalCode.NONE)
+        {
+            throw new AccountRefusal(checked.code(), 0, checked.text());
+        }
+        return checked.text();
     }
 
     static void require(final boolean holds, final RefusalCode code)

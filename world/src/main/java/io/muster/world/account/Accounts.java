@@ -38,6 +38,7 @@ public final class Accounts implements AutoCloseable
     private final AccountMessages messages;
     private final AccountOperations operations;
 
+    private volatile AccountHooks hooks = AccountHooks.NONE;
     private long locationId;
 
     /**
@@ -62,13 +63,20 @@ public final class Accounts implements AutoCloseable
             settings.url(), DatabasePassword.read("accounts.passwordFile", settings.passwordFile), counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
         revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));
-        deletions = new Deletions(database, store, new FriendChanges(store, outbox), events, counters);
+        deletions = new Deletions(database, store, new FriendChanges(store, outbox), events, counters, () -> hooks);
         renames = new Renames(database, outbox, clock);
         final AccountChanges changes = new AccountChanges(database, renames, events, clock);
-        messages = new AccountAdapter(new Logins(settings, changes, passwords, providers, clock),
-            new AccountCalls(changes, passwords, providers, clock), revocations, deletions, outbox,
+        messages = new AccountAdapter(new Logins(settings, changes, passwords, providers, clock, () -> hooks),
+            new AccountCalls(changes, passwords, providers, clock, () -> hooks), revocations, deletions, outbox,
             new AccountCounters(counters, warnings), new StoredProfiles(database, clock));
         operations = new AccountOperations(changes, passwords, revocations, deletions, store, clock);
+    }
+
+    /** Sets the hooks, which need these accounts themselves. To be called before {@link #start}. */
+    public Accounts use(final AccountHooks newHooks)
+    {
+        hooks = newHooks;
+        return this;
     }
 
     /**

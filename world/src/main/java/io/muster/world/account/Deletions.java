@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Deletes accounts in three steps, since accounts and documents are in different databases. One transaction removes
@@ -30,14 +31,17 @@ final class Deletions
     private final FriendChanges friends;
     private final EventPublisher events;
     private final AtomicCounter pending;
+    private final Supplier<AccountHooks> hooks;
 
     Deletions(
         final AccountDatabase database,
         final Store store,
         final FriendChanges friends,
         final EventPublisher events,
-        final Counters counters)
+        final Counters counters,
+        final Supplier<AccountHooks> hooks)
     {
+        this.hooks = hooks;
         this.database = database;
         this.store = store;
         this.friends = friends;
@@ -73,6 +77,7 @@ final class Deletions
             return earlier;
         }
         friends.removeAll(accountId)
+            .thenCompose((ignored) -> hooks.get().settle(accountId))
             .thenCompose((ignored) -> store.erase(accountId))
             .thenCompose((ignored) -> database.read((sql) ->
                 sql.first("SELECT deleted_ms FROM accounts WHERE id = ?", (row) -> row.getLong(1), accountId)))

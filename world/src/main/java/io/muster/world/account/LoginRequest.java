@@ -1,8 +1,13 @@
 package io.muster.world.account;
 
 import io.muster.codecs.CredentialKind;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
+import io.muster.node.playername.CheckedName;
+import io.muster.node.playername.NameRules;
 import io.muster.world.link.Caller;
+
+import java.util.List;
 
 /**
  * The contents of an {@code Authenticate} message.
@@ -12,6 +17,15 @@ import io.muster.world.link.Caller;
 record LoginRequest(
     Caller call, CredentialKind kind, boolean mayCreate, String name, NameKey nameKey, String subject, byte[] secret)
 {
+    /** Returns this request with a name that a service has returned. */
+    LoginRequest with(final String given)
+    {
+        final CheckedName checked = new NameRules(List.of()).check(given);
+        AccountRefusal.require(checked.refusal() == RefusalCode.NONE, checked.refusal());
+        return new LoginRequest(
+            call, kind, mayCreate, checked.text(), new NameKey(checked.keyHigh(), checked.keyLow()), subject, secret);
+    }
+
     @Override
     public String toString()
     {

@@ -9,6 +9,7 @@ import org.agrona.concurrent.EpochClock;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Checks the credential of a login, creates the account if that is wanted, and issues a token. */
 final class Logins
@@ -18,6 +19,9 @@ final class Logins
     private static final String NAME_CHARACTERS = "bcdfghjkmnpqrstvwxz23456789";
     private static final int NAME_SUFFIX_LENGTH = 8;
 
+    /** Ends an attempt that would create an account with a name that the services have not checked. */
+    private static final AccountRefusal UNCHECKED = new AccountRefusal(RefusalCode.AUTH_BUSY);
+
     private final SecureRandom random = new SecureRandom();
     private final AccountChanges changes;
     private final AccountDatabase database;
@@ -26,14 +30,17 @@ final class Logins
     private final Tokens tokens;
     private final NetworkLimit creations;
     private final EpochClock clock;
+    private final Supplier<AccountHooks> hooks;
 
     Logins(
         final AccountSettings settings,
         final AccountChanges changes,
         final Passwords passwords,
         final IdentityProviders providers,
-        final EpochClock clock)
+        final EpochClock clock,
+        final Supplier<AccountHooks> hooks)
     {
+        this.hooks = hooks;
         this.changes = changes;
         database = changes.database();
         this.passwords = passwords;
@@ -43,7 +50,25 @@ final class Logins
         creations = new NetworkLimit(settings.networkAccountsMax, RefusalCode.ACCOUNTS_TOO_MANY, clock);
     }
 
+    /** Only a new account waits for the check of its name, so the others log in while no game node runs. */
     CompletableFuture<AcceptedLogin> logIn(final LoginRequest request)
+    {
+        return attempt(request, request.name().isEmpty() || !hooks.get().checksNames()).exceptionallyCompose((error) ->
+            AccountRefusal.of(error) != UNCHECKED ? CompletableFuture.failedFuture(error) : hooks.get()
+            .checkName(0, request.name())
+            .thenCompose((checked) -> attempt(request.with(AccountRefusal.nameOf(checked)), true)))
+            .thenCompose((login) -> hooks.get().onAuthenticated(login.account().id()).thenApply((ignored) -> login));
+    }
+
+    private static void requireChecked(final boolean isNameChecked)
+    {
+        if (!isNameChecked)
+        {
+            throw UNCHECKED;
+        }
+    }
+
+    private CompletableFuture<AcceptedLogin> attempt(final LoginRequest request, final boolean isNameChecked)
     {
         return AccountRefusal.restartIfOvertaken(() ->
         {
@@ -51,9 +76,9 @@ final class Logins
             return switch (request.kind())
             {
                 case TOKEN -> tokens.logIn(request.secret());
-                case EMAIL, NAME -> logInByPassword(request);
+                case EMAIL, NAME -> logInByPassword(request, isNameChecked);
                 default -> providers.verify(request.call(), request.kind(), request.secret())
-                    .thenCompose((key) -> logInByKey(request, key));
+                    .thenCompose((key) -> logInByKey(request, key, isNameChecked));
             };
         }).thenApply((login) ->
         {
@@ -71,7 +96,8 @@ final class Logins
         return database.read((sql) -> AccountTables.find(sql, name) != null);
     }
 
-    private CompletableFuture<AcceptedLogin> logInByKey(final LoginRequest request, final CredentialKey key)
+    private CompletableFuture<AcceptedLogin> logInByKey(
+        final LoginRequest request, final CredentialKey key, final boolean isNameChecked)
     {
         return database.write((sql) ->
         {
@@ -81,11 +107,12 @@ final class Logins
                 return tokens.issue(sql, lockAgain(sql, found, key), request.call());
             }
             AccountRefusal.require(request.mayCreate(), RefusalCode.ACCOUNT_UNKNOWN);
+            requireChecked(isNameChecked);
             return create(sql, request, key, "");
         });
     }
 
-    private CompletableFuture<AcceptedLogin> logInByPassword(final LoginRequest request)
+    private CompletableFuture<AcceptedLogin> logInByPassword(final LoginRequest request, final boolean isNameChecked)
     {
         final CredentialKey email =
             request.kind() == CredentialKind.EMAIL ? CredentialKey.ofEmail(request.subject()) : null;
@@ -101,6 +128,7 @@ final class Logins
                 return passwords.refuseUnknown(request.call(), request.name() + request.subject(), request.secret());
             }
             PasswordRules.check(request.secret());
+            requireChecked(isNameChecked);
             // The limit also protects the pool, so it is taken before the hash.
             takeCreation(request);
             return passwords.hashNew(request.call(), request.secret())

@@ -4,6 +4,8 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportBalancesEncoder;
 import io.muster.codecs.world.Owners;
 import io.muster.world.link.Outbox;
+import io.muster.world.store.Commit;
+import io.muster.world.store.CommitOutcome;
 import io.muster.world.store.LedgerEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListOutcome;
@@ -34,11 +36,39 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
         {
             if (outbox.rules().hasFairPlay() && Owners.isAccount(write.owner()) && isNews(write, outcome))
             {
-                outbox.command((buffer, header) -> new ReportBalancesEncoder().wrapAndApplyHeader(buffer, 0, header)
-                    .accountId(write.owner()).lastEntry(outcome.entry()).limit());
+                report(outbox, write.owner(), outcome.entry());
             }
             return outcome;
         });
+    }
+
+    /** A repeat is reported too, since the node of the first attempt may have crashed before its report. */
+    @Override
+    public CompletableFuture<CommitOutcome> commit(final Commit commit)
+    {
+        return store.commit(commit).thenApply((outcome) ->
+        {
+            final boolean mayBeNews = outcome.earlier() != null || commit.entries() > 0 &&
+                (outcome.code() == RefusalCode.NONE || outcome.code() == RefusalCode.STORE_AWAY);
+            if (mayBeNews && Owners.isAccount(commit.owner()) && (outcome.isHeld() || !commit.isOfPlayer()))
+            {
+                report(outbox, commit.owner(), outcome.entry());
+            }
+            return outcome;
+        });
+    }
+
+    /** Lets the player and the game of an account read what is new. @param lastEntry of the ledger, or 0. */
+    public static void report(final Outbox outbox, final long accountId, final long lastEntry)
+    {
+        outbox.command((buffer, header) -> new ReportBalancesEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .accountId(accountId).lastEntry(lastEntry).limit());
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> dueOwners(final long beforeMs, final int ownersMax)
+    {
+        return store.dueOwners(beforeMs, ownersMax);
     }
 
     /** A seat repeats a write whose result is unknown, but an operator may not. */

@@ -38,6 +38,11 @@ public record ChatEntry(ChatEntryKind kind, long accountId, long userId, long su
             new String(stored, HEAD_BYTES, stored.length - HEAD_BYTES, StandardCharsets.UTF_8));
     }
 
+    ChatEntry with(final String newText)
+    {
+        return new ChatEntry(kind, accountId, userId, subject, newText);
+    }
+
     byte[] toBytes()
     {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

@@ -9,6 +9,7 @@ import io.muster.codecs.CountChatDecoder;
 import io.muster.codecs.FetchChatDecoder;
 import io.muster.codecs.PostChatDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SentChatTextEncoder;
 import io.muster.codecs.StoreChatMarkDecoder;
 import io.muster.codecs.WatchChatsDecoder;
 import io.muster.codecs.match.TextHash;
@@ -16,6 +17,7 @@ import io.muster.codecs.world.ChatChannels;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
 import io.muster.world.link.Caller;
+import io.muster.world.link.CheckedText;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.profile.Profiles;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** Handles the packets of session nodes, which have checked the player's access. Owned by the agent's thread. */
@@ -48,12 +51,20 @@ public final class ChatPackets
     private final FriendLists friends;
     private final PrivateMessages privateMessages;
     private final PlayerRates rates;
+    private final BiFunction<Long, String, CompletableFuture<CheckedText>> textCheck;
 
-    private long nowNs;
+    private volatile long nowNs;
     private long expiredNs;
 
-    public ChatPackets(final Chat chat, final Outbox outbox, final FriendLists friends, final Profiles profiles)
+    /** @param textCheck gets the account of a sender and its text. Its future never fails. */
+    public ChatPackets(
+        final Chat chat,
+        final Outbox outbox,
+        final FriendLists friends,
+        final Profiles profiles,
+        final BiFunction<Long, String, CompletableFuture<CheckedText>> textCheck)
     {
+        this.textCheck = textCheck;
         this.chat = chat;
         this.outbox = outbox;
         this.friends = friends;
@@ -99,7 +110,28 @@ public final class ChatPackets
             return;
         }
 
-        (isPrivate ? privateMessages.send(id, entry, nowNs) : chat.post(channelId, id, entry))
+        textCheck.apply(entry.accountId(), entry.text()).thenAccept((checked) ->
+        {
+            final byte[] changed = checked.text().getBytes(StandardCharsets.UTF_8);
+            final RefusalCode code = checked.code() != RefusalCode.NONE ? checked.code() :
+                changed.length > SentChatTextEncoder.lengthMaxValue() ? RefusalCode.CHAT_TEXT_TOO_LONG :
+                check(checked.text(), changed);
+            if (code == RefusalCode.NONE)
+            {
+                post(caller, channelId, id, entry.with(checked.text()), isSilent);
+            }
+            else if (!isSilent || code != RefusalCode.STORE_AWAY)
+            {
+                outbox.refuse(caller, code, code == checked.code() ? checked.text() : "");
+            }
+        });
+    }
+
+    private void post(
+        final Caller caller, final long channelId, final long id, final ChatEntry entry, final boolean isSilent)
+    {
+        (ChatChannels.kindOf(channelId) == ChatKind.INBOX ?
+            privateMessages.send(id, entry, nowNs) : chat.post(channelId, id, entry))
             .whenComplete((message, error) ->
             {
                 if (error == null)

@@ -1,5 +1,6 @@
 package io.muster.world.debt;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,8 +22,16 @@ import java.util.SortedMap;
  *
  * @param attempt the number of the write. It rises only after the store has refused the previous number for good.
  * @param cause   the name of the refusal.
+ * @param callId  null unless the assets come from another account: then the call that has moved them, or 0.
  */
-record Debt(long accountId, long writer, long attempt, SortedMap<String, Long> amounts, String reason, String cause)
+record Debt(
+    long accountId,
+    long writer,
+    long attempt,
+    SortedMap<String, Long> amounts,
+    String reason,
+    String cause,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long callId)
 {
     private static final ObjectMapper JSON =
         new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -52,13 +61,14 @@ record Debt(long accountId, long writer, long attempt, SortedMap<String, Long> a
 
     Write toWrite()
     {
-        return new Write(accountId, writer, attempt, 0, 0, false,
-            amounts.entrySet().stream().map((it) -> Change.add(it.getKey(), it.getValue(), reason)).toList());
+        return new Write(accountId, writer, attempt, 0, callId == null ? 0 : -callId, false, amounts.entrySet().stream()
+            .map((it) -> callId == null ? Change.add(it.getKey(), it.getValue(), reason) :
+            Change.move(it.getKey(), it.getValue(), reason)).toList());
     }
 
     Debt with(final long newAttempt, final String newCause)
     {
-        return new Debt(accountId, writer, newAttempt, amounts, reason, newCause);
+        return new Debt(accountId, writer, newAttempt, amounts, reason, newCause, callId);
     }
 
     /** True if the first asset is within the limits of an account. */

@@ -69,10 +69,25 @@ public final class Debts
     public CompletableFuture<Void> pay(
         final long accountId, final long writer, final Map<String, Long> amounts, final String reason)
     {
-        final Debt debt = new Debt(accountId, writer, 1, new TreeMap<>(amounts), reason, "");
+        return pay(new Debt(accountId, writer, 1, new TreeMap<>(amounts), reason, "", null));
+    }
+
+    /** Like {@link #pay}, for assets in escrow. @param callId for the ledger, or 0. */
+    public CompletableFuture<Void> release(
+        final long accountId,
+        final long writer,
+        final Map<String, Long> amounts,
+        final String reason,
+        final long callId)
+    {
+        return pay(new Debt(accountId, writer, 1, new TreeMap<>(amounts), reason, "", callId));
+    }
+
+    private CompletableFuture<Void> pay(final Debt debt)
+    {
         return writes.write(debt.toWrite()).thenCompose((code) ->
             isSettled(code) ? CompletableFuture.completedFuture(null) :
-            isAtLimit(code) && amounts.size() > 1 ? payEach(debt) : park(debt.with(1, code.name())));
+            isAtLimit(code) && debt.amounts().size() > 1 ? payEach(debt) : park(debt.with(1, code.name())));
     }
 
     /** A write diverges if masters that were restored order it again with other amounts. The first write stays. */
@@ -90,8 +105,9 @@ public final class Debts
     private CompletableFuture<Void> payEach(final Debt debt)
     {
         return CompletableFuture.allOf(debt.amounts().entrySet().stream().map((it) ->
-            pay(debt.accountId(), Writers.ofWorld(TextHash.of(debt.writer() + " " + it.getKey())),
-                Map.of(it.getKey(), it.getValue()), debt.reason())).toArray(CompletableFuture<?>[]::new));
+            pay(new Debt(debt.accountId(), Writers.ofWorld(TextHash.of(debt.writer() + " " + it.getKey())), 1,
+                new TreeMap<>(Map.ofEntries(it)), debt.reason(), "", debt.callId())))
+                    .toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<Void> park(final Debt debt)

@@ -16,6 +16,7 @@ import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
+import io.muster.world.store.WriteOutcome;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Handles the reads and writes of game nodes and match nodes. A game node has checked its writes against the
@@ -36,9 +39,21 @@ public final class NodeRequests
 
     private final Store store;
     private final Outbox outbox;
+    private final UnaryOperator<Write> withWork;
+    private final Consumer<Write> onStored;
 
+    /** Creates the requests of a node without services. */
     public NodeRequests(final Store store, final Outbox outbox)
     {
+        this(store, outbox, UnaryOperator.identity(), (write) -> {});
+    }
+
+    /** @param withWork adds the work of a trade to a write, which {@code onStored} then does. */
+    public NodeRequests(
+        final Store store, final Outbox outbox, final UnaryOperator<Write> withWork, final Consumer<Write> onStored)
+    {
+        this.withWork = withWork;
+        this.onStored = onStored;
         this.store = store;
         this.outbox = outbox;
     }
@@ -47,9 +62,17 @@ public final class NodeRequests
     {
         final long requestId = packet.requestId();
         final int nodeId = packet.nodeId();
-        final Write write = new Write(packet.owner(), packet.writer(), packet.number(), packet.fence(),
-            packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet));
-        store.write(write).thenAccept((outcome) -> outbox.send(nodeId, (buffer, header) ->
+        final Write write = withWork.apply(new Write(packet.owner(), packet.writer(), packet.number(), packet.fence(),
+            packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet)));
+        final CompletableFuture<WriteOutcome> written = store.write(write);
+        written.thenAccept((outcome) ->
+        {
+            if (outcome.result() == WriteResult.STORED)
+            {
+                onStored.accept(write);
+            }
+        });
+        written.thenAccept((outcome) -> outbox.send(nodeId, (buffer, header) ->
         {
             final OwnerWrittenEncoder reply = new OwnerWrittenEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .requestId(requestId).owner(write.owner()).writer(write.writer()).number(write.number())
@@ -82,6 +105,10 @@ public final class NodeRequests
         final int nodeId = packet.nodeId();
         final Set<Long> collections = new TreeSet<>();
         packet.collections().forEach((entry) -> collections.add(entry.collection()));
+        if (packet.fence() != 0 && outbox.rules().hasFairPlay())
+        {
+            collections.add(StoreLimits.SERVICES);
+        }
         final Document after = new Document(packet.afterCollection(), packet.afterName(), 0, null);
         read(packet, collections).thenAccept((state) -> outbox.send(nodeId, (buffer, header) ->
             encodePage(new OwnerReadEncoder().wrapAndApplyHeader(buffer, 0, header).requestId(requestId).owner(owner),

@@ -54,7 +54,7 @@ final class Transfers
         private Write step(final long owner, final long number, final int sign)
         {
             return new Write(owner, writer(), number, 0, 0, false,
-                sign == 0 ? List.of() : List.of(Change.add(asset, sign * amount, reason)), sign < 0 ? guard : null);
+                sign == 0 ? List.of() : List.of(Change.move(asset, sign * amount, reason)), sign < 0 ? guard : null);
         }
 
         private long writer()
@@ -124,8 +124,8 @@ final class Transfers
         {
             case NONE, OWNER_DELETED -> done(cause);
             case STORE_AWAY, STORE_REJECTED -> repeat();
-            default -> debts.pay(transfer.accountId(), Writers.ofWorld(TextHash.of("guild refund " + transfer.id)),
-                Map.of(transfer.asset, transfer.amount), transfer.reason)
+            default -> debts.release(transfer.accountId(), Writers.ofWorld(TextHash.of("guild refund " + transfer.id)),
+                Map.of(transfer.asset, transfer.amount), transfer.reason, 0)
                 .thenApply((ignored) -> transfer.accountId() == transfer.to ? RefusalCode.NONE : cause);
         });
     }
@@ -155,7 +155,8 @@ final class Transfers
      */
     CompletableFuture<RefusalCode> payOut(final Transfer transfer)
     {
-        return debts.pay(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason)
+        return debts.release(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason,
+            0)
             .thenCompose((ignored) -> writes.write(transfer.step(transfer.from, 1, -1)));
     }
 
@@ -165,7 +166,8 @@ final class Transfers
         return writes.write(transfer.step(transfer.from, 1, -1))
             .thenCompose((code) -> code == RefusalCode.STORE_REJECTED ? repeat() : done(code))
             .thenCompose((code) -> code != RefusalCode.NONE ? CompletableFuture.completedFuture(null) :
-                debts.pay(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason));
+                debts.release(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason,
+                    0));
     }
 
     private RefusalCode logRejected(final Transfer transfer)

@@ -10,11 +10,12 @@ public record Leaderboards(
     LeaderboardReader reader, LeaderboardCalls calls, LeaderboardChanges changes, SeasonKeeper seasons)
 {
     public static Leaderboards of(
-        final Store store, final Outbox outbox, final Profiles profiles, final Debts debts)
+        final Store store, final Outbox outbox, final Profiles profiles, final Debts debts,
+        final LeaderboardChanges changes, final SeasonKeeper.RankListener ranks)
     {
         final LeaderboardReader reader = new LeaderboardReader(outbox.queries(), store, profiles);
         final LeaderboardReader ofOperators = new LeaderboardReader(outbox.queries(), store, profiles, true);
-        return new Leaderboards(ofOperators, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(outbox),
-            new SeasonKeeper(store, outbox, debts, profiles));
+        return new Leaderboards(ofOperators, new LeaderboardCalls(reader, outbox), changes,
+            new SeasonKeeper(store, outbox, debts, profiles, ranks));
     }
 }

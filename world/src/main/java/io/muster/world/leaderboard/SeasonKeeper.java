@@ -35,6 +35,7 @@ public final class SeasonKeeper
     private final Debts debts;
     private final Outbox outbox;
     private final Profiles profiles;
+    private final RankListener listener;
 
     /** @param merged null if the master has all scores. */
     private record ClosingSeason(
@@ -53,8 +54,17 @@ public final class SeasonKeeper
         }
     }
 
-    public SeasonKeeper(final Store store, final Outbox outbox, final Debts debts, final Profiles profiles)
+    /** Receives each final rank at least once. The future fails if the rank must be passed again. */
+    @FunctionalInterface
+    public interface RankListener
     {
+        CompletableFuture<Void> onRanked(long seasonKey, long board, int season, ScoreEntry entry);
+    }
+
+    public SeasonKeeper(
+        final Store store, final Outbox outbox, final Debts debts, final Profiles profiles, final RankListener listener)
+    {
+        this.listener = listener;
         ranks = new RankQueries(outbox.queries(), false);
         archive = new SeasonArchive(store);
         parked = new ParkedScores(store, outbox);
@@ -143,7 +153,9 @@ public final class SeasonKeeper
                 .thenApply(ScorePage::entries);
         return block
             .thenCompose((entries) -> entries.isEmpty() ? season.end() : CompletableFuture
-                .allOf(entries.stream().map((entry) -> reward(season, entry)).toArray(CompletableFuture<?>[]::new))
+                .allOf(entries.stream().map((entry) -> reward(season, entry).thenCompose((paid) -> listener.onRanked(
+            Owners.ofBoard(season.archiveId, cursor.season()), season.board, cursor.season(), entry)))
+            .toArray(CompletableFuture<?>[]::new))
                 .thenCompose((ignored) -> archive.addBlock(season.archiveId, cursor.season(), entries))
                 .thenApply((ignored) -> ScoreCursor.after(cursor.season(), entries.get(entries.size() - 1))));
     }

@@ -95,6 +95,13 @@ public final class Outbox
             .callId(caller.callId()).untilMs(untilMs).code(code).detail("").limit());
     }
 
+    /** Refuses a call for a service. @param detail at most 160 bytes. */
+    public void refuse(final Caller caller, final RefusalCode code, final String detail)
+    {
+        reply(caller, (into, ignored) -> new CallRefusedEncoder().wrapAndApplyHeader(into, 0, header)
+            .callId(caller.callId()).untilMs(0).code(code).detail(detail).limit());
+    }
+
     /** Refuses a call with MUTED if there is a mute. @param mutedUntilMs of the caller. @return true if refused. */
     public boolean refuseMuted(final Caller caller, final long mutedUntilMs)
     {

@@ -137,6 +137,11 @@ public final class AccountPages
     /** The store accepts any owner, so the database of accounts must confirm the id first. */
     private long livingId(final JsonNode arguments)
     {
+        return livingId(accounts, arguments);
+    }
+
+    static long livingId(final AccountOperations accounts, final JsonNode arguments)
+    {
         final Account account = await(accounts.describe(idOf(arguments)));
         if (!isLiving(account))
         {

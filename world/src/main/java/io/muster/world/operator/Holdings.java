@@ -83,7 +83,7 @@ record Holdings(Store store)
     {
         final ObjectNode page = JSON.createObjectNode();
         page.putArray("items").addAll(read(owner, null).documents().stream()
-            .filter((document) -> document.collection() != StoreLimits.FRIENDS).map(Holdings::jsonOf).toList());
+            .filter((document) -> !StoreLimits.isInternal(document.collection())).map(Holdings::jsonOf).toList());
         return page;
     }
 
@@ -123,7 +123,8 @@ record Holdings(Store store)
         }
         final List<LedgerEntry> entries =
             await(store.ledger(owner, arguments.path("after").asLong(Long.MAX_VALUE), (int)limit));
-        final ObjectNode page = JSON.createObjectNode().set("items", JSON.valueToTree(entries));
+        final ObjectNode page = JSON.createObjectNode().set("items",
+            JSON.valueToTree(entries.stream().map(LedgerEntry::toJson).toList()));
         final long oldest = entries.isEmpty() ? 1 : entries.get(entries.size() - 1).entry();
         return oldest > 1 ? page.put("next", Long.toString(oldest)) : page;
     }

@@ -164,7 +164,8 @@ public record LeaderboardPages(
         }
         return resultOf("scored", await(changes.send(key, (buffer, header) -> new ReportScoreEncoder()
             .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).accountId(account.id()).instanceId(0).tick(0)
-            .value(arguments.path("value").asLong()).subValue(arguments.path("subValue").asInt()).limit())));
+            .value(arguments.path("value").asLong()).subValue(arguments.path("subValue").asInt())
+            .isOfService(BooleanType.FALSE).limit())));
     }
 
     /** The master does not know whose scores are parked, so it accepts any account while there are some. */

@@ -33,7 +33,10 @@ public final class OperatorPages
     /** Commands that run at the same time. Further ones are refused, so that the probes always get a connection. */
     static final int COMMANDS_MAX = 16;
 
-    private static final int BODY_BYTES_MAX = 16 << 10;
+    /** Bytes of a command with a document, in which JSON may double each character. */
+    static final int DOCUMENT_BODY_BYTES_MAX = 160 << 10;
+
+    private static final int BODY_BYTES_MAX = 20 << 10;
     /** Below the time for which callers wait, so that they learn the cause. */
     private static final int WAIT_S = 12;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,7 +55,12 @@ public final class OperatorPages
     /** Adds a command, which may block, and throws a {@link CodedException} to refuse. */
     void add(final String path, final Function<JsonNode, ObjectNode> command)
     {
-        page.command(path, BODY_BYTES_MAX, (request) -> isServing.getAsBoolean() ? limited(command, request) :
+        add(path, BODY_BYTES_MAX, command);
+    }
+
+    void add(final String path, final int bodyBytesMax, final Function<JsonNode, ObjectNode> command)
+    {
+        page.command(path, bodyBytesMax, (request) -> isServing.getAsBoolean() ? limited(command, request) :
             PageReply.of(503, "the master has not accepted the databases of this node\n"));
     }
 

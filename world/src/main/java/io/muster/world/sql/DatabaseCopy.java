@@ -90,6 +90,10 @@ public final class DatabaseCopy implements AutoCloseable
             return false;
         }
         final long id = source.schema.storedId(sql);
+        if (id == source.id() && version > source.version)
+        {
+            throw occupied("is a finished copy, and one side has changed since: the copy has a later schema");
+        }
         if (Math.abs(id) != source.id() || version > source.version || id > 0 && version < source.version)
         {
             throw occupied("has other data of the schema " + source.schema.name() + " than " + source.url);

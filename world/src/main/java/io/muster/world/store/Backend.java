@@ -25,6 +25,9 @@ interface Backend extends AutoCloseable
     /** Returns the events in this database that wait for their sinks. */
     EventQueue events();
 
+    /** As {@link Store#dueOwners}. An owner may occur several times. */
+    List<Long> dueOwners(long beforeMs, int ownersMax);
+
     /** Returns the number of threads that should write at the same time. */
     int writers();
 

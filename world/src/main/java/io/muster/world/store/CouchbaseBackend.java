@@ -36,6 +36,7 @@ final class CouchbaseBackend implements Backend
     private final DatabaseUrl url;
     private final CouchbaseBucket bucket;
     private final CouchbaseEventQueue events;
+    private final CouchbaseDue due;
     private final Schema schema;
     private final IntSupplier level;
 
@@ -53,6 +54,7 @@ final class CouchbaseBackend implements Backend
         this.url = url;
         bucket = new CouchbaseBucket(url, password);
         events = new CouchbaseEventQueue(bucket, outlets);
+        due = new CouchbaseDue(bucket);
     }
 
     /** Documents need no migration, but the version keeps older builds out. It rises with that of an SQL shard. */
@@ -130,6 +132,12 @@ final class CouchbaseBackend implements Backend
             throw ErrorCode.DATABASE_UNUSABLE.exception(url + " has other contents in the document " + STORE_KEY);
         }
         return json.get("id").asLong();
+    }
+
+    @Override
+    public List<Long> dueOwners(final long beforeMs, final int ownersMax)
+    {
+        return due.find(beforeMs, ownersMax);
     }
 
     @Override

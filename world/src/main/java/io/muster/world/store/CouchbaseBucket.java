@@ -22,6 +22,7 @@ import com.couchbase.client.java.codec.RawJsonTranscoder;
 import com.couchbase.client.java.env.ClusterEnvironment;
 import com.couchbase.client.java.kv.GetResult;
 import com.couchbase.client.java.kv.InsertOptions;
+import com.couchbase.client.java.kv.LookupInSpec;
 import com.couchbase.client.java.kv.RemoveOptions;
 import com.couchbase.client.java.kv.ReplaceOptions;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -114,6 +115,22 @@ final class CouchbaseBucket implements AutoCloseable
             catch (final IOException ex)
             {
                 throw new DatabaseException(Failure.REJECTED, "the document " + key + " is not JSON", null);
+            }
+        });
+    }
+
+    /** Returns the CAS value of a document without its contents. */
+    long casOf(final String key)
+    {
+        return call(() ->
+        {
+            try
+            {
+                return documents.lookupIn(key, List.of(LookupInSpec.exists("none"))).cas();
+            }
+            catch (final DocumentNotFoundException ex)
+            {
+                return ABSENT;
             }
         });
     }

@@ -176,6 +176,10 @@ final class CouchbaseOwner
             lists.computeIfAbsent(changes.list().name(), (name) -> listOf(name, null))
                 .prepare(changes.list(), operation.nowMs);
         }
+        if (DueNames.firstMsOf(changes.documents()) < DueNames.firstMsOf(rows.documents))
+        {
+            new CouchbaseDue(bucket).enter(operation.owner, DueNames.firstMsOf(changes.documents()));
+        }
         rows.merge(changes);
         final ObjectNode json = OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks);
         lists.forEach((name, list) -> json.withObjectProperty("lists").set(name, list.toJson()));
@@ -234,7 +238,18 @@ final class CouchbaseOwner
 
     private String ownerKey()
     {
-        return "muster:owner:" + operation.owner;
+        return keyOf(operation.owner);
+    }
+
+    static String keyOf(final long owner)
+    {
+        return "muster:owner:" + owner;
+    }
+
+    /** Returns the document of an owner without rows. */
+    static JsonNode empty()
+    {
+        return OwnerJson.of(new OwnerRows()).put("pages", 0).put("hasMovedMarks", false);
     }
 
     private String pageKey(final long page)

@@ -34,6 +34,7 @@ public final class DatabaseStore implements Store
     final EpochClock clock;
 
     private final Router router = new Router(shards);
+    private final DueSearch dueSearch = new DueSearch();
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final StoreSettings settings;
     private final EventOutlets outlets;
@@ -192,6 +193,18 @@ public final class DatabaseStore implements Store
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
         return router.submit(new WriteOperation(write, settings.holderLostAfterMs()));
+    }
+
+    @Override
+    public CompletableFuture<CommitOutcome> commit(final Commit commit)
+    {
+        return router.submit(new CommitOperation(commit, settings.holderLostAfterMs()));
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> dueOwners(final long beforeMs, final int ownersMax)
+    {
+        return dueSearch.find(shards.all(), beforeMs, ownersMax);
     }
 
     @Override
@@ -358,6 +371,7 @@ public final class DatabaseStore implements Store
             isClosed = true;
         }
         router.close();
+        dueSearch.close();
         shards.all().forEach(Shard::close);
     }
 }

@@ -3,6 +3,7 @@ package io.muster.world.store;
 import io.muster.codecs.RefusalCode;
 import org.agrona.concurrent.EpochClock;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.ToLongFunction;
 
 /**
  * A store in memory for simulations and tests, with the same rules as the databases. It starts no thread: each call
@@ -102,6 +104,21 @@ public final class MemoryStore implements Store
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
         return submit(new WriteOperation(write, holderLostAfterMs));
+    }
+
+    @Override
+    public CompletableFuture<CommitOutcome> commit(final Commit commit)
+    {
+        return submit(new CommitOperation(commit, holderLostAfterMs));
+    }
+
+    @Override
+    public synchronized CompletableFuture<List<Long>> dueOwners(final long beforeMs, final int ownersMax)
+    {
+        final ToLongFunction<Long> dueMs = (owner) -> DueNames.firstMsOf(owners.get(owner).documents);
+        return CompletableFuture.completedFuture(owners.keySet().stream()
+            .filter((owner) -> !isAway && dueMs.applyAsLong(owner) < beforeMs)
+            .sorted(Comparator.comparingLong(dueMs)).limit(ownersMax).toList());
     }
 
     @Override

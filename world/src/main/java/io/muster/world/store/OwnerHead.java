@@ -21,7 +21,7 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
         /** Ratings and friends do not count, so a full owner still gets its results and can block others. */
         static boolean counts(final long collection)
         {
-            return collection != StoreLimits.RATINGS && collection != StoreLimits.FRIENDS;
+            return collection != StoreLimits.RATINGS && !StoreLimits.isInternal(collection);
         }
 
         Usage plus(final int moreDocuments, final int moreBytes, final int moreBalances)
@@ -54,6 +54,20 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
      */
     record Holder(long fence, boolean isHeld, long waitingSinceMs)
     {
+        /** Stands for the waiting time once a call has changed a collection of a seat that no longer holds it. */
+        private static final long OVERTAKEN = -1;
+
+        /** Returns this holder, whose late saves are fenced because they would replace newer documents. */
+        Holder overtaken()
+        {
+            return new Holder(fence, false, OVERTAKEN);
+        }
+
+        boolean isOvertaken()
+        {
+            return waitingSinceMs == OVERTAKEN;
+        }
+
         /** Returns this holder, for whose release somebody waits. */
         Holder awaited(final long nowMs)
         {

@@ -2,10 +2,12 @@ package io.muster.world.store;
 
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,6 +17,7 @@ import java.util.stream.Collectors;
 final class ReadOperation extends Operation<OwnerState>
 {
     private final long fence;
+    private final boolean isNoted;
     private final Set<Long> collections;
     private final long holderLostAfterMs;
 
@@ -24,8 +27,10 @@ final class ReadOperation extends Operation<OwnerState>
     {
         super(owner, fence == 0 ? Kind.READ : Kind.LOAD);
         this.fence = fence;
-        this.collections = collections == null ? null :
-            collections.stream().filter(Keyword::isKeyword).collect(Collectors.toSet());
+        isNoted = fence != 0 && collections != null && collections.contains(StoreLimits.SERVICES);
+        this.collections = collections == null ? null : collections.stream()
+            .filter((it) -> Keyword.isKeyword(it) && !(isNoted && it == StoreLimits.SERVICES))
+            .collect(Collectors.toSet());
         this.holderLostAfterMs = holderLostAfterMs;
     }
 
@@ -63,7 +68,8 @@ final class ReadOperation extends Operation<OwnerState>
         }
         isHolderLost = holder.isHeld();
         result = stateOf(rows);
-        return OwnerChanges.of(rows.head.with(new OwnerHead.Holder(fence, true, 0)), null);
+        return new OwnerChanges(rows.head.with(new OwnerHead.Holder(fence, true, 0)), null,
+            isNoted ? HeldCollections.noteOf(fence, collections) : Map.of(), Map.of(), List.of(), null);
     }
 
     private OwnerState stateOf(final OwnerRows rows)

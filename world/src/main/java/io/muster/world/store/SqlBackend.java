@@ -18,8 +18,8 @@ import java.util.function.IntSupplier;
 final class SqlBackend implements Backend
 {
     private static final int POSTGRES_WRITERS = 4;
-    /** For the keeper, a mover and an audit. */
-    private static final int SPARE_CONNECTIONS = 3;
+    /** For the keeper, a mover, an audit and the search for due work. */
+    private static final int SPARE_CONNECTIONS = 4;
 
     final SqlDatabase database;
     final int number;
@@ -155,6 +155,14 @@ final class SqlBackend implements Backend
             operation.otherShard = shard == number ? null : shard;
         }
         return group.stream().filter((operation) -> operation.otherShard == null).toList();
+    }
+
+    @Override
+    public List<Long> dueOwners(final long beforeMs, final int ownersMax)
+    {
+        return database.read((sql) -> !sql.has(StoreSchema.DUE) ? List.of() : sql.list(
+            "SELECT owner FROM store_documents WHERE collection = '.muster' AND name < ? ORDER BY name LIMIT ?",
+            (row) -> row.getLong(1), DueNames.digitsOf(beforeMs), ownersMax));
     }
 
     /** Deletes the expired marks of one slot. An index on their time would slow down every write. */

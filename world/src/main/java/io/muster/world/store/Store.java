@@ -21,6 +21,15 @@ public interface Store extends AutoCloseable
      */
     CompletableFuture<WriteOutcome> write(Write write);
 
+    /** Applies all changes of a commit or none. The future never fails. */
+    CompletableFuture<CommitOutcome> commit(Commit commit);
+
+    /**
+     * Returns owners that have a document of {@link DueNames} from before a time: of each shard that replies, those
+     * with the earliest documents. The future never fails.
+     */
+    CompletableFuture<List<Long>> dueOwners(long beforeMs, int ownersMax);
+
     /**
      * Reads all balances of an owner and its documents of some collections, from one snapshot. The future never fails.
      *
@@ -28,7 +37,8 @@ public interface Store extends AutoCloseable
      *                    SEAT_FENCED if a later seat has been the holder, or if this seat has written without being
      *                    the holder. It is refused with SAVE_PENDING while an earlier holder has neither released the
      *                    documents nor been given up.
-     * @param collections keywords; null for all.
+     * @param collections keywords; null for all. If a seat names {@link io.muster.codecs.world.StoreLimits#SERVICES}
+     *                    too, it holds only the other collections against a {@link #commit}.
      */
     CompletableFuture<OwnerState> read(long owner, long fence, Set<Long> collections);
 

@@ -1,6 +1,7 @@
 package io.muster.world.store;
 
 import io.muster.codecs.world.SlotTable;
+import io.muster.node.link.ClusterRules;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 
@@ -12,8 +13,12 @@ import java.util.stream.Collectors;
 /** The tables of a shard. {@code docs/reference/store.md} describes their columns. */
 final class StoreSchema
 {
-    static final Schema SCHEMA =
-        new Schema("store", List.of(StoreSchema::createTables, StoreSchema::createLists, SqlEventQueue::createTable));
+    /** Finds the documents of {@link DueNames} by their time. */
+    static final Schema.Step DUE = Schema.Step.from(ClusterRules.FAIR_PLAY,
+        Schema.Step.of("CREATE INDEX store_due ON store_documents (name, owner) WHERE collection = '.muster'"));
+
+    static final Schema SCHEMA = new Schema(
+        "store", List.of(StoreSchema::createTables, StoreSchema::createLists, SqlEventQueue::createTable, DUE));
     /** The tables with rows of an owner, beside {@code store_owners}. */
     static final List<String> OWNED_TABLES = List.of(
         "store_documents", "store_balances", "store_ledger", "store_marks", "store_lists", "store_list_entries");

@@ -35,10 +35,6 @@ final class WriteDraft
     /** Returns the refusal that does not depend on the owner's rows, or NONE. */
     static RefusalCode checkForm(final List<Change> changes)
     {
-        if (changes.size() > StoreLimits.CHANGES_MAX)
-        {
-            return RefusalCode.WRITE_MALFORMED;
-        }
         for (final Change change : changes)
         {
             final boolean isValid = switch (change.kind())
@@ -74,9 +70,9 @@ final class WriteDraft
     }
 
     /** Applies well-formed changes. @return the first refusal, or NONE. */
-    RefusalCode apply(final Write write)
+    RefusalCode apply(final List<Change> changes, final boolean isOfPlayer)
     {
-        for (final Change change : write.changes())
+        for (final Change change : changes)
         {
             final RefusalCode code = change.kind() == ChangeKind.ADD ? add(change) : putOrDelete(change);
             if (code != RefusalCode.NONE)
@@ -84,7 +80,7 @@ final class WriteDraft
                 return code;
             }
         }
-        final boolean isTooMuchForPlayer = Mark.isPlayer(write.writer()) && usage.takesReserve(rows.head.usage());
+        final boolean isTooMuchForPlayer = isOfPlayer && usage.takesReserve(rows.head.usage());
         return usage.isWithinLimits() && !isTooMuchForPlayer ? RefusalCode.NONE : RefusalCode.OWNER_FULL;
     }
 
@@ -105,7 +101,7 @@ final class WriteDraft
             balances.put(change.name(), after);
             usage = usage.plus(0, 0, Long.signum(after) - Long.signum(before));
             entries.add(new LedgerEntry(rows.head.entries() + entries.size() + 1, nowMs, change.name(), change.delta(),
-                after, change.delta() > 0 ? "mint" : "sink", reasonOf(change), instanceId));
+                after, change.counterAccount(), reasonOf(change), instanceId));
         }
         return RefusalCode.NONE;
     }

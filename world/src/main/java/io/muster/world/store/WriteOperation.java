@@ -35,7 +35,8 @@ final class WriteOperation extends Operation<WriteOutcome>
         this.write = write;
         this.holderLostAfterMs = holderLostAfterMs;
         digest = digestOf(write);
-        formCode = WriteDraft.checkForm(write.changes());
+        formCode = write.changes().size() > StoreLimits.CHANGES_MAX ?
+            RefusalCode.WRITE_MALFORMED : WriteDraft.checkForm(write.changes());
         for (final Change change : formCode == RefusalCode.NONE ? write.changes() : List.<Change>of())
         {
             if (change.kind() == ChangeKind.ADD)
@@ -57,8 +58,10 @@ final class WriteOperation extends Operation<WriteOutcome>
         for (final Change change : write.changes())
         {
             final byte[] name = change.name().getBytes(StandardCharsets.UTF_8);
+            // A move and an addition are equal, since a world node of 0.3 makes a guild's transfer by additions.
+            final long collection = change.kind() == ChangeKind.ADD ? 0 : change.collection();
             final byte[] fields = ByteBuffer.allocate(5 * Long.BYTES).putLong(change.kind().value())
-                .putLong(change.collection()).putLong(change.expectedVersion()).putLong(change.delta())
+                .putLong(collection).putLong(change.expectedVersion()).putLong(change.delta())
                 .putInt(name.length).putInt(change.contents().length).array();
             for (final byte[] part : List.of(fields, name, change.contents()))
             {
@@ -101,7 +104,8 @@ final class WriteOperation extends Operation<WriteOutcome>
             return OwnerChanges.of(rows.head.with(holder), null);
         }
         final WriteDraft draft = new WriteDraft(rows, write.instanceId(), nowMs);
-        final RefusalCode code = refusal != RefusalCode.NONE ? refusal : draft.apply(write);
+        final RefusalCode code =
+            refusal != RefusalCode.NONE ? refusal : draft.apply(write.changes(), Mark.isPlayer(write.writer()));
         final long version = code == RefusalCode.NONE ? draft.storedVersion() : 0;
         final Mark mark = new Mark(write.writer(), write.number(), digest, code, version, nowMs);
         final OwnerChanges changes =
@@ -141,10 +145,11 @@ final class WriteOperation extends Operation<WriteOutcome>
         return write.isRelease() ? OwnerChanges.of(rows.head.with(holderAfter(rows.head.holder())), null) : null;
     }
 
-    /** A seat that has released the documents may still write them until a later seat has loaded them. */
+    /** A seat that has released the documents may still write them until a later seat or a call uses them. */
     private boolean isFenced(final OwnerHead head)
     {
-        return write.fence() != 0 && write.fence() != head.holder().fence() && !documents.isEmpty();
+        return write.fence() != 0 && (write.fence() != head.holder().fence() || head.holder().isOvertaken()) &&
+            documents.stream().anyMatch((it) -> it.collection() != StoreLimits.SERVICES);
     }
 
     private OwnerHead.Holder holderAfter(final OwnerHead.Holder holder)

@@ -105,15 +105,22 @@ public final class EventPublisher
         return DONE;
     }
 
+    /** Emits the deletion of an account, as {@link #emitOnce} does. */
+    public CompletableFuture<Void> emitDeletion(final long accountId, final long deletedMs)
+    {
+        return emitOnce(
+            "/muster/deletion/" + accountId, deletedMs, EventType.ACCOUNT_DELETED, "account/" + accountId, accountId);
+    }
+
     /**
-     * Emits the deletion of an account. The event has a source of its own, so that every node emits the same event.
+     * Emits an event with a source of its own, so that every node and every repeat emit the same event.
      *
      * @return a future that completes when the store has the event.
      */
-    public synchronized CompletableFuture<Void> emitDeletion(final long accountId, final long deletedMs)
+    public synchronized CompletableFuture<Void> emitOnce(
+        final String ownSource, final long timeMs, final EventType type, final String key, final Object... values)
     {
-        add(new CloudEvent("/muster/deletion/" + accountId, 1, deletedMs, EventType.ACCOUNT_DELETED,
-            "account/" + accountId, EventType.ACCOUNT_DELETED.data(accountId)));
+        add(new CloudEvent(ownSource, 1, timeMs, type, key, type.data(values)));
         return stored();
     }
 

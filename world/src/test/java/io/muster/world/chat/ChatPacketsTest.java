@@ -5,9 +5,11 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PostChatDecoder;
 import io.muster.codecs.PostChatEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.world.friend.FriendLists;
+import io.muster.world.link.CheckedText;
 import io.muster.world.link.Outbox;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.ListRange;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,7 +32,8 @@ class ChatPacketsTest
     private final MemoryStore store = new MemoryStore(() -> 1);
     private final Outbox outbox = new Outbox(() -> {});
     private final Chat chat = new Chat(store, outbox);
-    private final ChatPackets packets = new ChatPackets(chat, outbox, new FriendLists(store), Profiles.NONE);
+    private final ChatPackets packets = new ChatPackets(chat, outbox, new FriendLists(store), Profiles.NONE,
+        (accountId, text) -> CompletableFuture.completedFuture(new CheckedText(RefusalCode.NONE, text)));
 
     @Test
     void shouldStoreTheNoticeOfARemovalOnceWhateverIdsTheAuthorChooses()

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -51,7 +52,8 @@ class SeasonKeeperTest implements WorldBackend
     private final List<String> warnings = new ArrayList<>();
     private final Debts debts = new Debts(store, Profiles.NONE, warnings::add);
     private final Set<Long> banned = new HashSet<>();
-    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, debts, new BannedProfiles(banned));
+    private final SeasonKeeper keeper = new SeasonKeeper(store, outbox, debts, new BannedProfiles(banned),
+        (seasonKey, board, season, entry) -> CompletableFuture.completedFuture(null));
     private final List<Long> released = new ArrayList<>();
     private int total;
 

@@ -215,11 +215,11 @@ class CouchbaseBackendIT
     @Test
     void shouldRefuseANewerSchemaAndChangeNothing()
     {
-        bucket.put("muster:store", "{\"schema\":2,\"id\":5}");
+        bucket.put("muster:store", "{\"schema\":3,\"id\":5}");
 
         assertRefused(ErrorCode.DATABASE_TOO_NEW, this::open);
 
-        assertEquals(Map.of("muster:store", "{\"schema\":2,\"id\":5}"), bucket.documents());
+        assertEquals(Map.of("muster:store", "{\"schema\":3,\"id\":5}"), bucket.documents());
     }
 
     @Test

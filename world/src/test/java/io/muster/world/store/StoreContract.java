@@ -4,8 +4,10 @@ import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.ServiceCalls;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseUrl;
 import org.agrona.CloseHelper;
@@ -32,6 +34,7 @@ import static io.muster.codecs.world.StoreLimits.ANY_VERSION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The behaviour that every backend must have. The tests share two nodes on one store, and each has its own owners. */
@@ -567,6 +570,69 @@ abstract class StoreContract
 
         assertEquals(List.of(WriteResult.REFUSED, RefusalCode.SAVE_PENDING), List.of(early.result(), early.code()));
         assertEquals(WriteResult.STORED, debit(2, new SeatGuard(12, false, 0)).result());
+    }
+
+    @Test
+    void shouldCommitOnlyWhileItsReadsHoldAndOnceForAReceipt()
+    {
+        write(put("a", StoreLimits.ABSENT, "old"), Change.add("coins", 5, ""));
+        final Commit.Reads reads = new Commit.Reads(read().documents(), Set.of(SAVES), Map.of("coins", 5L), true);
+        final Commit buy = new Commit(owner, ServiceCalls.FIRST_ID, reads,
+            List.of(put("a", StoreLimits.ANY_VERSION, "new"), Change.add("coins", -2, "buy")), null, false, true);
+        final Commit.Receipt receipt =
+            new Commit.Receipt("calls", new Retention(5, 60_000), new NewEntry(7, new byte[]{ 42 }));
+
+        assertNull(store.commit(buy.with(receipt)).join().earlier());
+        assertArrayEquals(new byte[]{ 42 }, otherNode.commit(buy.with(receipt)).join().earlier());
+        assertEquals(RefusalCode.VERSION_CONFLICT, otherNode.commit(buy).join().code());
+        assertEquals(RefusalCode.BALANCE_TOO_LOW, store.commit(Commit.of(
+            owner, put("b", StoreLimits.ANY_VERSION, "lost"), Change.add("coins", -4, ""))).join().code());
+
+        assertEquals(List.of("a@2=new"), textsOf(read()));
+        assertEquals(Map.of("coins", 3L), read().balances());
+        assertEquals(ServiceCalls.FIRST_ID, ledger().get(0).callId());
+    }
+
+    @Test
+    void shouldPostAMoveToEscrowAndTakeItAsTheRepeatOfAnAddition()
+    {
+        store.write(writeOf(WRITER, 1, Change.add("coins", 5, "guild"))).join();
+
+        assertEquals(WriteResult.DUPLICATE,
+            store.write(writeOf(WRITER, 1, Change.move("coins", 5, "guild"))).join().result());
+        store.write(writeOf(WRITER, 2, Change.move("coins", -2, "guild"))).join();
+        assertEquals(List.of("escrow", "mint"), ledger().stream().map(LedgerEntry::counterAccount).toList());
+    }
+
+    @Test
+    void shouldCommitNoDocumentOfACollectionThatASeatHasLoaded()
+    {
+        store.read(owner, 1, Set.of(SAVES, StoreLimits.SERVICES)).join();
+
+        assertEquals(RefusalCode.DOCUMENT_IN_PLAY,
+            store.commit(Commit.of(owner, put("a", StoreLimits.ANY_VERSION, "menu"))).join().code());
+        assertEquals(RefusalCode.NONE, store.commit(Commit.of(owner, Change.add("coins", 1, ""),
+            Change.put(Keyword.of("menu"), "a", StoreLimits.ABSENT, new byte[1]))).join().code());
+        writeAsSeat(1, true);
+        assertEquals(RefusalCode.NONE,
+            store.commit(Commit.of(owner, put("a", StoreLimits.ANY_VERSION, "menu"))).join().code());
+    }
+
+    @Test
+    void shouldFindAnOwnerFromTheTimeOfItsWorkUntilItIsDone()
+    {
+        Stream.of(store, otherNode).filter(DatabaseStore.class::isInstance)
+            .forEach((node) -> ((DatabaseStore)node).followLevel(() -> ClusterRules.FAIR_PLAY));
+        final long dueMs = nowMs.get() + 5_000;
+        final String name = DueNames.of(dueMs, "timer");
+        assertEquals(RefusalCode.NONE, store.commit(
+            Commit.of(owner, Change.put(StoreLimits.SERVICES, name, StoreLimits.ABSENT, new byte[1]))).join().code());
+
+        assertEquals(List.of(), otherNode.dueOwners(dueMs, 9).join());
+        nowMs.addAndGet(10_000);
+        assertEquals(List.of(owner), otherNode.dueOwners(nowMs.get(), 9).join());
+        store.commit(Commit.of(owner, Change.delete(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION))).join();
+        assertEquals(List.of(), otherNode.dueOwners(nowMs.get(), 9).join());
     }
 
     private WriteOutcome debit(final long transfer, final SeatGuard guard)

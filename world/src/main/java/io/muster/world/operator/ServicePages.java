@@ -1,0 +1,102 @@
+package io.muster.world.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ValueStringEncoder;
+import io.muster.codecs.frame.RefusalSentences;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.account.AccountOperations;
+import io.muster.world.service.Reply;
+import io.muster.world.service.Services;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
+import io.muster.world.store.Store;
+
+import java.nio.charset.StandardCharsets;
+
+/** The commands that list and call services, and that correct a document. */
+public record ServicePages(Services services, AccountOperations accounts, Store store)
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public void addTo(final OperatorPages pages)
+    {
+        pages.addReport("/services/list", services::describe);
+        pages.add("/services/call", this::call);
+        pages.add("/accounts/put_document", OperatorPages.DOCUMENT_BODY_BYTES_MAX, this::putDocument);
+    }
+
+    /** The refusal of a method is its result, which a repeat gets again. Any other failure is an error. */
+    private ObjectNode call(final JsonNode request)
+    {
+        final String method = request.path("method").asText();
+        final String arguments = request.has("arguments") ? request.get("arguments").toString() : "{}";
+        if (!method.matches("[\\w.-]{1,48}") ||
+            arguments.getBytes(StandardCharsets.UTF_8).length > ValueStringEncoder.lengthMaxValue())
+        {
+            throw ErrorCode.OPTION_INVALID.exception("a method is a name such as shop.buy, and its arguments have at" +
+                " most " + ValueStringEncoder.lengthMaxValue() + " bytes");
+        }
+        final long accountId = request.has("id") ? AccountPages.livingId(accounts, request) : 0;
+        final Reply reply =
+            OperatorPages.await(services.call(accountId, method, arguments, request.path("keyHash").asLong()));
+        requireOutcome(reply);
+        final ObjectNode result =
+            JSON.createObjectNode().put("callId", reply.callId()).put("isRepeat", reply.isRepeat());
+        if (reply.code() == RefusalCode.NONE)
+        {
+            return result.put("outcome", "applied").putRawValue("result", new RawValue(reply.text()));
+        }
+        final boolean isOwn = reply.code() == RefusalCode.CALL_DECLINED;
+        return result.put("outcome", "refused").put("code", isOwn ? reply.text() : reply.code().name())
+            .put("detail", isOwn ? "" : reply.text().isEmpty() ? RefusalSentences.of(reply.code()) : reply.text());
+    }
+
+    private static void requireOutcome(final Reply reply)
+    {
+        final String cause = RefusalSentences.of(reply.code()) + " (" + reply.code() + ")";
+        if (reply.code() == RefusalCode.WRITE_DIVERGED || reply.code() == RefusalCode.OWNER_DELETED)
+        {
+            throw reply.code() == RefusalCode.OWNER_DELETED ? OperatorPages.errorOf(reply.code()) :
+                ErrorCode.KEY_REUSED.exception("the key belongs to another call; nothing was changed");
+        }
+        if (reply.mayPass())
+        {
+            throw reply.isAway() ? ErrorCode.WORLD_DATABASE_AWAY.exception(cause) :
+                reply.code() == RefusalCode.CALL_FAILED ?
+                    ErrorCode.CALL_FAILED.exception("call " + reply.callId() + " has failed") :
+                ErrorCode.CALL_NOT_MADE.exception(cause);
+        }
+    }
+
+    /** The version makes a repeat harmless, and keeps an operator from replacing a save that is newer than its copy. */
+    private ObjectNode putDocument(final JsonNode request)
+    {
+        final long accountId = AccountPages.livingId(accounts, request);
+        final String collection = request.path("collection").asText();
+        final String text = request.path("text").asText();
+        if (!Keyword.isKeyword(collection) || StoreLimits.isInternal(Keyword.of(collection)) ||
+            Keyword.of(collection) == StoreLimits.RATINGS)
+        {
+            throw ErrorCode.OPTION_INVALID.exception("'" + collection + "' is no collection of games and services");
+        }
+        final RefusalCode code =
+            OperatorPages.await(store.commit(Commit.of(accountId, Change.put(Keyword.of(collection),
+            request.path("name").asText(), request.path("version").asLong(), text.getBytes(StandardCharsets.UTF_8)))))
+                .code();
+        if (code != RefusalCode.NONE)
+        {
+            throw code == RefusalCode.VERSION_CONFLICT || code == RefusalCode.DOCUMENT_IN_PLAY ?
+                ErrorCode.DOCUMENT_CHANGED.exception(code == RefusalCode.VERSION_CONFLICT ?
+                "the document does not have the version " + request.path("version") :
+                    "a game has loaded the collection") :
+                OperatorPages.errorOf(code);
+        }
+        return JSON.createObjectNode().put("id", accountId).put("outcome", "stored");
+    }
+}

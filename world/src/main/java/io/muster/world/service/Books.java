@@ -1,0 +1,95 @@
+package io.muster.world.service;
+
+import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.store.Change;
+import io.muster.world.store.Document;
+import io.muster.world.store.DueNames;
+import io.muster.world.store.OwnerState;
+import io.muster.world.store.Store;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The documents of one owner in {@link StoreLimits#SERVICES}, as a read has found them. */
+record Books(List<Document> documents)
+{
+    /** The account of a call without an account. */
+    static final long CLUSTER = Owners.ofService("services");
+
+    /** Each call relies on the version of this document. So a new version stops the calls that are under way. */
+    static final String FENCE = "fence";
+
+    /** Exists once the hook for a new account has run. */
+    static final String CREATED = "created";
+
+    /** Exists from the start of a deletion on. */
+    static final String CLOSED = "closed";
+
+    static Books of(final OwnerState state)
+    {
+        return new Books(state.documents().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
+    }
+
+    /** A deleted owner has no documents. The future fails if the store is away. */
+    static CompletableFuture<Books> read(final Store store, final long owner)
+    {
+        return store.read(owner, 0, Set.of(StoreLimits.SERVICES)).thenApply((state) ->
+        {
+            Futures.requireUnlessDeleted(state.code());
+            return of(state);
+        });
+    }
+
+    static long ownerOf(final long accountId)
+    {
+        return accountId == 0 ? CLUSTER : accountId;
+    }
+
+    static long accountOf(final long owner)
+    {
+        return owner == CLUSTER ? 0 : owner;
+    }
+
+    /** Returns the change that stores an empty document. */
+    static Change touch(final String name)
+    {
+        return Change.put(StoreLimits.SERVICES, name, StoreLimits.ANY_VERSION, new byte[0]);
+    }
+
+    /** Returns the change that deletes a document unless it has changed. */
+    static Change delete(final Document document)
+    {
+        return Change.delete(StoreLimits.SERVICES, document.name(), document.version());
+    }
+
+    static long dueMsOf(final Document document)
+    {
+        return DueNames.dueMsOf(document.collection(), document.name());
+    }
+
+    /** Returns a document, which has the version ABSENT if it does not exist. */
+    Document get(final String name)
+    {
+        return documents.stream().filter((it) -> it.name().equals(name)).findFirst()
+            .orElse(new Document(StoreLimits.SERVICES, name, StoreLimits.ABSENT, new byte[0]));
+    }
+
+    boolean has(final String name)
+    {
+        return get(name).version() != StoreLimits.ABSENT;
+    }
+
+    /** Returns the documents with a {@link Task}, the earliest first. */
+    List<Document> waiting()
+    {
+        return documents.stream().filter((it) -> dueMsOf(it) != Long.MAX_VALUE).toList();
+    }
+
+    /** Returns the waiting document with a key, or null. */
+    Document waiting(final String key)
+    {
+        return waiting().stream().filter((it) -> DueNames.keyOf(it.name()).equals(key)).findFirst().orElse(null);
+    }
+}

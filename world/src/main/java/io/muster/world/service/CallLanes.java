@@ -1,0 +1,90 @@
+package io.muster.world.service;
+
+import io.muster.codecs.RefusalCode;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs the calls of one owner in their order, and those of different owners side by side. Thread-safe. */
+final class CallLanes
+{
+    /** Calls of all owners, and of one owner. A further call gets RATE_LIMITED, and its sender repeats it. */
+    private static final int CALLS_MAX = 4_096;
+    private static final int LANE_CALLS_MAX = 16;
+
+    private final Map<Long, Deque<Waiting>> lanes = new HashMap<>();
+    private final ServiceParts parts;
+
+    private int calls;
+
+    private record Waiting(Request request, CompletableFuture<Reply> reply)
+    {
+    }
+
+    CallLanes(final ServiceParts parts)
+    {
+        this.parts = parts;
+    }
+
+    /** The future never fails. A repeat of a call that still waits shares its reply. */
+    CompletableFuture<Reply> submit(final Request request)
+    {
+        final Waiting added = new Waiting(request, new CompletableFuture<>());
+        final boolean isFirst;
+        synchronized (this)
+        {
+            final Deque<Waiting> lane = request.isCheck() ? new ArrayDeque<>() :
+                lanes.getOrDefault(request.owner(), new ArrayDeque<>(2));
+            final Waiting same = lane.stream().filter((it) -> it.request.equals(request)).findFirst().orElse(null);
+            if (same != null || calls == CALLS_MAX || lane.size() == LANE_CALLS_MAX)
+            {
+                return same != null ? same.reply : Futures.of(Reply.of(RefusalCode.RATE_LIMITED));
+            }
+            calls++;
+            lane.add(added);
+            isFirst = lane.size() == 1;
+            if (!request.isCheck())
+            {
+                lanes.put(request.owner(), lane);
+            }
+        }
+        if (isFirst)
+        {
+            start(added);
+        }
+        return added.reply;
+    }
+
+    private void start(final Waiting call)
+    {
+        new Execution(parts, call.request).start().thenAccept((reply) ->
+        {
+            final Waiting next = advance(call.request);
+            call.reply.complete(reply);
+            if (next != null)
+            {
+                start(next);
+            }
+        });
+    }
+
+    /** A check changes nothing, so it has no place in the order. */
+    private synchronized Waiting advance(final Request ended)
+    {
+        calls--;
+        if (ended.isCheck())
+        {
+            return null;
+        }
+        final Deque<Waiting> lane = lanes.get(ended.owner());
+        lane.remove();
+        if (lane.isEmpty())
+        {
+            lanes.remove(ended.owner());
+        }
+        return lane.peek();
+    }
+}

@@ -1,0 +1,199 @@
+package io.muster.world.service;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ServicesOfferedDecoder;
+import io.muster.codecs.SwitchHooksEncoder;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
+import io.muster.world.store.Store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/**
+ * The methods that the game nodes offer. The store keeps them too, so that hooks wait and checks refuse while all game
+ * nodes are down, even after a restart of this node. Only the agent changes the catalog; any thread may read it.
+ */
+final class Catalog
+{
+    /** The offer of a node counts for so long after it was heard, measured when another offer arrives. */
+    private static final long KEPT_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final String DOCUMENT = "catalog";
+
+    /** The offer from the store, which no node has made to this one. */
+    private static final int STORED = 0;
+
+    private final Map<Integer, Offer> offers = new TreeMap<>();
+    private final Store store;
+    private final Outbox outbox;
+
+    /** Null until the store or a game node has been heard. */
+    private volatile List<Method> methods;
+    private volatile Map<Integer, Offer> live = Map.of();
+    private volatile List<Method> stored;
+    private volatile List<Method> loaded;
+    private List<Boolean> switched = List.of(false, false, false);
+    private CompletableFuture<?> access = Futures.DONE;
+    private long accessNs;
+    private volatile boolean isAccepted;
+
+    /** @param name as in RunCall. */
+    record Method(Trigger trigger, String name, String label, String schedule, String zone)
+    {
+        boolean isFor(final Trigger cause, final String called)
+        {
+            return name.equals(called) && (trigger == cause || isCallable(trigger) && isCallable(cause));
+        }
+
+        static boolean isCallable(final Trigger trigger)
+        {
+            return trigger == Trigger.PLAYER || trigger == Trigger.BACKEND;
+        }
+    }
+
+    private record Offer(long version, List<Method> methods, long heardNs, boolean isUp)
+    {
+    }
+
+    Catalog(final Store store, final Outbox outbox)
+    {
+        this.store = store;
+        this.outbox = outbox;
+    }
+
+    /** Below feature level 6 there are no services. A node has the level before its store is accepted. */
+    boolean isKnown()
+    {
+        return methods != null || isAccepted && !outbox.rules().hasFairPlay();
+    }
+
+    List<Method> methods()
+    {
+        return methods == null ? List.of() : methods;
+    }
+
+    /** Returns null if there is no such method. */
+    Method find(final Trigger trigger, final String name)
+    {
+        return methods().stream().filter((it) -> it.isFor(trigger, name)).findFirst().orElse(null);
+    }
+
+    boolean has(final Trigger hook)
+    {
+        return find(hook, "") != null;
+    }
+
+    /** Returns the ids of the game nodes that are up and have a method. */
+    List<Integer> nodesWith(final Trigger trigger, final String name)
+    {
+        return live.entrySet().stream()
+            .filter((it) -> it.getValue().methods.stream().anyMatch((method) -> method.isFor(trigger, name)))
+            .map(Map.Entry::getKey).toList();
+    }
+
+    void on(final ServicesOfferedDecoder packet, final long nowNs)
+    {
+        final long version = packet.version();
+        final boolean isDeployed = packet.isDeployed() == BooleanType.TRUE;
+        final int nodeId = packet.nodeId();
+        final List<Method> offered = new ArrayList<>();
+        packet.methods()
+            .forEach((it) -> offered.add(new Method(it.trigger(), it.name(), it.label(), it.schedule(), it.zone())));
+        offers.values().removeIf((it) -> nowNs - it.heardNs > KEPT_NS || isDeployed && it.version != version ||
+            !it.isUp && !offered.isEmpty() && it.version == Keyword.NONE);
+        offers.put(nodeId, new Offer(version, offered, nowNs, true));
+        update();
+    }
+
+    void onNodeGone(final int nodeId)
+    {
+        if (offers.computeIfPresent(nodeId, (same, it) -> new Offer(it.version, it.methods, it.heardNs, false)) != null)
+        {
+            update();
+        }
+    }
+
+    /** The command of an earlier incarnation may be lost. */
+    void onAccepted()
+    {
+        isAccepted = true;
+        switched = switched.contains(true) ? List.of(false, false, false) : switched;
+    }
+
+    private void update()
+    {
+        final Map<Integer, Offer> up = new TreeMap<>(offers);
+        up.values().removeIf((it) -> !it.isUp);
+        live = up;
+        methods = offers.values().stream().flatMap((it) -> it.methods.stream()).distinct().toList();
+    }
+
+    /** Reads the stored catalog once, and stores and announces each change. */
+    void poll(final long nowNs)
+    {
+        if (loaded != null)
+        {
+            if (offers.values().stream().allMatch((it) -> it.version == Keyword.NONE))
+            {
+                offers.put(STORED, new Offer(Keyword.NONE, loaded, nowNs, false));
+                update();
+            }
+            switched = hooksOf(loaded).contains(true) ? List.of() : switched;
+            stored = loaded;
+            loaded = null;
+        }
+        if (methods != null && !hooksOf(methods).equals(switched))
+        {
+            switchHooks(hooksOf(methods));
+        }
+        if (access.isDone() && (stored == null || !stored.equals(methods)) &&
+            (accessNs == 0 || nowNs - accessNs >= RETRY_NS))
+        {
+            accessNs = nowNs;
+            access = stored == null ? load() : save(methods);
+        }
+    }
+
+    private static List<Boolean> hooksOf(final List<Method> all)
+    {
+        return Stream.of(Trigger.LOGGED_IN, Trigger.MATCH_ENDED, Trigger.TICKET)
+            .map((hook) -> all.stream().anyMatch((it) -> it.trigger == hook)).toList();
+    }
+
+    private void switchHooks(final List<Boolean> hooks)
+    {
+        switched = hooks;
+        final IntFunction<BooleanType> flag = (i) -> hooks.get(i) ? BooleanType.TRUE : BooleanType.FALSE;
+        outbox.command((buffer, header) -> new SwitchHooksEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .hasLogins(flag.apply(0)).hasResults(flag.apply(1)).checksTickets(flag.apply(2)).limit());
+    }
+
+    private CompletableFuture<?> load()
+    {
+        return Books.read(store, Books.CLUSTER).thenAccept((books) ->
+        {
+            loaded = books.has(DOCUMENT) ? List.of(Task.read(books.get(DOCUMENT).contents(), Method[].class)) :
+                List.of();
+            outbox.wake();
+        });
+    }
+
+    private CompletableFuture<?> save(final List<Method> all)
+    {
+        return store.commit(Commit.of(Books.CLUSTER,
+            Change.put(StoreLimits.SERVICES, DOCUMENT, StoreLimits.ANY_VERSION, Task.bytesOf(all))))
+            .thenAccept((outcome) -> stored = outcome.code() == RefusalCode.NONE ? all : stored);
+    }
+}

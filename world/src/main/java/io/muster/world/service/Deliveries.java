@@ -1,0 +1,194 @@
+package io.muster.world.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportScoreEncoder;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.debt.Debts;
+import io.muster.world.leaderboard.LeaderboardChanges;
+import io.muster.world.link.ReadRefusal;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
+import io.muster.world.store.Document;
+import io.muster.world.store.Store;
+import io.muster.world.store.Write;
+import io.muster.world.stream.EventType;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Does the {@link Task} of each kind, and deletes its document. A future fails if the work must be done again. */
+final class Deliveries
+{
+    private static final long SCORE_WAIT_MS = 5_000;
+
+    private final Map<Long, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
+    private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+    private final ServiceParts parts;
+    private final Store store;
+    private final Debts debts;
+    private final LeaderboardChanges scores;
+
+    Deliveries(final ServiceParts parts, final Debts debts, final LeaderboardChanges scores)
+    {
+        this.parts = parts;
+        store = parts.store;
+        this.debts = debts;
+        this.scores = scores;
+    }
+
+    /** Does the work that a commit has just stored, in its order, and after that of the owner's earlier commits. */
+    CompletableFuture<Void> deliverAll(final long owner, final List<Change> stored)
+    {
+        if (stored.isEmpty())
+        {
+            return Futures.DONE;
+        }
+        final List<String> names = stored.stream().map(Change::name).toList();
+        final CompletableFuture<Void> turn = new CompletableFuture<>();
+        underWay.addAll(names);
+        return Objects.requireNonNullElse(lastTurns.put(owner, turn), Futures.DONE)
+            .thenCompose((ignored) -> Futures.each(stored, (it) -> send(owner, Task.read(it.contents(), Task.class))))
+            .thenCompose((ignored) -> commit(Commit.of(owner, names.stream()
+                .map((it) -> Change.delete(StoreLimits.SERVICES, it, StoreLimits.ANY_VERSION)).toArray(Change[]::new))))
+            .whenComplete((ignored, error) ->
+            {
+                names.forEach(underWay::remove);
+                lastTurns.remove(owner, turn);
+                turn.complete(null);
+            });
+    }
+
+    /** True while {@link #deliverAll} has a task. */
+    boolean isUnderWay(final Document task)
+    {
+        return underWay.contains(task.name());
+    }
+
+    CompletableFuture<?> deliver(final long owner, final Document document)
+    {
+        final Task work = Task.of(document);
+        return switch (work.kind())
+        {
+            case RUN -> run(owner, document, work);
+            case OFFER -> refund(owner, document, work);
+            default -> send(owner, work).thenCompose((ignored) -> commit(Commit.of(owner, Books.delete(document))));
+        };
+    }
+
+    private CompletableFuture<?> send(final long owner, final Task work)
+    {
+        return switch (work.kind())
+        {
+            case CREDIT -> pay(work.account(), work, work.terms().given());
+            case TRADE -> trade(owner, work);
+            case SETTLE -> pay(work.account(), work, work.terms().wanted())
+                .thenCompose((ignored) -> Books.read(store, work.account()))
+                .thenApply((books) -> books.waiting(Reservations.offerKey(work.name())))
+                .thenCompose((offer) -> offer == null ?
+                    Futures.DONE : commit(Commit.of(work.account(), Books.delete(offer))));
+            case CONFIRM -> commit(Commit.of(work.account(), Books.touch(work.name())));
+            case NOTICE -> Notices.send(parts, Books.accountOf(owner), work);
+            case SCORE -> score(owner, work);
+            case EVENT -> parts.events.emitOnce("/muster/call/" + work.id(), work.timeMs(), EventType.SERVICE_RECORDED,
+                "account/" + Books.accountOf(owner), work.name().split(" ")[0], work.name().split(" ")[1],
+                work.callId(),
+                EventType.unlessZero(Books.accountOf(owner)),
+                Task.read(work.text().getBytes(StandardCharsets.UTF_8), JsonNode.class));
+            default -> enqueue(Books.ownerOf(work.account()), new Task(Task.Sort.RUN, work.id(), 0, work.timeMs(), 0,
+                work.name(), work.text(), null, null, 0));
+        };
+    }
+
+    private CompletableFuture<Void> pay(final long accountId, final Task work, final Map<String, Long> amounts)
+    {
+        return amounts.isEmpty() ? Futures.DONE :
+            debts.release(accountId, work.writer(), amounts, work.text(), work.callId());
+    }
+
+    /** The store keeps the result of the other account's write, also a refusal. So each attempt pays the same side. */
+    private CompletableFuture<Void> trade(final long owner, final Task work)
+    {
+        final List<Change> both = new ArrayList<>();
+        work.terms().wanted().forEach((asset, amount) -> both.add(Change.move(asset, -amount, work.text())));
+        work.terms().given().forEach((asset, amount) -> both.add(Change.move(asset, amount, work.text())));
+        return store.write(new Write(work.account(), work.writer(), 1, 0, 0, false, both)).thenCompose((outcome) ->
+        {
+            Futures.require(outcome.result() == WriteResult.UNKNOWN || outcome.code() == RefusalCode.STORE_REJECTED ?
+                RefusalCode.STORE_AWAY : RefusalCode.NONE);
+            return pay(owner, work, outcome.isApplied() ? work.terms().wanted() : work.terms().given());
+        });
+    }
+
+    /** The master announces a score that it refuses, as for a game. */
+    private CompletableFuture<?> score(final long accountId, final Task work)
+    {
+        final CompletableFuture<?> reply = scores.send(work.id(), (buffer, header) -> new ReportScoreEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).key(work.id()).board(Keyword.of(work.name())).accountId(accountId)
+            .value(Long.parseLong(work.text())).instanceId(0).tick(0).subValue(0).isOfService(BooleanType.TRUE)
+            .limit());
+        parts.pauses.of(SCORE_WAIT_MS)
+            .thenRun(() -> reply.completeExceptionally(new ReadRefusal(RefusalCode.STORE_AWAY)));
+        return reply.exceptionally((error) ->
+        {
+            Futures.require(ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.STORE_AWAY ?
+                RefusalCode.STORE_AWAY : RefusalCode.NONE);
+            return null;
+        });
+    }
+
+    /** Stores a call of an owner once, and starts it. The future completes when it is stored. */
+    CompletableFuture<Void> enqueue(final long owner, final Task run)
+    {
+        final Change put = run.put(parts.nowMs() + Plan.GRACE_MS);
+        return commit(Commit.of(owner, put).with(Request.receiptOf(Request.KEYS, run.id(), new byte[0])))
+            .thenRun(() -> Books.read(store, owner).thenAccept((books) ->
+            {
+                if (books.has(put.name()))
+                {
+                    deliver(owner, books.get(put.name()));
+                }
+            }));
+    }
+
+    /**
+     * A hook or a job that a version has dropped is dropped. A timer waits, since a later version may have it again.
+     */
+    private CompletableFuture<?> run(final long owner, final Document document, final Task work)
+    {
+        final String[] triggerAndName = work.name().split(" ", 2);
+        final Trigger trigger = Trigger.valueOf(triggerAndName[0]);
+        if (trigger != Trigger.TIMER && parts.catalog.isKnown() &&
+            parts.catalog.find(trigger, triggerAndName[1]) == null)
+        {
+            return commit(Commit.of(owner, Books.delete(document)));
+        }
+        return parts.lanes.submit(new Request(owner, trigger, triggerAndName[1], work.text(), null, 0, document))
+            .thenAccept((reply) -> Futures.require(
+            reply.mayPass() || reply.code() == RefusalCode.OWNER_DELETED ? reply.code() : RefusalCode.NONE));
+    }
+
+    /** One commit replaces the offer by its refund, so no call can accept it any more. */
+    private CompletableFuture<?> refund(final long owner, final Document document, final Task offer)
+    {
+        final Change credit = offer.credit(owner, offer.terms().given()).put(parts.nowMs() + Plan.GRACE_MS);
+        return parts.reservations.stateOf(offer.hold(), RefusalCode.OFFER_UNKNOWN).thenAccept(Futures::require)
+            .thenCompose((ignored) -> commit(Commit.of(owner, Books.delete(document), credit)))
+            .thenCompose((ignored) -> deliverAll(owner, List.of(credit)));
+    }
+
+    CompletableFuture<Void> commit(final Commit commit)
+    {
+        return store.commit(commit).thenAccept((outcome) -> Futures.requireUnlessDeleted(outcome.code()));
+    }
+}

@@ -1,0 +1,257 @@
+package io.muster.world.service;
+
+import io.muster.codecs.EffectKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RunCallEncoder;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.link.ReadRefusal;
+import io.muster.world.link.RecordSearch;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
+import io.muster.world.store.CommitOutcome;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One attempt of a call: it reads the owner, lets a game node run the method, and commits the effects with the reply.
+ * After a conflict it begins again. A refusal is committed too, or a late copy of the call could still succeed.
+ */
+final class Execution
+{
+    /** Runs of one attempt, for documents that are wanted and after conflicts. */
+    private static final int RUNS_MAX = 64;
+
+    /** Collections that are read for a method before it wants them. */
+    private static final int LEARNT_MAX = 8;
+
+    /** The time for which a call waits for the last writes of a seat that has ended. */
+    private static final long SEAT_WAIT_MS = 3_000;
+    private static final long PAUSE_MS = 50;
+
+    final Request request;
+    final long id;
+    final long timeMs;
+
+    /** The name of the method for the ledger and the statistics. */
+    final String label;
+
+    private final List<Run.Effect> wanted = new ArrayList<>();
+    private final Set<Long> reserved = new TreeSet<>();
+    private final ServiceParts parts;
+    private final byte[] key;
+
+    private int runs;
+    private boolean isUnseated;
+    private boolean isCreationTried;
+
+    Execution(final ServiceParts parts, final Request request)
+    {
+        this.parts = parts;
+        this.request = request;
+        id = parts.environment.nextId();
+        key = RunInput.newKey(parts.environment.secrets());
+        timeMs = parts.nowMs();
+        final Catalog.Method method = parts.catalog.find(request.trigger(), request.name());
+        label = method == null ? "unknown" : method.label();
+        isCreationTried = !Owners.isAccount(request.owner()) || request.trigger() == Trigger.ACCOUNT_CREATED ||
+            request.trigger() == Trigger.ACCOUNT_DELETED || request.isCheck();
+    }
+
+    Task.Hold hold()
+    {
+        return new Task.Hold(request.owner(), id, parts.nowMs());
+    }
+
+    /** The future never fails. */
+    CompletableFuture<Reply> start()
+    {
+        final long beganNs = parts.pauses.nowNs();
+        return Futures.DONE.thenCompose((ignored) -> read())
+            .exceptionally((error) -> Reply.of(ReadRefusal.codeOf(error, RefusalCode.STORE_REJECTED)))
+            .thenApply((reply) ->
+            {
+                if (runs > 0 || reply.code() != RefusalCode.NONE)
+                {
+                    parts.statistics.count(label, reply, parts.pauses.nowNs() - beganNs);
+                }
+                return reply;
+            });
+    }
+
+    private CompletableFuture<Reply> read()
+    {
+        final Set<Long> collections = new TreeSet<>(parts.collections.getOrDefault(label, Set.of()));
+        wanted.forEach((it) -> collections.add(it.collection()));
+        final Set<Long> withBooks = new HashSet<>(collections);
+        withBooks.add(StoreLimits.SERVICES);
+        return parts.store.read(request.owner(), 0, withBooks).thenCompose((state) ->
+        {
+            final Books books = Books.of(state);
+            Futures.require(books.has(Books.CLOSED) && request.trigger() != Trigger.ACCOUNT_DELETED ?
+                RefusalCode.OWNER_DELETED : state.code());
+            if (request.work() != null ? books.get(request.work().name()).version() != request.work().version() :
+                request.trigger() == Trigger.ACCOUNT_CREATED && books.has(Books.CREATED))
+            {
+                return Futures.of(Reply.of(RefusalCode.NONE));
+            }
+            if (!isCreationTried && !books.has(Books.CREATED) && parts.catalog.has(Trigger.ACCOUNT_CREATED))
+            {
+                isCreationTried = true;
+                return new Execution(parts, Request.of(request.owner(), Trigger.ACCOUNT_CREATED, "null")).start()
+                    .thenCompose((created) -> created.mayPass() ?
+                    afterFailedCreation(created) : read());
+            }
+            return run(new RunInput(state, collections, wanted));
+        });
+    }
+
+    /** The hook of a new account precedes all else, or it could later overwrite what a player has earned. */
+    private CompletableFuture<Reply> afterFailedCreation(final Reply created)
+    {
+        final boolean isUnknown = created.code() == RefusalCode.STORE_AWAY ||
+            created.code() == RefusalCode.STORE_REJECTED || created.code() == RefusalCode.RATE_LIMITED;
+        return isUnknown ? Futures.of(Reply.of(created.code())) : refuse(created.code(), created.text());
+    }
+
+    private CompletableFuture<Reply> run(final RunInput input)
+    {
+        if (++runs > RUNS_MAX || !input.fits(request.arguments()))
+        {
+            return runs > RUNS_MAX && wanted.size() < RUNS_MAX / 2 ? Futures.of(Reply.of(RefusalCode.RATE_LIMITED)) :
+                refuse(RefusalCode.PAYLOAD_TOO_LARGE, "the documents that the call reads are too many or too large");
+        }
+        return parts.runners.run(request, (requestId) -> (buffer, header) -> input.encode(new RunCallEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).requestId(requestId).callId(id)
+            .accountId(Books.accountOf(request.owner())).timeMs(timeMs).nodeId(parts.environment.nodeId())
+            .trigger(request.trigger()), request, key)).thenCompose((run) -> onRan(input, run));
+    }
+
+    private CompletableFuture<Reply> onRan(final RunInput input, final Run run)
+    {
+        if (!run.all(EffectKind.WANT).isEmpty())
+        {
+            wanted.addAll(run.all(EffectKind.WANT));
+            parts.collections.compute(label, (same, known) -> Stream.concat(known == null ? Stream.empty() :
+                known.stream(), wanted.stream().map(Run.Effect::collection)).distinct().limit(LEARNT_MAX)
+                .collect(Collectors.toSet()));
+            return read();
+        }
+        if (run.code() != RefusalCode.NONE || request.isCheck())
+        {
+            return refuse(run.code(), run.code() == RefusalCode.CALL_FAILED ? "call " + id + " has failed" :
+                run.text());
+        }
+        final Plan plan = new Plan(parts, this, input, run);
+        return plan.prepare().handle((ignored, error) ->
+        {
+            reserved.addAll(plan.reserved);
+            return error == null ? commit(plan, run.text()) :
+                onRefused(ReadRefusal.codeOf(error, RefusalCode.WRITE_MALFORMED));
+        }).thenCompose(Function.identity());
+    }
+
+    private CompletableFuture<Reply> commit(final Plan plan, final String result)
+    {
+        final Reply reply = new Reply(
+            RefusalCode.NONE, result, id, plan.changes().stream().anyMatch((it) -> it.delta() != 0), false);
+        return commit(plan.reads(), plan.changes(), reply).thenCompose((outcome) ->
+        {
+            if (outcome.code() != RefusalCode.NONE)
+            {
+                return onRefused(outcome.code());
+            }
+            if (outcome.earlier() != null)
+            {
+                return Futures.of(freeing(Reply.of(outcome.earlier(), request.digest())));
+            }
+            parts.deliveries.deliverAll(request.owner(), plan.ready);
+            return Futures.of(reply);
+        });
+    }
+
+    private CompletableFuture<Reply> onRefused(final RefusalCode code)
+    {
+        if (code == RefusalCode.VERSION_CONFLICT)
+        {
+            return runs < 4 ? read() : parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> read());
+        }
+        if (code == RefusalCode.DOCUMENT_IN_PLAY && parts.nowMs() - timeMs < SEAT_WAIT_MS)
+        {
+            return (isUnseated ? Futures.of(false) : isSeated()).thenCompose((isSeated) ->
+            {
+                isUnseated = !isSeated;
+                return isSeated ? refuse(code, "") : parts.pauses.of(2 * PAUSE_MS).thenCompose((ignored) -> read());
+            });
+        }
+        return code == RefusalCode.STORE_AWAY || code == RefusalCode.OWNER_DELETED ?
+            Futures.of(Reply.of(code)) : refuse(code, code != RefusalCode.PAYLOAD_TOO_LARGE ? "" :
+            "a call changes balances at most " + Commit.ENTRIES_MAX + " times");
+    }
+
+    private CompletableFuture<Boolean> isSeated()
+    {
+        return parts.outbox.queries()
+            .find(new RecordSearch("users").where("account", request.owner()).columns("instance"))
+            .thenApply((page) -> page.records().stream().anyMatch((it) -> it.path("instance").asLong() != 0))
+            .exceptionally((away) -> true);
+    }
+
+    /** Ends without effects. A timer or a hook stays if it may pass later, and a check has nothing to store. */
+    private CompletableFuture<Reply> refuse(final RefusalCode code, final String text)
+    {
+        final Reply reply = new Reply(code, text, id, false, false);
+        if (request.isCheck() || request.list() == null && reply.mayPass())
+        {
+            return Futures.of(freeing(reply));
+        }
+        // A backend repeats its key until the call passes. So this commit only looks for an earlier reply.
+        final boolean keepsKey = request.trigger() == Trigger.BACKEND ? reply.mayPass() :
+            request.trigger() == Trigger.ACCOUNT_DELETED && reply.isAway();
+        return commit(keepsKey ? Commit.Reads.IMPOSSIBLE : Commit.Reads.NONE, List.of(), reply)
+            .thenApply((outcome) -> freeing(
+            outcome.earlier() != null ? Reply.of(outcome.earlier(), request.digest()) :
+            outcome.code() == RefusalCode.NONE || outcome.code() == RefusalCode.VERSION_CONFLICT ?
+            reply : Reply.of(outcome.code())));
+    }
+
+    /** No commit of this execution with effects is stored or under way. */
+    private Reply freeing(final Reply reply)
+    {
+        reserved.forEach((owner) -> parts.reservations.free(owner, id));
+        return reply;
+    }
+
+    private CompletableFuture<CommitOutcome> commit(
+        final Commit.Reads reads, final List<Change> effects, final Reply reply)
+    {
+        final List<Change> changes = new ArrayList<>();
+        if (request.work() != null)
+        {
+            changes.add(Books.delete(request.work()));
+        }
+        if (request.trigger() == Trigger.ACCOUNT_CREATED)
+        {
+            changes.add(Change.put(StoreLimits.SERVICES, Books.CREATED, StoreLimits.ABSENT, new byte[0]));
+        }
+        if (request.trigger() == Trigger.JOB)
+        {
+            Optional.ofNullable(parts.catalog.find(Trigger.JOB, request.name()))
+                .ifPresent((job) -> changes.add(Jobs.next(job, parts.environment)));
+        }
+        changes.addAll(effects);
+        return parts.store.commit(new Commit(request.owner(), id, reads, changes, request.list() == null ? null :
+            Request.receiptOf(request.list(), request.receipt(), reply.toReceipt(request.digest())), isUnseated,
+            request.trigger() == Trigger.PLAYER));
+    }
+}

@@ -1,0 +1,46 @@
+package io.muster.world.service;
+
+import io.muster.codecs.CallRanDecoder;
+import io.muster.codecs.EffectKind;
+import io.muster.codecs.RefusalCode;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The contents of a CallRan. */
+record Run(RefusalCode code, String text, List<Effect> effects)
+{
+    /** An entry of the group, which {@link EffectKind} describes. */
+    record Effect(EffectKind kind, long collection, String name, long account, long amount, byte[] contents)
+    {
+        String text()
+        {
+            return new String(contents, StandardCharsets.UTF_8);
+        }
+    }
+
+    static Run refused(final RefusalCode code)
+    {
+        return new Run(code, "", List.of());
+    }
+
+    static Run of(final CallRanDecoder packet)
+    {
+        final RefusalCode code = packet.code();
+        final List<Effect> effects = new ArrayList<>();
+        for (final CallRanDecoder.EffectsDecoder it : packet.effects())
+        {
+            final String name = it.name();
+            final byte[] contents = new byte[it.contentsLength()];
+            it.getContents(contents, 0, contents.length);
+            effects.add(new Effect(it.kind(), it.collection(), name, it.account(), it.amount(), contents));
+        }
+        return new Run(code, packet.text(), effects);
+    }
+
+    List<Effect> all(final EffectKind kind)
+    {
+        return effects.stream().filter((it) -> it.kind == kind).toList();
+    }
+}

@@ -1,0 +1,131 @@
+package io.muster.world.service;
+
+import io.muster.codecs.CallRanDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.world.link.Outbox;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+
+/** Sends runs to the game nodes. A run changes nothing, so one without a reply goes to the next node. Thread-safe. */
+final class Runners
+{
+    /** Above the time after which a game node stops a method. */
+    private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
+    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(8);
+    private static final long SCAN_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A node that has left a run without a reply is not chosen for so long, if there is another. */
+    private static final long AVOID_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Map<Long, Sent> sent = new LinkedHashMap<>();
+    private final Map<Integer, Long> avoidedUntilNs = new HashMap<>();
+    private final Catalog catalog;
+    private final Outbox outbox;
+    private final Pauses pauses;
+
+    private long lastRequestId;
+    private long scanNs;
+
+    private static final class Sent
+    {
+        final CompletableFuture<Run> result = new CompletableFuture<>();
+        Request request;
+        LongFunction<Outbox.Encoding> message;
+        long id;
+        long beganNs;
+        long sentNs;
+
+        /** 0 while no node has the run. */
+        int nodeId;
+    }
+
+    /** @param startMs keeps the ids of requests apart from those of an earlier process. */
+    Runners(final Catalog catalog, final Outbox outbox, final Pauses pauses, final long startMs)
+    {
+        this.catalog = catalog;
+        this.outbox = outbox;
+        this.pauses = pauses;
+        lastRequestId = startMs << 16;
+    }
+
+    /** @param message returns the RunCall with an id. The future never fails. */
+    synchronized CompletableFuture<Run> run(final Request request, final LongFunction<Outbox.Encoding> message)
+    {
+        if (catalog.isKnown() && catalog.find(request.trigger(), request.name()) == null)
+        {
+            return Futures.of(Run.refused(RefusalCode.METHOD_UNKNOWN));
+        }
+        final Sent run = new Sent();
+        run.request = request;
+        run.message = message;
+        run.id = ++lastRequestId;
+        run.beganNs = pauses.nowNs();
+        sent.put(run.id, run);
+        send(run);
+        return run.result;
+    }
+
+    private void send(final Sent run)
+    {
+        final List<Integer> all = catalog.nodesWith(run.request.trigger(), run.request.name());
+        final List<Integer> replying =
+            all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= pauses.nowNs()).toList();
+        final List<Integer> nodes = replying.isEmpty() ? all : replying;
+        run.sentNs = pauses.nowNs();
+        run.nodeId = nodes.isEmpty() ? 0 : nodes.get(Math.floorMod(run.id, nodes.size()));
+        if (run.nodeId != 0)
+        {
+            outbox.send(run.nodeId, run.message.apply(run.id));
+        }
+    }
+
+    void on(final CallRanDecoder packet)
+    {
+        final Sent run = take(packet.requestId());
+        if (run != null)
+        {
+            run.result.complete(Run.of(packet));
+        }
+    }
+
+    private synchronized Sent take(final long requestId)
+    {
+        return sent.remove(requestId);
+    }
+
+    synchronized void onNodeGone(final int nodeId)
+    {
+        avoidedUntilNs.remove(nodeId);
+        sent.values().stream().filter((it) -> it.nodeId == nodeId).forEach(this::send);
+    }
+
+    void poll(final long nowNs)
+    {
+        if (Math.abs(nowNs - scanNs) >= SCAN_NS)
+        {
+            scanNs = nowNs;
+            repeatAndTakeExpired(nowNs).forEach((it) -> it.result.complete(Run.refused(RefusalCode.SERVICES_AWAY)));
+        }
+    }
+
+    private synchronized List<Sent> repeatAndTakeExpired(final long nowNs)
+    {
+        final List<Sent> expired = sent.values().stream().filter((it) -> nowNs - it.beganNs >= WAIT_NS).toList();
+        expired.forEach((it) -> sent.remove(it.id));
+        for (final Sent run : sent.values())
+        {
+            if (run.nodeId == 0 || nowNs - run.sentNs >= REPEAT_NS)
+            {
+                avoidedUntilNs.put(run.nodeId, nowNs + AVOID_NS);
+                send(run);
+            }
+        }
+        return expired;
+    }
+}

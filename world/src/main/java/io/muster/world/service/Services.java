@@ -1,0 +1,208 @@
+package io.muster.world.service;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.CallRanDecoder;
+import io.muster.codecs.CallServiceDecoder;
+import io.muster.codecs.CheckTicketDecoder;
+import io.muster.codecs.ReadNoticesDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ServiceRepliedEncoder;
+import io.muster.codecs.ServicesOfferedDecoder;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.debt.Debts;
+import io.muster.world.leaderboard.LeaderboardChanges;
+import io.muster.world.link.Caller;
+import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profiles;
+import io.muster.world.store.Store;
+import io.muster.world.store.Write;
+import io.muster.world.stream.EventPublisher;
+
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** The services in a world node: calls of players and of the backend, and the work that waits in the store. */
+public final class Services
+{
+    /** From this attempt on, a player learns that the store is away, although an earlier attempt may be stored. */
+    private static final int SILENT_ATTEMPTS = 8;
+
+    private final ServiceParts parts;
+    private final DueWork due;
+    private final Jobs jobs;
+    private final Hooks hooks;
+
+    private boolean isAccepted;
+
+    /** The other features that calls have effects on. */
+    public record Neighbours(Profiles profiles, EventPublisher events, Debts debts, LeaderboardChanges scores)
+    {
+    }
+
+    public Services(
+        final Store store,
+        final Outbox outbox,
+        final Neighbours others,
+        final ServiceEnvironment environment,
+        final Consumer<String> warnings)
+    {
+        parts = new ServiceParts(store, outbox, others.profiles, others.events, others.debts, others.scores,
+            environment);
+        due = new DueWork(parts, warnings);
+        jobs = new Jobs(parts);
+        hooks = new Hooks(parts, due);
+    }
+
+    public Hooks hooks()
+    {
+        return hooks;
+    }
+
+    public CallStatistics statistics()
+    {
+        return parts.statistics;
+    }
+
+    /** The master has accepted the store of this incarnation. */
+    public void onAccepted()
+    {
+        isAccepted = true;
+        parts.catalog.onAccepted();
+    }
+
+    public void onNodeGone(final int nodeId)
+    {
+        parts.catalog.onNodeGone(nodeId);
+        parts.runners.onNodeGone(nodeId);
+    }
+
+    /** @param isSearcher true on the one node that searches for due work. @return work done. */
+    public int poll(final long nowNs, final boolean isSearcher)
+    {
+        final int ended = parts.pauses.poll(nowNs);
+        parts.runners.poll(nowNs);
+        if (isAccepted && parts.outbox.rules().hasFairPlay())
+        {
+            parts.catalog.poll(nowNs);
+            if (isSearcher)
+            {
+                due.poll(nowNs);
+                jobs.poll(nowNs);
+            }
+        }
+        return ended;
+    }
+
+    public void on(final ServicesOfferedDecoder packet)
+    {
+        parts.catalog.on(packet, parts.pauses.nowNs());
+    }
+
+    public void on(final CallRanDecoder packet)
+    {
+        parts.runners.on(packet);
+    }
+
+    public void on(final CheckTicketDecoder packet)
+    {
+        TicketChecks.on(packet, hooks, parts.outbox);
+    }
+
+    public void on(final Caller caller, final ReadNoticesDecoder call)
+    {
+        if (admits(caller))
+        {
+            Notices.read(parts, caller, call.handled());
+        }
+    }
+
+    public void on(final Caller caller, final CallServiceDecoder call)
+    {
+        final int attempt = call.attempt();
+        final long receipt = TextHash.mix(call.writer()) + call.number();
+        if (admits(caller))
+        {
+            parts.lanes.submit(new Request(caller.accountId(), Trigger.PLAYER, call.method(), call.arguments(),
+                Request.CALLS, receipt, null)).thenAccept((reply) -> answer(caller, attempt, reply));
+        }
+    }
+
+    private boolean admits(final Caller caller)
+    {
+        final RefusalCode code = !parts.outbox.rules().hasFairPlay() ? RefusalCode.TEMPLATE_UNKNOWN :
+            caller.accountId() <= 0 ? RefusalCode.ACCOUNT_REQUIRED : RefusalCode.NONE;
+        if (code != RefusalCode.NONE)
+        {
+            parts.outbox.refuse(caller, code);
+        }
+        return code == RefusalCode.NONE;
+    }
+
+    /** A short outage refuses nothing: the player repeats the call, and gets its real outcome. */
+    private void answer(final Caller caller, final int attempt, final Reply reply)
+    {
+        if (reply.code() == RefusalCode.NONE)
+        {
+            parts.outbox.reply(caller, (buffer, header) -> new ServiceRepliedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .callId(caller.callId()).changesBalances(reply.changesBalances() ? BooleanType.TRUE : BooleanType.FALSE)
+                .result(reply.text()).limit());
+        }
+        else if (reply.code() != RefusalCode.STORE_AWAY && reply.code() != RefusalCode.STORE_REJECTED)
+        {
+            parts.outbox.refuse(caller, reply.code(), reply.text());
+        }
+        else if (attempt >= SILENT_ATTEMPTS)
+        {
+            // A store that rejects this attempt may have stored an earlier one, so the outcome is unknown too.
+            parts.outbox.refuse(caller, RefusalCode.STORE_AWAY);
+        }
+    }
+
+    /**
+     * Makes a call of the studio's backend. Any thread may call this method, and the future never fails.
+     *
+     * @param accountId of an account that exists, or 0.
+     * @param keyHash   equal in all repeats.
+     */
+    public CompletableFuture<Reply> call(
+        final long accountId, final String method, final String arguments, final long keyHash)
+    {
+        final Request request =
+            new Request(Books.ownerOf(accountId), Trigger.BACKEND, method, arguments, Request.KEYS, keyHash, null);
+        return parts.outbox.rules().hasFairPlay() ?
+            parts.lanes.submit(request) : Futures.of(Reply.of(RefusalCode.METHOD_UNKNOWN));
+    }
+
+    /** Returns the write of a game as the store shall get it. */
+    public Write withWork(final Write write)
+    {
+        return parts.outbox.rules().hasFairPlay() ? GameTrades.withWork(write) : write;
+    }
+
+    /** Does the work of a write from {@link #withWork} that has just been stored. */
+    public void onStored(final Write write)
+    {
+        parts.deliveries.deliverAll(write.owner(),
+            write.changes().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
+    }
+
+    /** Returns the methods, with this node's counts. */
+    public ObjectNode describe()
+    {
+        final ObjectNode page = Task.JSON.createObjectNode();
+        final ArrayNode items = page.putArray("items");
+        parts.catalog.methods().stream().sorted(Comparator.comparing(Catalog.Method::label)).forEach((it) ->
+            parts.statistics.describe(it.label(), items.addObject().put("method", it.label())
+            .put("trigger", it.trigger().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+            .put("schedule", it.schedule())
+            .put("nodes", parts.catalog.nodesWith(it.trigger(), it.name()).size())));
+        return page;
+    }
+}

@@ -1,0 +1,153 @@
+package io.muster.world.service;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.codecs.world.Writers;
+import io.muster.world.store.Change;
+import io.muster.world.store.Document;
+import io.muster.world.store.DueNames;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.SortedMap;
+
+/**
+ * Work that must happen after a commit. It is stored with the commit, as a document of its owner, and deleted when
+ * it has happened. So it may be done several times, and its receiver recognises the id.
+ *
+ * @param callId  of the call that has made the work, or 0.
+ * @param account the other owner.
+ * @param hold    of an offer or a key that a call has reserved; or null.
+ * @param delays  the number of times that the work was put off.
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+record Task(
+    Sort kind,
+    long id,
+    long callId,
+    long timeMs,
+    long account,
+    String name,
+    String text,
+    Terms terms,
+    Hold hold,
+    int delays)
+{
+    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /** The names are stored, so they never change. Each comment names the fields of its kind. */
+    enum Sort
+    {
+        /** Pays what is given from escrow to the account. The text is the reason. */
+        CREDIT,
+
+        /** A trade of a game, whose given side is in escrow. The write of the account decides. */
+        TRADE,
+
+        /** An offer to the account, with its id as name, which is refunded at its time. */
+        OFFER,
+
+        /** Pays the wanted side for the accepted offer of the account with the name, and removes the offer. */
+        SETTLE,
+
+        /** Makes the reservation of the key with the name permanent. The account is the owner of the key. */
+        CONFIRM,
+
+        /** For the account; the type as name, and its JSON. */
+        NOTICE,
+
+        /** The leaderboard as name, and the value as text. */
+        SCORE,
+
+        /** The name of the event and the method with a space between them, and the JSON of the fields. */
+        EVENT,
+
+        /** Becomes a RUN of the account. */
+        SEND,
+
+        /** A call of the owner. The name is its trigger and its name with a space between them; the text its value. */
+        RUN
+    }
+
+    /** The two sides of a trade, by asset. */
+    record Terms(SortedMap<String, Long> given, SortedMap<String, Long> wanted)
+    {
+    }
+
+    /** A reservation by a call that has not been confirmed. */
+    record Hold(long account, long callId, long timeMs)
+    {
+    }
+
+    Task
+    {
+        name = name == null ? "" : name;
+        text = text == null ? "" : text;
+    }
+
+    static Task of(final Document document)
+    {
+        return read(document.contents(), Task.class);
+    }
+
+    static <T> T read(final byte[] json, final Class<T> type)
+    {
+        try
+        {
+            return JSON.readValue(json, type);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    static byte[] bytesOf(final Object value)
+    {
+        try
+        {
+            return JSON.writeValueAsBytes(value);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Returns a call of a hook, a timer or a job. */
+    static Task run(final long id, final long timeMs, final Trigger trigger, final String name, final String value)
+    {
+        return new Task(Sort.RUN, id, 0, timeMs, 0, trigger + " " + name, value, null, null, 0);
+    }
+
+    /** Returns the payment of some assets of this trade. */
+    Task credit(final long receiver, final SortedMap<String, Long> amounts)
+    {
+        return new Task(Sort.CREDIT, id, callId, timeMs, receiver, "", text, new Terms(amounts, null), null, 0);
+    }
+
+    Task with(final Hold newHold, final int newDelays)
+    {
+        return new Task(kind, id, callId, timeMs, account, name, text, terms, newHold, newDelays);
+    }
+
+    /** Returns the writer with which this work changes the balances of an account. */
+    long writer()
+    {
+        return Writers.ofWorld(id);
+    }
+
+    /** Returns the change that stores this work under a key of its own. */
+    Change put(final long dueMs)
+    {
+        return put(dueMs, "w" + Long.toHexString(id));
+    }
+
+    Change put(final long dueMs, final String key)
+    {
+        return Change.put(StoreLimits.SERVICES, DueNames.of(dueMs, key), StoreLimits.ANY_VERSION, bytesOf(this));
+    }
+}

@@ -1,0 +1,67 @@
+package io.muster.world.store;
+
+import io.muster.codecs.ChangeKind;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Changes of one owner that are applied only if what was read before is unchanged. Unlike a {@link Write}, a commit
+ * that fails leaves no trace, so its sender can read again and decide anew.
+ *
+ * @param callId        for the ledger, or 0.
+ * @param receipt       or null.
+ * @param maySeatBeLost true if the account has no seat, so that a silent holder may be given up.
+ * @param isOfPlayer    true if the player learns of the changes from its reply.
+ */
+public record Commit(
+    long owner,
+    long callId,
+    Reads reads,
+    List<Change> changes,
+    Receipt receipt,
+    boolean maySeatBeLost,
+    boolean isOfPlayer)
+{
+    /** Entries of the ledger that one commit adds. More are refused with PAYLOAD_TOO_LARGE. */
+    public static final int ENTRIES_MAX = 48;
+
+    /**
+     * The reads on which a commit relies.
+     *
+     * @param documents      with their versions, or {@link StoreLimits#ABSENT}.
+     * @param collections    those that have no other documents.
+     * @param hasAllBalances true if the owner has no other balances.
+     */
+    public record Reads(
+        List<Document> documents, Set<Long> collections, Map<String, Long> balances, boolean hasAllBalances)
+    {
+        public static final Reads NONE = new Reads(List.of(), Set.of(), Map.of(), false);
+
+        /** Fails each commit, unless its receipt exists. */
+        public static final Reads IMPOSSIBLE = new Reads(List.of(), Set.of(), Map.of("", -1L), false);
+    }
+
+    /** The entry of a list by which a repeat is recognised, and which is appended with the changes. */
+    public record Receipt(String list, Retention retention, NewEntry entry)
+    {
+    }
+
+    /** Returns a commit whose changes have their own conditions, if any. */
+    public static Commit of(final long owner, final Change... changes)
+    {
+        return new Commit(owner, 0, Reads.NONE, List.of(changes), null, false, false);
+    }
+
+    public Commit with(final Receipt newReceipt)
+    {
+        return new Commit(owner, callId, reads, changes, newReceipt, maySeatBeLost, isOfPlayer);
+    }
+
+    /** Returns the number of entries that the ledger gets. */
+    public int entries()
+    {
+        return (int)changes.stream().filter((it) -> it.kind() == ChangeKind.ADD && it.delta() != 0).count();
+    }
+}

@@ -1,0 +1,152 @@
+package io.muster.world.store;
+
+import io.muster.codecs.ChangeKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules for the receipt, the reads and the held collections of a commit. */
+final class CommitOperation extends Operation<CommitOutcome>
+{
+    private final Commit commit;
+    private final long holderLostAfterMs;
+    private final RefusalCode formCode;
+
+    /** The collections of games and services that the commit changes. */
+    private final Set<Long> changed;
+
+    /** Null without a receipt. */
+    private final AppendOperation append;
+
+    CommitOperation(final Commit commit, final long holderLostAfterMs)
+    {
+        super(commit.owner(), Kind.WRITE);
+        this.commit = commit;
+        this.holderLostAfterMs = holderLostAfterMs;
+        formCode = commit.entries() > Commit.ENTRIES_MAX ?
+            RefusalCode.PAYLOAD_TOO_LARGE : WriteDraft.checkForm(commit.changes());
+        changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && it.collection() != StoreLimits.SERVICES)
+            .map(Change::collection).collect(Collectors.toSet());
+        final Commit.Receipt receipt = commit.receipt();
+        append = receipt == null ? null :
+            new AppendOperation(new ListKey(owner, receipt.list()), receipt.retention(), List.of(receipt.entry()));
+    }
+
+    private Stream<Change> changes()
+    {
+        return formCode == RefusalCode.NONE ? commit.changes().stream() : Stream.empty();
+    }
+
+    @Override
+    OwnerQuery query()
+    {
+        final Commit.Reads reads = commit.reads();
+        final Set<Long> collections = new HashSet<>(reads.collections());
+        if (!changed.isEmpty())
+        {
+            collections.add(StoreLimits.SERVICES);
+        }
+        final Set<DocumentKey> documents = new HashSet<>();
+        final Set<String> assets = new HashSet<>(reads.balances().keySet());
+        reads.documents().forEach((it) -> documents.add(new DocumentKey(it.collection(), it.name())));
+        changes().filter((it) -> it.kind() != ChangeKind.ADD)
+            .forEach((it) -> documents.add(new DocumentKey(it.collection(), it.name())));
+        changes().filter((it) -> it.kind() == ChangeKind.ADD).forEach((it) -> assets.add(it.name()));
+        documents.removeIf((it) -> collections.contains(it.collection()));
+        return new OwnerQuery(List.of(), documents, collections, reads.hasAllBalances() ? null : assets, 0, 0,
+            append == null ? null : append.query().list());
+    }
+
+    @Override
+    OwnerChanges apply(final OwnerRows rows)
+    {
+        if (rows.head.isErased())
+        {
+            return refuse(RefusalCode.OWNER_DELETED);
+        }
+        final ListChanges receipt = append == null ? null : receiptOf(rows);
+        if (append != null && receipt == null)
+        {
+            result = append.result.code() != RefusalCode.NONE ? CommitOutcome.refused(append.result.code()) :
+                new CommitOutcome(RefusalCode.NONE, append.result.entries().get(0).contents(), rows.head.entries(),
+                rows.head.holder().isHeld());
+            return null;
+        }
+        if (formCode != RefusalCode.NONE || !areReadsUnchanged(rows))
+        {
+            return refuse(formCode != RefusalCode.NONE ? formCode : RefusalCode.VERSION_CONFLICT);
+        }
+        final OwnerHead.Holder holder = rows.head.holder();
+        final boolean isOfSeat = HeldCollections.includeAny(rows, changed);
+        if (isOfSeat && holder.isHeld() &&
+            !(commit.maySeatBeLost() && holder.isLost(nowMs, reachableSinceMs, holderLostAfterMs)))
+        {
+            refuse(RefusalCode.DOCUMENT_IN_PLAY);
+            return commit.maySeatBeLost() ? OwnerChanges.of(rows.head.with(holder.awaited(nowMs)), null) : null;
+        }
+
+        final WriteDraft draft = new WriteDraft(rows, -commit.callId(), nowMs);
+        final RefusalCode code = draft.apply(commit.changes(), false);
+        if (code != RefusalCode.NONE)
+        {
+            return refuse(code);
+        }
+        final OwnerChanges changes = draft.changes(isOfSeat ? holder.overtaken() : holder, null);
+        result = new CommitOutcome(RefusalCode.NONE, null, changes.head().entries(), holder.isHeld());
+        return new OwnerChanges(changes.head(), null, changes.documents(), changes.balances(), changes.entries(),
+            receipt);
+    }
+
+    private ListChanges receiptOf(final OwnerRows rows)
+    {
+        append.start(nowMs, reachableSinceMs);
+        return append.apply(rows.lists.getOrDefault(append.name, new ListRows()));
+    }
+
+    private OwnerChanges refuse(final RefusalCode code)
+    {
+        result = CommitOutcome.refused(code);
+        return null;
+    }
+
+    private boolean areReadsUnchanged(final OwnerRows rows)
+    {
+        final Commit.Reads reads = commit.reads();
+        final Map<DocumentKey, Long> versions = new HashMap<>();
+        reads.documents().forEach((it) -> versions.put(new DocumentKey(it.collection(), it.name()), it.version()));
+        return versions.entrySet().stream().allMatch((it) -> it.getValue() ==
+            (rows.documents.containsKey(it.getKey()) ? rows.documents.get(it.getKey()).version() :
+                StoreLimits.ABSENT)) &&
+            rows.documents.keySet().stream()
+            .allMatch((it) -> !reads.collections().contains(it.collection()) || versions.containsKey(it)) &&
+            reads.balances().entrySet().stream()
+            .allMatch((it) -> it.getValue().equals(rows.balances.getOrDefault(it.getKey(), 0L))) &&
+            (!reads.hasAllBalances() || reads.balances().keySet().containsAll(rows.balances.keySet()));
+    }
+
+    @Override
+    String resultName()
+    {
+        return result.earlier() != null ? "duplicate" : result.code() == RefusalCode.NONE ? "stored" :
+            result.code() == RefusalCode.VERSION_CONFLICT ? "conflict" : "refused";
+    }
+
+    @Override
+    int bytes()
+    {
+        return changes().mapToInt((it) -> it.contents().length).sum() + (append == null ? 0 : append.bytes());
+    }
+
+    @Override
+    void fail(final RefusalCode code)
+    {
+        future.complete(CommitOutcome.refused(code));
+    }
+}

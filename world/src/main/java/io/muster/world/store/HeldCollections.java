@@ -1,0 +1,38 @@
+package io.muster.world.store;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.world.StoreLimits;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The note with the collections that the latest seat has loaded. A seat without such a note has loaded all. */
+final class HeldCollections
+{
+    private static final DocumentKey KEY = new DocumentKey(StoreLimits.SERVICES, "holder");
+
+    private HeldCollections()
+    {
+    }
+
+    /** The version of the note is the fence, so that a load uses up no version of the owner. */
+    static Map<DocumentKey, DocumentRow> noteOf(final long fence, final Set<Long> collections)
+    {
+        final byte[] words = collections.stream().map(Keyword::text).sorted().collect(Collectors.joining(" "))
+            .getBytes(StandardCharsets.US_ASCII);
+        return Map.of(KEY, new DocumentRow(fence, words.length, words));
+    }
+
+    /** True if the latest seat has loaded one of some collections. The rows have the collection of services. */
+    static boolean includeAny(final OwnerRows rows, final Set<Long> collections)
+    {
+        final long fence = rows.head.holder().fence();
+        final DocumentRow note = rows.documents.get(KEY);
+        return fence != 0 && !collections.isEmpty() && (note == null || note.version() != fence ||
+            Stream.of(new String(note.contents(), StandardCharsets.US_ASCII).split(" "))
+            .anyMatch((word) -> !word.isEmpty() && collections.contains(Keyword.of(word))));
+    }
+}
