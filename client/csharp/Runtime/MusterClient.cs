@@ -44,6 +44,7 @@ namespace Muster
             Tickets = new Tickets(_session, () => _seat);
             Party = new Party(_session, () => _seat, Tickets);
             (Account, Profiles, Store) = (new Account(_session), new Profiles(_session), new Store(_session));
+            Services = new ServiceCalls(_session);
             (Guild, Friends, Chat) = (new Guild(_session), new Friends(_session), new Chat(_session));
             Leaderboards = new Leaderboards(_session);
             _session.Connection.Connect();
@@ -102,6 +103,8 @@ namespace Muster
         public Profiles Profiles { get; }
 
         public Store Store { get; }
+
+        public ServiceCalls Services { get; }
 
         public Guild Guild { get; }
 

@@ -14,6 +14,7 @@ namespace Muster.Driver
     {
         private readonly List<string> _texts = new();
         private readonly List<OutdatedTypes> _outdated = new();
+        private readonly List<object> _toasts = new();
         private Game<Tavern.State> _types = null!;
         private int? _stones;
         private ChatReader _named = null!;
@@ -21,6 +22,18 @@ namespace Muster.Driver
         private GuildAction? _action;
         private int? _invitations;
         private bool _isProposed;
+
+        private async Task<object> RoundAsync()
+        {
+            try
+            {
+                return await new Services.BarService(_client).RoundAsync();
+            }
+            catch (RefusalException refusal) when (refusal.Code == RefusalCode.CallDeclined)
+            {
+                return refusal.Message;
+            }
+        }
 
         private async Task<object?> RunOnFacetAsync(string verb, string a, string b)
         {
@@ -50,6 +63,21 @@ namespace Muster.Driver
                 "tickets.isProposed" => _isProposed,
                 "tickets.isOpen" => _client.Tickets.Queues.Count > 0,
                 "tickets.accept" => Done(() => _client.Tickets.Answer(true)),
+                "bar.repeat" => (await new Services.BarService(_client).RepeatAsync(new Services.Order
+                {
+                    Drink = a,
+                    Size = Services.Size.LARGE,
+                    Table = new[] { (1L << 53) - 1 },
+                    Tips = new Dictionary<Services.Size, double> { [Services.Size.SMALL] = 0.5 },
+                    Paid = true,
+                }, 2)).Select(it => $"{it.Drink}/{it.Size}/{it.Table[0]}/{it.Tips[Services.Size.SMALL] * 2}/" +
+                    (it.Ice == null && it.Paid ? "true/true" : "wrong")),
+                "bar.round" => await RoundAsync(),
+                "bar.treat" => await DoneAsync(new Services.BarService(_client).TreatAsync(Number(a), b)),
+                "bar.listen" => Done(() => _client.Services.WatchNotices(
+                    it => _toasts.AddRange(new object[] { ((Services.Toast)Services.Read(it)!).Words, it.Sender }))),
+                "bar.toasts" => _toasts,
+                "bar.call" => await _client.Services.CallAsync(a, b),
                 "store.rating" => await _client.Store.RatingAsync(a, b.Length == 0 ? 0 : Number(b)) is { } rating ?
                     new object[] { rating.Games, rating.Mean > 1_500 } : null,
                 "store.readOf" => await _client.Store.ReadAsync(Notes, b, Number(a)),

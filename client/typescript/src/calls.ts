@@ -29,9 +29,9 @@ export function isTemporary({ code, untilMs }: { code: Code, untilMs?: number })
     return TEMPORARY_CODES.includes(code) || code === 'NO_WORLD_NODE' && Boolean(untilMs);
 }
 
-/** The store may have taken a chat message before it went away. */
+/** The store may have taken a chat message or a call of a service before it went away. */
 function isUndecided({ name }: Call, code: Code): boolean {
-    return name === 'SendChat' && code === 'STORE_AWAY';
+    return (name === 'SendChat' || name === 'CallService') && code === 'STORE_AWAY';
 }
 
 export class Calls {

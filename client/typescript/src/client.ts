@@ -12,6 +12,7 @@ import { Party } from './party.js';
 import { Refusal } from './refusal.js';
 import { Room, type Game } from './room.js';
 import { RoomList } from './room-lists.js';
+import { Services } from './services.js';
 import { Session, type ConnectionState } from './session.js';
 import { Store } from './store.js';
 import { encodeAttributes, Tickets, type TicketAttributes, type TicketStatus } from './tickets.js';
@@ -77,6 +78,7 @@ export class Client extends Entries {
     readonly account: Account;
     readonly profiles: Profiles;
     readonly store: Store;
+    readonly services: Services;
     readonly tickets: Tickets;
     readonly party: Party;
     readonly guild: Guild;
@@ -113,6 +115,7 @@ export class Client extends Entries {
         this.account = new Account(session);
         this.profiles = new Profiles(session);
         this.store = new Store(session);
+        this.services = new Services(session);
         this.tickets = new Tickets(session, versions);
         this.party = new Party(session, ask, this.tickets);
         this.guild = new Guild(session);

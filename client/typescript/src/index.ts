@@ -15,6 +15,7 @@ export type { Auth, Credential, Storage } from './login.js';
 export type { Party, PartyInvitation, PartyMember, PartyState } from './party.js';
 export type { Closing, EntityListener, Game, RawRoom, Room, TypedGame } from './room.js';
 export type { ListedRoom, ListOptions, RoomFilter, RoomList, RoomWatch } from './room-lists.js';
+export type { Caller, Notice, Services } from './services.js';
 export type { ConnectionState } from './session.js';
 export type { ListedDocument, Rating, Store, StoredDocument } from './store.js';
 export type { TicketAttributes, Tickets, TicketStatus } from './tickets.js';

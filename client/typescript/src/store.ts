@@ -63,6 +63,26 @@ export async function listDocuments(readPage: (afterName?: string) => Promise<Me
     return documents;
 }
 
+/** @internal Reads now, and whenever the account may have changed. Returns the function that stops that. */
+export function watchAccount(session: Session, stopListener: () => void, readOnce: () => Promise<unknown>): () => void {
+    let isDue = false;
+    let isReading = false;
+    let retrySeconds = 0;
+    // One read runs at a time, so no older result follows a newer.
+    const read = async (): Promise<void> => {
+        for (isDue = true; isDue && !isReading && session.login.accountId; isReading = false) {
+            [isDue, isReading, retrySeconds] = [false, true, 0];
+            await readOnce().catch(() => retrySeconds = RETRY_SECONDS);
+        }
+    };
+    const stops = [
+        stopListener, session.on('BalancesChanged', read), session.on('Welcome', read),
+        session.on('second', () => --retrySeconds === 0 && read())
+    ];
+    void read();
+    return () => stops.forEach(stop => stop());
+}
+
 /**
  * The documents and balances of the account. docs/games/saving.md says which collections a player may read and
  * write.
@@ -82,22 +102,8 @@ export class Store {
      */
     watchBalances(listener: (balances: Map<string, number>) => void): () => void {
         const results = new Emitter<{ read: [Map<string, number>] }>();
-        let isDue = false;
-        let isReading = false;
-        let retrySeconds = 0;
-        // One read runs at a time, so no older result follows a newer.
-        const read = async (): Promise<void> => {
-            for (isDue = true; isDue && !isReading && this.session.login.accountId; isReading = false) {
-                [isDue, isReading, retrySeconds] = [false, true, 0];
-                await this.balances().then(it => results.emit('read', it), () => retrySeconds = RETRY_SECONDS);
-            }
-        };
-        const stops = [
-            results.on('read', listener), this.session.on('BalancesChanged', read), this.session.on('Welcome', read),
-            this.session.on('second', () => --retrySeconds === 0 && read())
-        ];
-        void read();
-        return () => stops.forEach(stop => stop());
+        return watchAccount(this.session, results.on('read', listener),
+            async () => results.emit('read', await this.balances()));
     }
 
     /** Returns undefined if there is no such document. @param owner another account, for a public collection. */

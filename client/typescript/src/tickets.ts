@@ -42,6 +42,9 @@ interface Ticket {
     mayHaveMissedEnd?: boolean;
     proposedMatchId?: string;
     answer?: boolean;
+
+    /** Of the refusal that precedes the end. */
+    detail?: string;
 }
 
 /** Only packed UUIDs need a match node of version 5, so the plain form comes first. */
@@ -158,13 +161,14 @@ export class Tickets extends Emitter<{
 
     /** After a deployment during the wait, a new ticket replaces the ended one if the types still fit. */
     #onEnded({ eventSeq, code, text }: Message<'TicketEnded'>): void {
-        const { values: { queues, attributes }, outcome, game, attempts, isCancelled } = this.#ticket as Ticket;
+        const { values: { queues, attributes }, outcome, game, attempts, isCancelled, detail = '' } =
+            this.#ticket as Ticket;
         if (code === 'CLIENT_OUTDATED' && game && !isCancelled) {
             const values = { ticketId: randomId(), eventSeq, queues, attributes };
             this.#hold({ values, outcome, game, attempts: attempts + 1 },
                 this.versions.recover(game, new Refusal(code, text), attempts));
         } else {
-            this.#end(code, text);
+            this.#end(code, text || detail);
         }
     }
 
@@ -192,6 +196,8 @@ export class Tickets extends Emitter<{
             Object.assign(ticket.values, { createdMs, proof });
         } else if (code === 'TICKET_STALE' && ticket.mayHaveMissedEnd && ticketEpoch <= this.#session.eventSeq) {
             this.#end(code, '');
+        } else {
+            ticket.detail = status.detail;
         }
         this.emit('status', status);
     }

@@ -1,9 +1,11 @@
+import { Bar } from './services.js';
 import tavern from './tavern.js';
 
 /** Returns the verbs of the form `facet.verb` for one client. `take` makes a room the room of the player. */
 export function facetVerbs(client, take) {
     const { chat, friends, guild, leaderboards, party, tickets } = client;
-    const seen = { texts: [] };
+    const seen = { texts: [], toasts: [] };
+    const bar = client.services.of(Bar);
     return {
         'rooms.joinOrCreate': () => take(client.joinOrCreate(tavern)),
         'rooms.spectate': a => take(client.spectate(tavern, { code: a })),
@@ -15,6 +17,14 @@ export function facetVerbs(client, take) {
         'tickets.isProposed': () => seen.isProposed,
         'tickets.isOpen': () => tickets.queues.length > 0,
         'tickets.accept': () => tickets.answer(true),
+        'bar.repeat': async a => (await bar.repeat(
+            { drink: a, size: 'LARGE', table: [2 ** 53 - 1], tips: { SMALL: 0.5 }, paid: true }, 2))
+            .map(it => [it.drink, it.size, it.table[0], it.tips.SMALL * 2, it.ice === undefined, it.paid].join('/')),
+        'bar.round': () => bar.round().catch(it => it.code === 'CALL_DECLINED' ? it.message : Promise.reject(it)),
+        'bar.treat': (a, b) => bar.treat(a, b),
+        'bar.listen': () => void client.services.watchNotices(it => seen.toasts.push(it.value.words, it.sender)),
+        'bar.toasts': () => seen.toasts,
+        'bar.call': (a, b) => client.services.call(a, JSON.parse(b)),
         'store.rating': (a, b) => client.store.rating(a, b).then(it => it && [it.games, it.mean > 1_500]),
         'store.readOf': (a, b) => client.store.read('hall.notes', b, a),
         'boards.has': async a => (await leaderboards.list()).some(it => it.board === a),

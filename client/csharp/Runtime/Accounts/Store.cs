@@ -65,7 +65,11 @@ namespace Muster
         /// Dispose of the result to stop the watch.
         /// </summary>
         public IDisposable WatchBalances(Action<IReadOnlyDictionary<string, long>> listener) =>
-            new BalanceWatch(_session, listener);
+            new AccountWatch(_session, async watch =>
+            {
+                var balances = await BalancesAsync();
+                _session.Loop.Post(() => (watch.IsOn ? listener : null)?.Invoke(balances));
+            });
 
         /// <summary>Returns null if there is no such document. A public collection may have another owner.</summary>
         public Task<StoredDocument?> ReadAsync(string collection, string name, long owner = 0) => ReadAsync(

@@ -429,6 +429,19 @@ namespace Muster.Protocol
         VersionUnknown = 481,
         VersionsFull = 482,
         VersionNotLoaded = 483,
+        CallDeclined = 494,
+        CallFailed = 495,
+        MethodUnknown = 496,
+        MethodForbidden = 497,
+        ArgumentsInvalid = 498,
+        ServicesAway = 499,
+        DocumentUnreadable = 500,
+        DocumentInPlay = 501,
+        ReceiverUnknown = 502,
+        ReceiverBanned = 503,
+        ReceiverFull = 504,
+        OfferUnknown = 505,
+        KeyClaimed = 506,
     }
 
     public enum SeatReason
@@ -4872,6 +4885,126 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class CallService : Message
+    {
+        public long Writer { get; set; }
+        public long Number { get; set; }
+        public string Method { get; set; } = "";
+        public string Arguments { get; set; } = "";
+        internal override int TemplateId => 1000;
+        internal override int Length => 25;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, (long)Attempt);
+            block.PutNumber(9, 8, Writer);
+            block.PutNumber(17, 8, Number);
+            block.PutData(Method, 48, nameof(Method));
+            block.PutData(Arguments, 4096, nameof(Arguments));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Attempt = (int)block.Number(8, 1);
+            Writer = block.Number(9, 8);
+            Number = block.Number(17, 8);
+            Method = block.Text();
+            Arguments = block.Text();
+        }
+    }
+
+    public sealed class ServiceReplied : Message
+    {
+        public bool ChangesBalances { get; set; }
+        public string Result { get; set; } = "";
+        internal override int TemplateId => 1001;
+        internal override int Length => 9;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, ChangesBalances ? 1 : 0);
+            block.PutData(Result, 16000, nameof(Result));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            ChangesBalances = block.Number(8, 1) == 1;
+            Result = block.Text();
+        }
+    }
+
+    public sealed class ReadNotices : Message
+    {
+        public long Handled { get; set; }
+        internal override int TemplateId => 1002;
+        internal override int Length => 17;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, (long)Attempt);
+            block.PutNumber(9, 8, Handled);
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Attempt = (int)block.Number(8, 1);
+            Handled = block.Number(9, 8);
+        }
+    }
+
+    public sealed class NoticesReadNoticesEntry : Entry
+    {
+        public long Number { get; set; }
+        public long TimeMs { get; set; }
+        public long Sender { get; set; }
+        public string Name { get; set; } = "";
+        public string Contents { get; set; } = "";
+        internal override int Length => 24;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, Number);
+            block.PutNumber(8, 8, TimeMs);
+            block.PutNumber(16, 8, Sender);
+            block.PutData(Name, 48, nameof(Name));
+            block.PutData(Contents, 16000, nameof(Contents));
+        }
+
+        internal override void Read(Block block)
+        {
+            Number = block.Number(0, 8);
+            TimeMs = block.Number(8, 8);
+            Sender = block.Number(16, 8);
+            Name = block.Text();
+            Contents = block.Text();
+        }
+    }
+
+    public sealed class NoticesRead : Message
+    {
+        public List<NoticesReadNoticesEntry> Notices { get; set; } = new List<NoticesReadNoticesEntry>();
+        internal override int TemplateId => 1003;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutGroup(Notices, 32, new NoticesReadNoticesEntry(), nameof(Notices));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            block.Group(Notices, () => new NoticesReadNoticesEntry());
+        }
+    }
+
     internal static class Schema
     {
         internal const int Id = 901;
@@ -5014,6 +5147,10 @@ namespace Muster.Protocol
             978 => new TypesAnnounced(),
             979 => new ReadVersionFile(),
             980 => new VersionFileRead(),
+            1000 => new CallService(),
+            1001 => new ServiceReplied(),
+            1002 => new ReadNotices(),
+            1003 => new NoticesRead(),
             _ => null,
         };
     }

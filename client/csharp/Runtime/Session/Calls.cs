@@ -91,8 +91,8 @@ namespace Muster
                 Take(call).Reject(new RefusalException(code, sentence)
                 {
                     UntilMs = untilMs,
-                    // The store may have taken a chat message before it went away.
-                    IsOutcomeUnknown = call.Parts[0] is SendChat && code == RefusalCode.StoreAway,
+                    // The store may have taken a chat message or a call of a service before it went away.
+                    IsOutcomeUnknown = call.Parts[0] is SendChat or CallService && code == RefusalCode.StoreAway,
                 });
             }
             Send();

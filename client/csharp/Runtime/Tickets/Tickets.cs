@@ -149,7 +149,7 @@ namespace Muster
         {
             if (ended.Code != RefusalCode.ClientOutdated || ticket.IsCancelled)
             {
-                End(ended.Code, ended.Text);
+                End(ended.Code, ended.Text.Length > 0 ? ended.Text : _ticket?.Detail ?? "");
                 return;
             }
             var request = new SubmitTicket
@@ -199,6 +199,10 @@ namespace Muster
             {
                 End(status.Code, "");
             }
+            else
+            {
+                ticket.Detail = status.Detail;
+            }
         }
 
         private void End(RefusalCode code, string sentence)
@@ -233,6 +237,9 @@ namespace Muster
 
         private sealed class Ticket
         {
+            /// <summary>Of the refusal that precedes the end.</summary>
+            internal string Detail { get; set; } = "";
+
             internal Ticket(SubmitTicket request, Deferred<bool> outcome) => (Request, Outcome) = (request, outcome);
 
             internal SubmitTicket Request { get; }

@@ -12,6 +12,7 @@ import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
 import io.muster.client.room.PlayerRooms;
+import io.muster.client.service.PlayerServices;
 import io.muster.client.state.Seat;
 import io.muster.client.store.PlayerStore;
 import io.muster.client.ticket.PlayerTickets;
@@ -273,6 +274,12 @@ public final class Player
     public PlayerStore store()
     {
         return facets.store;
+    }
+
+    /** Returns the services of the game: calls outside a match, and notices. */
+    public PlayerServices services()
+    {
+        return facets.services;
     }
 
     /** Returns the leaderboards, which any player may read. */

@@ -12,6 +12,7 @@ import io.muster.client.moderation.PlayerReports;
 import io.muster.client.party.PartySession;
 import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
+import io.muster.client.service.ServiceSession;
 import io.muster.client.store.StoreCalls;
 import io.muster.client.ticket.TicketSession;
 import io.muster.client.version.VersionSession;
@@ -34,6 +35,7 @@ final class PlayerFacets
     final GuildSession guild;
     final PlayerAreas areas;
     final VersionSession versions;
+    final ServiceSession services;
 
     private final Facet[] inOrder;
 
@@ -53,7 +55,15 @@ final class PlayerFacets
         guild = new GuildSession(channel, calls, writer);
         areas = new PlayerAreas(channel);
         versions = new VersionSession(channel, calls);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch(), versions };
+        services = new ServiceSession(calls, writer);
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch(), versions, services };
+    }
+
+    /** Handles BalancesChanged. */
+    void onAccountChanged()
+    {
+        store.watch().onChanged();
+        services.onChanged();
     }
 
     void onWelcome(final long latestEventSeq)

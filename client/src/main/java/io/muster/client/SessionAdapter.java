@@ -40,6 +40,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageReportedDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.NameChangedDecoder;
+import io.muster.codecs.NoticesReadDecoder;
 import io.muster.codecs.OutagesDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.PartyChangedDecoder;
@@ -55,6 +56,7 @@ import io.muster.codecs.RoomsChangedDecoder;
 import io.muster.codecs.RoomsFoundDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.ServiceRepliedDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.StateDecoder;
@@ -216,7 +218,7 @@ final class SessionAdapter
                 player.facets().guild.on(guildMembership.wrapAndApplyHeader(frame, 0, header));
             case GuildChangedDecoder.TEMPLATE_ID ->
                 player.facets().guild.on(guildChanged.wrapAndApplyHeader(frame, 0, header));
-            case BalancesChangedDecoder.TEMPLATE_ID -> player.facets().store.watch().onChanged();
+            case BalancesChangedDecoder.TEMPLATE_ID -> player.facets().onAccountChanged();
             case GuildStatesChangedDecoder.TEMPLATE_ID ->
                 player.facets().guild.on(guildStatesChanged.wrapAndApplyHeader(frame, 0, header));
             case GuildsFoundDecoder.TEMPLATE_ID, GuildRosterFoundDecoder.TEMPLATE_ID,
@@ -239,7 +241,8 @@ final class SessionAdapter
                 MessageReportedDecoder.TEMPLATE_ID, CredentialConfirmedDecoder.TEMPLATE_ID,
                 AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
                 DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
-                DocumentWrittenDecoder.TEMPLATE_ID, VersionFileReadDecoder.TEMPLATE_ID ->
+                DocumentWrittenDecoder.TEMPLATE_ID, VersionFileReadDecoder.TEMPLATE_ID,
+                ServiceRepliedDecoder.TEMPLATE_ID, NoticesReadDecoder.TEMPLATE_ID ->
                 player.facets().calls.onReply(templateId, frame);
             default ->
             {

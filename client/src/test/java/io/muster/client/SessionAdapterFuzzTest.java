@@ -36,6 +36,7 @@ import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NameChangedEncoder;
+import io.muster.codecs.NoticesReadEncoder;
 import io.muster.codecs.OutagesEncoder;
 import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.PartyChangedEncoder;
@@ -48,6 +49,7 @@ import io.muster.codecs.RoomsChangedEncoder;
 import io.muster.codecs.RoomsFoundEncoder;
 import io.muster.codecs.SeatClosedEncoder;
 import io.muster.codecs.SeatGrantedEncoder;
+import io.muster.codecs.ServiceRepliedEncoder;
 import io.muster.codecs.SessionNodesEncoder;
 import io.muster.codecs.StateEncoder;
 import io.muster.codecs.TicketEndedEncoder;
@@ -175,6 +177,17 @@ class SessionAdapterFuzzTest implements PlayerListener
         }
     }
 
+    private int encodeOfService(final int templateId, final long callId)
+    {
+        if (templateId == ServiceRepliedEncoder.TEMPLATE_ID)
+        {
+            return new ServiceRepliedEncoder().wrapAndApplyHeader(buffer, 0, header).callId(callId).result("7").limit();
+        }
+        final NoticesReadEncoder page = new NoticesReadEncoder().wrapAndApplyHeader(buffer, 0, header).callId(callId);
+        page.noticesCount(1).next().number(1).name("Gift").contents("{}");
+        return page.limit();
+    }
+
     private void receive(final Player player, final int templateId, final long seq, final boolean mayBeInvalid)
     {
         final int length = encode(templateId, seq);
@@ -255,6 +268,7 @@ class SessionAdapterFuzzTest implements PlayerListener
                 encodeLeaderboard(templateId, seq);
             case VersionFileReadEncoder.TEMPLATE_ID -> new VersionFileReadEncoder()
                 .wrapAndApplyHeader(buffer, 0, header).queryId(seq).putPart(BYTES, 0, 3).limit();
+            case ServiceRepliedEncoder.TEMPLATE_ID, NoticesReadEncoder.TEMPLATE_ID -> encodeOfService(templateId, seq);
             case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             case GuildOfferChangedEncoder.TEMPLATE_ID -> new GuildOfferChangedEncoder()

@@ -4,6 +4,7 @@ import io.muster.client.facet.Facet;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ServiceRepliedDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -133,7 +134,9 @@ public final class PendingCalls implements Facet
         if (call != null && !refusal.isTemporary() && !(call.isWrite && refusal.code() == RefusalCode.NO_WORLD_NODE))
         {
             calls.remove(call);
-            call.reply.completeExceptionally(refusal);
+            // The store may have taken a call of a service before it went away.
+            call.reply.completeExceptionally(call.replyTemplateId == ServiceRepliedDecoder.TEMPLATE_ID &&
+                refusal.code() == RefusalCode.STORE_AWAY ? refusal.withUnknownOutcome() : refusal);
         }
     }
 

@@ -1,34 +1,35 @@
 using System;
-using System.Collections.Generic;
 using System.Threading.Tasks;
 using Muster.Protocol;
 
 namespace Muster
 {
     /// <summary>
-    /// Reads the balances whenever they may have changed. One read runs at a time, so no older result follows a newer.
+    /// Reads whenever the account may have changed. One read runs at a time, so no older result follows a newer.
     /// </summary>
-    internal sealed class BalanceWatch : IDisposable
+    internal sealed class AccountWatch : IDisposable
     {
         private const int RetrySeconds = 3;
 
         private readonly Session _session;
-        private Action<IReadOnlyDictionary<string, long>>? _listener;
+        private readonly Func<AccountWatch, Task> _read;
         private bool _isDue;
         private bool _isReading;
         private int _retrySeconds;
 
-        internal BalanceWatch(Session session, Action<IReadOnlyDictionary<string, long>> listener)
+        internal AccountWatch(Session session, Func<AccountWatch, Task> read)
         {
-            (_session, _listener) = (session, listener);
+            (_session, _read) = (session, read);
             session.Received += Receive;
             session.SecondPassed += Retry;
             _ = ReadAsync();
         }
 
+        internal bool IsOn { get; private set; } = true;
+
         public void Dispose()
         {
-            _listener = null;
+            IsOn = false;
             _session.Received -= Receive;
             _session.SecondPassed -= Retry;
         }
@@ -56,8 +57,7 @@ namespace Muster
                 (_isDue, _isReading, _retrySeconds) = (false, true, 0);
                 try
                 {
-                    var balances = await Store.BalancesAsync(_session, new ReadBalances());
-                    _session.Loop.Post(() => _listener?.Invoke(balances));
+                    await _read(this);
                 }
                 catch (RefusalException)
                 {

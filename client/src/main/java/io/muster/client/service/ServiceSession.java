@@ -1,0 +1,116 @@
+package io.muster.client.service;
+
+import io.muster.client.call.CallRefusedException;
+import io.muster.client.call.PendingCalls;
+import io.muster.client.facet.Facet;
+import io.muster.codecs.ArgumentsStringEncoder;
+import io.muster.codecs.CallServiceEncoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NoticesReadDecoder;
+import io.muster.codecs.ReadNoticesEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ServiceRepliedDecoder;
+import io.muster.codecs.world.StoreLimits;
+import org.agrona.DirectBuffer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The facet of services. Applications use it as {@link PlayerServices}. */
+public final class ServiceSession implements PlayerServices, Facet
+{
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final PendingCalls calls;
+    private final long writer;
+
+    private Consumer<ReceivedNotice> listener;
+    private long lastNumber;
+    private long handled;
+    private boolean isDue;
+    private boolean isReading;
+    private boolean hasFailed;
+    private long readNs;
+
+    /** @param writer a random number, which keeps the calls of this player apart from those of other clients. */
+    public ServiceSession(final PendingCalls calls, final long writer)
+    {
+        this.calls = calls;
+        this.writer = writer;
+    }
+
+    @Override
+    public CompletableFuture<String> call(final String method, final String arguments)
+    {
+        if (arguments.getBytes(StandardCharsets.UTF_8).length > ArgumentsStringEncoder.lengthMaxValue() ||
+            method.getBytes(StandardCharsets.UTF_8).length > StoreLimits.NAME_BYTES_MAX)
+        {
+            return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.PAYLOAD_TOO_LARGE));
+        }
+        final long number = ++lastNumber;
+        return calls.write(ServiceRepliedDecoder.TEMPLATE_ID, List.of((buffer, header) -> new CallServiceEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).writer(writer).number(number).method(method).arguments(arguments)
+            .limit()))
+            .thenApply((frame) -> new ServiceRepliedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())
+                .result());
+    }
+
+    @Override
+    public void watchNotices(final Consumer<ReceivedNotice> newListener)
+    {
+        listener = newListener;
+        isDue = true;
+    }
+
+    /** Handles BalancesChanged. */
+    public void onChanged()
+    {
+        isDue = true;
+    }
+
+    @Override
+    public void onWelcome(final long latestEventSeq)
+    {
+        isDue = true;
+    }
+
+    @Override
+    public void poll(final long nowNs)
+    {
+        if (listener != null && !isReading && (isDue || hasFailed && nowNs - readNs >= RETRY_NS))
+        {
+            isDue = false;
+            isReading = true;
+            readNs = nowNs;
+            calls.call(NoticesReadDecoder.TEMPLATE_ID, (buffer, header) ->
+                new ReadNoticesEncoder().wrapAndApplyHeader(buffer, 0, header).handled(handled).limit())
+                .whenComplete(this::onRead);
+        }
+    }
+
+    private void onRead(final DirectBuffer frame, final Throwable failure)
+    {
+        isReading = false;
+        hasFailed = failure != null &&
+            !(failure instanceof CallRefusedException refusal && refusal.code() == RefusalCode.ACCOUNT_REQUIRED);
+        if (failure != null)
+        {
+            return;
+        }
+        handled = 0;
+        for (final NoticesReadDecoder.NoticesDecoder it :
+            new NoticesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).notices())
+        {
+            final ReceivedNotice notice = new ReceivedNotice(it.timeMs(), it.sender(), it.name(), it.contents());
+            if (listener != null)
+            {
+                handled = it.number();
+                isDue = true;
+                listener.accept(notice);
+            }
+        }
+    }
+}

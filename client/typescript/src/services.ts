@@ -1,0 +1,49 @@
+// Calls of the game's services, and the notices that they send. docs/games/services.md has the rules.
+
+import { Emitter } from './emitter.js';
+import type { Session } from './session.js';
+import { watchAccount } from './store.js';
+
+/** Calls a method by its name. The generated functions of a service use it. */
+export type Caller = <T>(method: string, values?: object) => Promise<T>;
+
+/** A notice of one of the types in the generated `Notices`. Its sender is the account of the call, or '0'. */
+export type Notice<N> = { [K in keyof N]: { type: K, value: N[K], sender: string, timeMs: number } }[keyof N];
+
+export class Services {
+    /** @internal */
+    constructor(private readonly session: Session) {}
+
+    /**
+     * Calls run in their order, each once, also across lost connections. A method's own refusal has the code
+     * CALL_DECLINED, and the code of its author as the message.
+     */
+    async call<T>(method: string, values: object = {}): Promise<T> {
+        const parts = [{ method, arguments: JSON.stringify(values) }];
+        return JSON.parse((await this.session.write('CallService', parts, 'ServiceReplied')).result) as T;
+    }
+
+    /** Returns the typed methods of a service from `muster generate`. */
+    of<S>(service: (call: Caller) => S): S {
+        return service(this.call.bind(this));
+    }
+
+    /**
+     * Passes each notice of the account to a listener, the oldest first: those from the time offline, and each new one.
+     * Use one listener at a time. Returns the function that stops the watch.
+     */
+    watchNotices<N>(listener: (notice: Notice<N>) => void): () => void {
+        const results = new Emitter<{ notice: [Notice<N>] }>();
+        let handled = 0;
+        return watchAccount(this.session, results.on('notice', listener), async () => {
+            do {
+                const { notices } = await this.session.call('ReadNotices', { handled: String(handled) }, 'NoticesRead');
+                handled = 0;
+                for (const { number, name, contents, sender, timeMs } of results.has('notice') ? notices : []) {
+                    handled = number;
+                    results.emit('notice', { type: name, value: JSON.parse(contents), sender, timeMs } as Notice<N>);
+                }
+            } while (handled);
+        });
+    }
+}
