@@ -5,7 +5,7 @@ info:
   summary: Reads and changes a running cluster.
   description: |
     All requests need a token: `Authorization: Bearer TOKEN`. `x-role` is the role that an endpoint requires; admin
-    includes all roles, and each role includes viewer; `a|b` allows both. Viewers and deployers do not receive the columns in `x-hidden-from-viewer`.
+    includes all roles, and each role includes viewer; `a|b` allows both. Viewers, deployers and backends do not receive the columns in `x-hidden-from-viewer`.
     Errors are `application/problem+json` with a code of Muster, such as M0314.
 paths:
   /v1/openapi.yaml:
@@ -349,7 +349,7 @@ paths:
               required: [name, role]
               properties:
                 name: {type: string, pattern: "^[A-Za-z0-9._@-]{1,32}$"}
-                role: {type: string, enum: [viewer, operator, admin, deployer]}
+                role: {type: string, enum: [viewer, operator, admin, deployer, backend]}
                 expiresDays: {type: integer, minimum: 1, maximum: 3650, default: 90}
                 reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
             examples:
@@ -860,6 +860,91 @@ paths:
               change: {value: {collection: profile, name: motto, reason: reported}}
       responses:
         "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/put-document:
+    post:
+      operationId: putDocument
+      summary: Replaces a document of an account with a text, unless it has another version or a game has loaded it.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [collection, name, version, text]
+              properties:
+                collection: {type: string, minLength: 1, maxLength: 12}
+                name: {type: string, minLength: 1, maxLength: 48}
+                version: {type: integer, minimum: 0, description: The present version; 0 for a new document.}
+                text: {type: string, maxLength: 65536}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              change: {value: {collection: daily, name: main, version: 0, text: '{"streak":7}'}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/call:
+    post:
+      operationId: callService
+      summary: Calls a method of a service for an account.
+      description: |
+        The call is applied once for each account and Idempotency-Key, and a repetition gets the first reply. The reply
+        has `outcome`: applied with `result`, or refused with `code`. After a problem, repeat the request with its key.
+      x-role: operator|backend
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [method]
+              properties:
+                method: {type: string, minLength: 1, maxLength: 48}
+                arguments: {type: object, description: The parameters by name.}
+            examples:
+              change: {value: {method: shop.deliver, arguments: {gems: 500}}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/services/call:
+    post:
+      operationId: callClusterService
+      summary: Calls a method of a service without an account, as callService does.
+      x-role: operator|backend
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [method]
+              properties:
+                method: {type: string, minLength: 1, maxLength: 48}
+                arguments: {type: object, description: The parameters by name.}
+            examples:
+              change: {value: {method: meta.announce}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/services:
+    get:
+      operationId: listServices
+      summary: The methods of the services, each with its `calls`, its `meanMs`, and its `results` by code.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/friends:
     get:

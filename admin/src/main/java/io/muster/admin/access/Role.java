@@ -12,7 +12,9 @@ public enum Role
     /** Also manages tokens, and changes that cannot be undone. */
     ADMIN,
     /** A viewer that also deploys versions, and so runs any code on the game nodes. */
-    DEPLOYER;
+    DEPLOYER,
+    /** A viewer that also calls the methods of services. */
+    BACKEND;
 
     /** Returns the name in the contract, such as {@code viewer}. */
     public String word()

@@ -35,12 +35,13 @@ import * as partiesPage from './pages/parties.mjs';
 import * as playPage from './pages/play.mjs';
 import * as replayPage from './pages/replay.mjs';
 import * as signinPage from './pages/signin.mjs';
+import * as servicesPage from './pages/services.mjs';
 import * as timelinePage from './pages/timeline.mjs';
 import * as usersPage from './pages/users.mjs';
 
 const GROUPS = {
     Cluster: { overview: overviewPage, masters: mastersPage, nodes: nodesPage, operations: operationsPage },
-    Content: { games: gamesPage, areas: areasPage, instances: instancesPage },
+    Content: { games: gamesPage, services: servicesPage, areas: areasPage, instances: instancesPage },
     Players: { users: usersPage, accounts: accountsPage, matches: matchesPage },
     Social: { parties: partiesPage, guilds: guildsPage, chat: chatPage, leaderboards: leaderboardsPage },
     History: { timeline: timelinePage, crashes: crashesPage, replay: replayPage, audit: auditPage, events: eventsPage },

@@ -48,6 +48,21 @@ public final class JarGameNames
             .getMethod("of", gameType).invoke(null, type));
     }
 
+    /** Returns the source code that calls the services of a jar, or an empty text. */
+    public static String serviceStubs(final Path jar, final String language)
+    {
+        try
+        {
+            return (String)Class.forName("io.muster.game.stub.ServiceStubs").getMethod("of", Path.class, String.class)
+                .invoke(null, jar, language);
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw ex.getCause() instanceof CodedException coded ? coded :
+                ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex.getCause(), ex);
+        }
+    }
+
     /** Returns the classes that the games of a jar use, and that neither the jar nor a game node has. */
     static List<String> missingClasses(final Path jar)
     {

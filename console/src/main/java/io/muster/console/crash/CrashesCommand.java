@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
+import io.muster.codecs.world.ServiceCalls;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
@@ -91,17 +92,18 @@ public final class CrashesCommand implements MusterCommand
     public static String textOf(final JsonNode crash)
     {
         final String kind = crash.path("kind").asText();
+        final boolean isCall = ServiceCalls.isId(crash.path("id").asLong());
         final String event = switch (kind)
         {
-            case "threw" -> "threw in tick " + crash.path("tick").asLong();
+            case "threw" -> isCall ? "threw" : "threw in tick " + crash.path("tick").asLong();
             case "not-loaded", "not-started" -> "failed to start";
             case "stuck" -> "did not return";
             default -> "ended its node";
         };
         final String replay = crash.has("replay") ? crash.path("replay").asText() : "none, since " +
             (kind.equals("not-loaded") ? "the game failed before its first call" : "the node has no capture.dir");
-        return "instance " + crash.path("id").asLong() + " of " + crash.path("game").asText() + " " + event +
-            ", on node " + crash.path("node").asInt() + " at " +
+        return (isCall ? "call " : "instance ") + crash.path("id").asLong() + " of " + crash.path("game").asText() +
+            " " + event + ", on node " + crash.path("node").asInt() + " at " +
             Instant.ofEpochMilli(crash.path("timeMs").asLong()).truncatedTo(ChronoUnit.SECONDS) + "\n" +
             crash.path("stackTrace").asText().indent(2) + "  replay: " + replay;
     }

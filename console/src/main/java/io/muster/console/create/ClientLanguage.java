@@ -12,7 +12,7 @@ import java.util.List;
 /** A language in which the types of typed games are written for their clients. */
 public enum ClientLanguage
 {
-    TYPESCRIPT("TypeScript", ".ts"), CSHARP("CSharp", ".g.cs");
+    TYPESCRIPT("TypeScript", ".ts"), CSHARP("CSharp", ".g.cs"), JAVA("Java", ".java");
 
     private final String generator;
     private final String suffix;
@@ -23,20 +23,35 @@ public enum ClientLanguage
         this.suffix = suffix;
     }
 
-    /** Writes a file for each typed game of a jar. Returns the files. */
+    /**
+     * Writes a file for each typed game of a jar, and one for its services. Java reads games without a file. Returns
+     * the files.
+     */
     public List<Path> write(final Path jar, final Path folder)
     {
         final List<String> names = JarGameNames.of(jar);
-        final List<String> sources = JarGameNames.types(jar, generator);
+        final List<String> sources = this == JAVA ? List.of() : JarGameNames.types(jar, generator);
         final List<Path> files = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++)
+        for (int i = 0; i < sources.size(); i++)
         {
             if (!sources.get(i).isEmpty())
             {
                 files.add(write(folder.resolve(names.get(i).replaceAll("[^\\w-]", "-") + suffix), sources.get(i)));
             }
         }
+        final String services = JarGameNames.serviceStubs(jar, generator);
+        if (!services.isEmpty())
+        {
+            files.add(write(folder.resolve((this == JAVA ? "games/Services" : servicesFileBeside(names)) + suffix),
+                services));
+        }
         return files;
+    }
+
+    /** Returns the name of the file of the services, which is not that of a game. */
+    public static String servicesFileBeside(final List<String> games)
+    {
+        return games.contains("services") ? "services_" : "services";
     }
 
     private static Path write(final Path file, final String source)

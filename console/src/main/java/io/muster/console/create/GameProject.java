@@ -57,6 +57,9 @@ final class GameProject
         if (isTyped)
         {
             write("typed/rewards.json.txt", "config/rewards.json");
+            write("typed/prices.json.txt", "config/prices.json");
+            write("typed/Meta.txt", "src/main/java/" + path + "/" + serviceClass() + ".java");
+            write("typed/MetaTest.txt", "src/test/java/" + path + "/" + serviceClass() + "Test.java");
             writePage();
         }
         else
@@ -69,10 +72,15 @@ final class GameProject
         root.resolve("mvnw").toFile().setExecutable(true);
     }
 
+    private String serviceClass()
+    {
+        return className.startsWith("Meta") ? "Menu" : "Meta";
+    }
+
     private void writePage() throws IOException
     {
         for (final String file :
-            List.of("package.json", "tsconfig.json", "public/index.html", "src/main.ts", "src/field.ts"))
+            List.of("package.json", "tsconfig.json", "public/index.html", "src/main.ts", "src/field.ts", "src/menu.ts"))
         {
             write("typed/" + Path.of(file).getFileName() + ".txt", "web/" + file);
         }
@@ -103,6 +111,8 @@ final class GameProject
                 .replace("__package__", packageName)
                 .replace("__path__", packageName.replace('.', '/'))
                 .replace("__Game__", className)
+                .replace("__Meta__", serviceClass())
+                .replace("__services__", ClientLanguage.servicesFileBeside(List.of(name)))
                 .replace("__name__", name)
                 .replace("__{", "${") // A property of the new project, which Muster's build must not replace.
                 .getBytes(StandardCharsets.UTF_8));

@@ -16,9 +16,9 @@ import java.util.List;
 /** {@code muster generate}: writes the types of typed games for their clients. */
 @Command(
     name = "generate",
-    header = "Write the types of your typed games for a client.",
-    description = "One file for each typed game of the jar, with its state, inputs and events. It replaces the file " +
-        "of an earlier run.",
+    header = "Write the types of your typed games and services for a client.",
+    description = "One file for each typed game of the jar, with its state, inputs and events, and one for " +
+        "its services. It replaces the files of an earlier run.",
     footer = "  ./muster generate my-game/target/my-game.jar --typescript web/src/games --csharp Assets/Games")
 public final class GenerateCommand implements MusterCommand
 {
@@ -35,15 +35,19 @@ public final class GenerateCommand implements MusterCommand
     @Option(names = "--csharp", paramLabel = "DIRECTORY", description = "where the classes for C# are written")
     private Path cSharpFolder;
 
+    @Option(names = "--java", paramLabel = "DIRECTORY", description = "where games/Services.java is written")
+    private Path javaFolder;
+
     @Override
     public Integer call()
     {
-        if (typeScriptFolder == null && cSharpFolder == null)
+        if (typeScriptFolder == null && cSharpFolder == null && javaFolder == null)
         {
-            throw new ParameterException(spec.commandLine(), "give --typescript, --csharp, or both");
+            throw new ParameterException(spec.commandLine(), "give --typescript, --csharp or --java");
         }
         write(ClientLanguage.TYPESCRIPT, typeScriptFolder);
         write(ClientLanguage.CSHARP, cSharpFolder);
+        write(ClientLanguage.JAVA, javaFolder);
         return 0;
     }
 
@@ -53,6 +57,7 @@ public final class GenerateCommand implements MusterCommand
         if (folder != null && files.isEmpty())
         {
             throw ErrorCode.GAME_JAR_UNUSABLE.exception(
+                language == ClientLanguage.JAVA ? jar + " has no service that players may call" :
                 jar + " has no game with @Rules, only games of bytes: " + String.join(", ", JarGameNames.of(jar)));
         }
         files.forEach((file) -> spec.commandLine().getOut().println(file + " is written."));

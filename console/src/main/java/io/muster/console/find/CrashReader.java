@@ -2,6 +2,7 @@ package io.muster.console.find;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
+import io.muster.codecs.world.ServiceCalls;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
@@ -64,7 +65,11 @@ public final class CrashReader
 
         final String capture = crash.path("capture").asText();
         final String jars = crash.path("jars").asText();
-        if (!capture.isEmpty() && !crash.path("kind").asText().equals("not-loaded"))
+        if (!capture.isEmpty() && ServiceCalls.isId(instanceId))
+        {
+            crash.put("replay", "./muster replay call " + instanceId + " " + quoted(capture));
+        }
+        else if (!capture.isEmpty() && !crash.path("kind").asText().equals("not-loaded"))
         {
             crash.put("replay", "./muster replay instance " + quoted(capture) + " --instance " + instanceId +
                 (jars.isEmpty() || hasVersions() ? "" : " --games " + quoted(jars)));

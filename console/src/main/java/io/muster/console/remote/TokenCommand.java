@@ -47,7 +47,7 @@ public final class TokenCommand implements MusterCommand
     /** The roles, as written on the command line. */
     enum RoleArgument
     {
-        viewer, operator, admin, deployer
+        viewer, operator, admin, deployer, backend
     }
 
     @Spec

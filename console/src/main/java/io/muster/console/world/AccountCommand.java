@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
         FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, FriendsCommand.class,
         LedgerCommand.class, RenameAccountCommand.class, UnlinkCommand.class, RemoveDocumentCommand.class,
         GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ResetPasswordCommand.class,
-        ExportAccountCommand.class, DeleteAccountCommand.class, MuteCommand.class, UnmuteCommand.class
+        ExportAccountCommand.class, DeleteAccountCommand.class, MuteCommand.class, UnmuteCommand.class,
+        SetFieldCommand.class
     },
     exitCodeList = {
         "0:done",

@@ -93,7 +93,8 @@ final class AccountText
         {
             out.println("The ledger has no entries.");
         }
-        table(out, page.path("items"), "entry time=@timeMs asset change=delta balance instance=instanceId reason");
+        table(out, page.path("items"), "entry time=@timeMs asset change=delta balance instance=instanceId reason" +
+            (page.findValue("callId") == null ? "" : " call=callId"));
         if (page.has("next"))
         {
             out.println("For older entries add: --after " + page.path("next").asText());

@@ -5,6 +5,7 @@ import io.muster.master.recording.ReplicaFiles;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.replay.call.ReplayCallCommand;
 import io.muster.replay.incident.ExtractCommand;
 import io.muster.replay.instance.InstanceCommand;
 import io.muster.replay.log.LogDirectory;
@@ -44,7 +45,8 @@ import java.util.Optional;
             " a copy, or that of a replica that was killed or is still running."
     },
     subcommands = {
-        InstanceCommand.class, ServeCommand.class, VerifyCommand.class, DiffCommand.class, ExtractCommand.class
+        InstanceCommand.class, ServeCommand.class, VerifyCommand.class, DiffCommand.class, ExtractCommand.class,
+        ReplayCallCommand.class
     },
     footer = {
         "  ./muster replay data/master-0                        the last position, and a prompt",

@@ -8,7 +8,10 @@ const TIMEOUT_MS = 60_000;
 const SESSION_HEADER = 'X-Muster-Console';
 const SESSION_ITEM = 'muster.session';
 /** The roles that each role includes. */
-const ROLES = { viewer: [], deployer: ['viewer'], operator: ['viewer'], admin: ['viewer', 'deployer', 'operator'] };
+const ROLES = {
+    viewer: [], deployer: ['viewer'], backend: ['viewer'], operator: ['viewer'],
+    admin: ['viewer', 'deployer', 'backend', 'operator']
+};
 
 /** `caller` is undefined until the API has replied, and null without a session. `cluster` is as in /v1/monitor. */
 export const world = { caller: undefined, cluster: null };

@@ -7,8 +7,8 @@ import { bytes, number, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { icon } from '../lib/icons.mjs';
 import {
-    accountLink, button, copyable, detail, emptyState, errorState, facts, forOperators, head, link, loaded, panel,
-    quiet, state, table, withDetail
+    accountLink, button, cli, copyable, detail, emptyState, errorState, facts, forOperators, head, link, loaded,
+    panel, quiet, state, table, withDetail
 } from '../lib/parts.mjs';
 import { here, href, route, withQuery } from '../lib/route.mjs';
 import { storePanel } from '../lib/store.mjs';
@@ -109,7 +109,25 @@ function showDocument(path)
 {
     const { text, base64 } = ofAccount(route().open, '/documents').data.items
         .find(({ collection, name }) => `${collection}/${name}` === path);
-    inform(path, html`${base64 && quiet('In Base64:')}<pre class="lines">${text ?? base64}</pre>`);
+    const fields = fieldsOf(text);
+    inform(path, fields ? html`${facts(fields)}<p>${cli(
+        `./muster account set-field id:${route().open} ${path.replace('/', ' ')} FIELD=JSON`)}</p>` :
+        html`${base64 && quiet('In Base64:')}<pre class="lines">${text ?? base64}</pre>`);
+}
+
+/** Returns the fields of the document of a @Saved record, or undefined. Long numbers keep their digits. */
+function fieldsOf(text)
+{
+    try
+    {
+        const exact = (name, value, { source }) => typeof value === 'number' ? JSON.rawJSON(source) : value;
+        const tree = JSON.parse(text, exact);
+        return '$version' in tree ? Object.entries(tree).map(([name, it]) => [name, JSON.stringify(it)]) : undefined;
+    }
+    catch
+    {
+        return undefined;
+    }
 }
 
 function ledgerPanel(id, after)
@@ -127,12 +145,16 @@ const ledger = ({ items }) => table('Ledger', [
     ['Change', ({ delta }) => (delta > 0 ? '+' : '') + number(delta), 'num'],
     ['Balance', entry => number(entry.balance), 'num'],
     ['Reason', entry => entry.reason, 'text'],
-    ['Instance', ({ instanceId }) => instanceId ? link(href('instances/' + instanceId), instanceId) : '–', 'p2']
+    ['Instance or call', ({ instanceId, callId }) => callId ? button(callId, 'showCall', callId, 'small') :
+        instanceId ? link(href('instances/' + instanceId), instanceId) : '–', 'p2']
 ], items);
+
+const showCall = callId => inform('Call ' + callId, html`<p>This command runs the call again, and prints what it has
+    read and done. Give it the capture of each game node.</p><p>${cli(`./muster replay call ${callId} CAPTURE`)}</p>`);
 
 const friends = ({ items }) => table('Friends and blocks', [
     ['Account', other => accountLink(other.id)],
     ['Relation', other => other.relation]
 ], items);
 
-export const actions = { ...changes, findAccounts, showDocument };
+export const actions = { ...changes, findAccounts, showCall, showDocument };

@@ -20,9 +20,12 @@ const CAUSES = {
     'fatal': 'ended its node'
 };
 
-export const view = ({ open }) => html`${head(title, 'The latest 100 instances whose games have failed.')}
-    ${withDetail(list(), open && detail(html`Instance ${copyable(open)}`,
+export const view = ({ open }) => html`${head(title, 'The latest 100 instances and calls of services that failed.')}
+    ${withDetail(list(), open && detail(html`${isCall(open) ? 'Call' : 'Instance'} ${copyable(open)}`,
         forOperators(() => loaded(read('/v1/crashes/' + open, 3_000), describe))))}`;
+
+/** The ids of calls are above those of instances. */
+const isCall = id => Number(id) >= 2 ** 52;
 
 const list = () => search({
     path: '/v1/crashes',
@@ -47,7 +50,7 @@ const describe = crash => html`${facts([['Game', crash.game], ['Cause', CAUSES[c
     <h3>Replay</h3>${crash.replay ? replay(crash) : html`<p class="quiet">There is no journal:
         ${crash.kind === 'not-loaded' ? 'the game failed before its first call' : 'capture.dir is not set'}.</p>`}`;
 
-const replay = crash => html`<p>${link(href(`instances/${crash.id}/replay`, { tick: crash.tick }),
-    'State and moves at the crash', 'btn small')}</p>
+const replay = crash => isCall(crash.id) ? cli(crash.replay) : html`<p>${link(
+    href(`instances/${crash.id}/replay`, { tick: crash.tick }), 'State and moves at the crash', 'btn small')}</p>
     <p>${cli(crash.replay)}</p><p class="quiet">Run it on the machine of the node.
     ${link(href('instances/' + crash.id), 'The story of the instance')} has its last calls.</p>`;

@@ -3,6 +3,7 @@ package io.muster.console.cluster.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
@@ -14,7 +15,9 @@ import io.muster.node.error.ErrorCode;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Carries out the calls of operators on a cluster whose status pages this process can reach. */
@@ -58,7 +61,7 @@ public final class WorldCalls
             case SHOW -> withUser(worldNodes.ask(page, arguments), id);
             case GRANT, NOTIFY, REMOVE_DOCUMENT -> changes.run(call, arguments, requester,
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case BAN, UNBAN, LOGOUT, PASSWORD, RENAME, UNLINK, EXPORT, DELETE ->
+            case BAN, UNBAN, LOGOUT, PASSWORD, RENAME, UNLINK, EXPORT, DELETE, PUT_DOCUMENT ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
             case CHAT_HISTORY -> worldNodes.ask("/chat/history", arguments);
             case CHAT_REMOVE ->
@@ -79,6 +82,9 @@ public final class WorldCalls
                 changes.run(call, arguments, requester, () -> worldNodes.ask("/guilds/" + call.word(), arguments));
             case GUILD_REMOVE_DOCUMENT -> changes.run(call, arguments, requester, () ->
                 worldNodes.ask("/guilds/" + call.word(), arguments.deepCopy().put("keyHash", requester.keyHash())));
+            case CALL, CLUSTER_CALL ->
+                worldNodes.ask("/services/call", arguments.deepCopy().put("keyHash", requester.keyHash()));
+            case SERVICES -> services();
             case STATUS -> status();
             case ASSET_LIST -> worldNodes.ask("/assets/list", arguments);
             case ASSET_PUT -> changes.run(call, arguments, requester, () -> worldNodes.ask("/assets/put", arguments));
@@ -149,6 +155,35 @@ public final class WorldCalls
         }
 
         return report;
+    }
+
+    /** Adds up the counts of all world nodes, which each has since its start. */
+    private ObjectNode services()
+    {
+        final List<JsonNode> lists = worldNodes.all().stream()
+            .flatMap((node) -> worldNodes.ask(node, "/services/list", Cluster.arguments()).stream()).toList();
+        if (lists.isEmpty())
+        {
+            throw ErrorCode.WORLD_NODES_SILENT.exception("the cluster has no world node that replies");
+        }
+        final Map<String, ObjectNode> methods = new TreeMap<>();
+        lists.forEach((list) -> list.path("items").forEach((it) ->
+            methods.merge(it.path("method").asText(), (ObjectNode)it, WorldCalls::sumOf)));
+        final ObjectNode page = Cluster.arguments();
+        page.putArray("items").addAll(methods.values().stream().map((it) ->
+        {
+            final long calls = it.path("results").valueStream().mapToLong(JsonNode::asLong).sum();
+            return it.put("calls", calls)
+                .put("meanMs", Math.round(10 * it.path("totalMs").asDouble() / Math.max(1, calls)) / 10.0);
+        }).toList());
+        return page;
+    }
+
+    private static ObjectNode sumOf(final ObjectNode sum, final ObjectNode more)
+    {
+        more.path("results").forEachEntry((result, count) ->
+            sum.withObjectProperty("results").put(result, sum.path("results").path(result).asLong() + count.asLong()));
+        return sum.put("totalMs", sum.path("totalMs").asDouble() + more.path("totalMs").asDouble());
     }
 
     private ObjectNode status()
