@@ -131,7 +131,7 @@ public final class Project
             final BundleWriter writer = new BundleWriter(jar).addData(root);
             if (hasPage)
             {
-                buildPage(jar, sessionUrl);
+                buildPage(jar, writer, sessionUrl);
                 writer.addFolder(root.resolve(PAGE), Bundle.PAGE);
             }
             return writer.write(bundle);
@@ -142,7 +142,8 @@ public final class Project
         }
     }
 
-    private void buildPage(final Path jar, final String sessionUrl) throws IOException
+    /** @param withData the jar with its balance data, without which its games cannot be loaded. */
+    private void buildPage(final Path jar, final BundleWriter withData, final String sessionUrl) throws IOException
     {
         final PageTools tools = new PageTools(root.resolve("web"));
         if (!hasSources() || !tools.exists())
@@ -155,7 +156,7 @@ public final class Project
         {
             DurableFiles.delete(stamp);
             System.out.println("Building the page of " + root + " ...");
-            ClientLanguage.TYPESCRIPT.write(jar, tools.typesFolder());
+            ClientLanguage.TYPESCRIPT.write(withData.write(work.resolve("types.jar")), tools.typesFolder());
             tools.install();
             tools.build(url);
             DurableFiles.write(stamp, url + pageSources(jar));
