@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A process of {@code muster serve} with its usual JVM flags, at free ports and in a temporary directory. */
-final class TemporaryServer implements AutoCloseable
+public final class TemporaryServer implements AutoCloseable
 {
     private static final long READY_MS = 120_000;
 
@@ -33,7 +33,7 @@ final class TemporaryServer implements AutoCloseable
      * @param settings as {@code name=value}.
      * @throws CodedException NODE_FAILED with the output of the process.
      */
-    long start(final List<String> settings)
+    public long start(final List<String> settings)
     {
         try
         {
@@ -70,7 +70,7 @@ final class TemporaryServer implements AutoCloseable
         }
     }
 
-    List<String> playerEndpoints()
+    public List<String> playerEndpoints()
     {
         return BackgroundCluster.find(folder.resolve("data")).playerEndpoints();
     }

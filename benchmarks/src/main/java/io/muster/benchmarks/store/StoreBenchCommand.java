@@ -1,6 +1,8 @@
 package io.muster.benchmarks.store;
 
 import io.muster.benchmarks.OpenResources;
+import io.muster.benchmarks.calls.CallBenchmark;
+import io.muster.benchmarks.calls.CallReport;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -31,6 +33,7 @@ import java.util.Optional;
     },
     footer = {
         "  ./muster bench store --json store.json",
+        "  ./muster bench store --calls",
         "  ./muster bench store --accounts 10000 --seconds 2"
     })
 public final class StoreBenchCommand implements MusterCommand
@@ -44,6 +47,14 @@ public final class StoreBenchCommand implements MusterCommand
         description = "accounts in the databases of the world node")
     @OptionRange(min = 200, max = 100_000_000)
     private int accounts;
+
+    @Option(names = "--calls", description = "instead measure calls of a service, beside a plain HTTP handler")
+    private boolean isCalls;
+
+    @Option(names = "--timers", paramLabel = "N", defaultValue = "1000000",
+        description = "with --calls, the timers that wait in the idle server")
+    @OptionRange(min = 1, max = 100_000_000)
+    private int timers;
 
     @Mixin
     private JsonFileOption json;
@@ -71,6 +82,14 @@ public final class StoreBenchCommand implements MusterCommand
             final Path directory = Files.createTempDirectory("muster-bench-store-");
             resources.add(() -> IoUtil.delete(directory.toFile(), true));
 
+            if (isCalls)
+            {
+                final CallReport calls = new CallBenchmark(seconds, timers, progress).run(directory);
+                progress.clear();
+                calls.print(System.out);
+                json.write(calls.json());
+                return 0;
+            }
             final WriteBenchmark writes = new WriteBenchmark(seconds, progress);
             report = new StoreBenchReport(writes.onSqlite(directory),
                 LocalPostgres.isInstalled() ? writes.onPostgres() : null,

@@ -1,0 +1,73 @@
+package io.muster.benchmarks.calls;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import java.io.PrintStream;
+import java.util.Locale;
+
+/** The result of {@code muster bench store --calls}, as a table and as JSON. */
+public record CallReport(
+    CallLoad muster, CallLoad plain, CallLoad lone, CallLoad plainLone, long timers, Idle before, Idle after)
+{
+    private static final double RATIO_MIN = 1.5;
+    private static final double ADDED_MS_MAX = 5;
+
+    /** A server without players. @param heapBytes after a full collection. */
+    record Idle(long heapBytes, double cores)
+    {
+    }
+
+    public void print(final PrintStream out)
+    {
+        out.printf(Locale.ROOT, "%nPurchases on SQLite. Each reads a document, spends, grants and saves.%n%n");
+        out.printf(Locale.ROOT, "%-30s %10s %10s %10s%n", "", "a second", "p50, ms", "p99, ms");
+        row(out, CallBenchmark.PLAYERS + " players, muster serve", muster);
+        row(out, CallBenchmark.PLAYERS + " players, plain handler", plain);
+        out.printf(Locale.ROOT, "%-30s %10.2f %21s   target >= %.1f: %s%n", "ratio", ratio(), "", RATIO_MIN,
+            ratio() >= RATIO_MIN ? "met" : "MISSED");
+        row(out, "1 player, muster serve", lone);
+        row(out, "1 player, plain handler", plainLone);
+        out.printf(Locale.ROOT, "%-30s %21.1f %10s   target <= %.0f: %s%n", "added", addedMs(), "", ADDED_MS_MAX,
+            addedMs() <= ADDED_MS_MAX ? "met" : "MISSED");
+        out.printf(Locale.ROOT, "%n%-30s %10s %10s%n", "The idle server", "heap, MiB", "cores");
+        row(out, "without timers", before);
+        row(out, String.format(Locale.ROOT, "with %,d timers", timers), after);
+    }
+
+    private static void row(final PrintStream out, final String label, final CallLoad load)
+    {
+        out.printf(Locale.ROOT, "%-30s %,10.0f %10.1f %10.1f%n", label, load.perSecond(), load.ms(50), load.ms(99));
+    }
+
+    private static void row(final PrintStream out, final String label, final Idle idle)
+    {
+        out.printf(Locale.ROOT, "%-30s %10.1f %10.3f%n", label, idle.heapBytes / (double)(1 << 20), idle.cores);
+    }
+
+    private double ratio()
+    {
+        return Math.round(100 * muster.perSecond() / plain.perSecond()) / 100.0;
+    }
+
+    private double addedMs()
+    {
+        return Math.round(100 * (lone.ms(50) - plainLone.ms(50))) / 100.0;
+    }
+
+    public ObjectNode json()
+    {
+        final ObjectNode json = new ObjectMapper().createObjectNode();
+        json.putObject("calls").put("players", CallBenchmark.PLAYERS)
+            .put("perSecond", Math.round(muster.perSecond())).put("plainPerSecond", Math.round(plain.perSecond()))
+            .put("ratio", ratio()).put("ratioMin", RATIO_MIN)
+            .put("p50Ms", muster.ms(50)).put("p99Ms", muster.ms(99))
+            .put("plainP50Ms", plain.ms(50)).put("plainP99Ms", plain.ms(99))
+            .put("loneMs", lone.ms(50)).put("plainLoneMs", plainLone.ms(50))
+            .put("addedMs", addedMs()).put("addedMsMax", ADDED_MS_MAX);
+        json.putObject("timers").put("count", timers)
+            .put("heapBytes", after.heapBytes).put("heapBytesWithout", before.heapBytes)
+            .put("idleCores", after.cores).put("idleCoresWithout", before.cores);
+        return json.put("processors", Runtime.getRuntime().availableProcessors());
+    }
+}
