@@ -50,6 +50,7 @@ import io.muster.failover.fault.store.FullStoreDisk;
 import io.muster.failover.fault.store.KillWorldNode;
 import io.muster.failover.fault.store.KillWorldNodeWhileChatting;
 import io.muster.failover.fault.store.RestartWorldNodes;
+import io.muster.failover.fault.store.ServiceKills;
 import io.muster.failover.fault.store.SinkOutage;
 import io.muster.failover.fault.version.DeployUnderPlay;
 
@@ -109,6 +110,7 @@ final class FaultCatalog
         new FullStoreDisk(),
         new AddShard(),
         new SinkOutage(),
+        new ServiceKills(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         new DeployUnderPlay(),

@@ -81,6 +81,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--versions", description = "simulate deployments and rollbacks")
     private boolean isVersions;
 
+    @Option(names = "--services", description = "simulate calls, timers and trades of a service")
+    private boolean isServices;
+
     @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
@@ -100,14 +103,17 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas, isVersions).filter((it) -> it).count() > 1)
+        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas, isVersions, isServices)
+            .filter((it) -> it).count() > 1)
         {
             throw new ParameterException(
-                spec.commandLine(), "give only one of --match, --store, --party, --social, --areas and --versions");
+                spec.commandLine(),
+                "give only one of --match, --store, --party, --social, --areas, --versions and --services");
         }
         final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
             isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL :
-            isAreas ? SimulationFocus.AREAS : isVersions ? SimulationFocus.VERSIONS : SimulationFocus.ALL;
+            isAreas ? SimulationFocus.AREAS : isVersions ? SimulationFocus.VERSIONS :
+            isServices ? SimulationFocus.SERVICES : SimulationFocus.ALL;
         if (isMutants)
         {
             return new MutantReport(System.out).run(json, focus.mutantPrefix());

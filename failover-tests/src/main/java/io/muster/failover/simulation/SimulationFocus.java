@@ -14,6 +14,7 @@ import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.party.PartyFeature;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.sanction.SanctionFeature;
+import io.muster.failover.simulation.service.ServiceFeature;
 import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.version.VersionFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
@@ -41,7 +42,9 @@ public enum SimulationFocus
     /** Worlds in which players mostly travel between areas. */
     AREAS(" --areas", 1_200),
     /** Worlds in which an operator deploys versions and rolls them back. */
-    VERSIONS(" --versions", 1_200);
+    VERSIONS(" --versions", 1_200),
+    /** Worlds in which players with accounts call a service, and trade. */
+    SERVICES(" --services", 2_000);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -78,7 +81,8 @@ public enum SimulationFocus
 
         names.addAll(new AreaFeature().invariantNames());
         names.addAll(new VersionFeature().invariantNames());
-        return names;
+        names.addAll(new ServiceFeature(new StoreFeature()).invariantNames());
+        return names.stream().distinct().toList();
     }
 
     SimulationShape drawShape(final SeededRandom random)
@@ -99,8 +103,14 @@ public enum SimulationFocus
             case PARTY -> List.of(new MatchFeature(), new PartyFeature());
             case AREAS -> List.of(new AreaFeature());
             case VERSIONS -> List.of(new VersionFeature());
+            case SERVICES -> withServices(new StoreFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
+    }
+
+    private static List<SimulatedFeature> withServices(final StoreFeature store)
+    {
+        return List.of(store, new ServiceFeature(store));
     }
 
     /** Friends and guilds need the accounts of the store. */

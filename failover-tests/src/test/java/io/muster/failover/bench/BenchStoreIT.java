@@ -51,6 +51,19 @@ class BenchStoreIT
         assertPositive(json.path("worldNode"), "accounts", "logins", "residentBytes");
     }
 
+    @Test
+    void shouldReportCallsAndTimers() throws IOException
+    {
+        final MusterProcess bench = MusterProcess.run(
+            folder, ENDS_S, "bench", "store", "--calls", "--seconds", "1", "--timers", "500", "--json", "calls.json");
+
+        assertEquals(0, bench.exitStatus(), bench::text);
+        final JsonNode json = new ObjectMapper().readTree(folder.resolve("calls.json").toFile());
+        assertPositive(json.path("calls"), "perSecond", "plainPerSecond", "ratio", "loneMs", "plainLoneMs");
+        assertPositive(json.path("timers"), "heapBytes", "heapBytesWithout", "idleCores");
+        assertEquals(500, json.path("timers").path("count").asInt());
+    }
+
     private static void assertWrites(final JsonNode writes)
     {
         assertPositive(writes, "writesPerSecond", "plainWritesPerSecond", "ratio", "p50Ms", "p99Ms", "plainP99Ms");

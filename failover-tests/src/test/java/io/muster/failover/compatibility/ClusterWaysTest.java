@@ -30,6 +30,7 @@ class ClusterWaysTest
         "serve|store copy|match (try|import|rerun)|backup (list|verify|prune|status))( .*)?");
     /** The required arguments of commands, by their labels. */
     private static final Map<String, String> ARGUMENTS = Map.of("ACTION", "list", "TABLE", "users",
+        "ARGUMENTS", "{}", "FIELD=JSON", "level=1",
         "ASSET=AMOUNT", "coins=1", "FILE", Path.of(System.getProperty("muster.root"), "docs/examples/duel.json") + "");
     /** The ways that lack what a command needs. */
     private static final Map<String, Set<String>> UNFIT = Map.of(

@@ -52,6 +52,12 @@ class DrillIT
     }
 
     @Test
+    void shouldApplyEachCallOnceWhileNodesAndTheDatabaseAreKilled() throws Exception
+    {
+        assertNothingIsLost(drill("service-kills"));
+    }
+
+    @Test
     void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
     {
         assertNothingIsLost(drill("leader-pause"));

@@ -1,6 +1,7 @@
 package io.muster.failover.sdk;
 
 import io.muster.client.Player;
+import io.muster.client.call.CallRefusedException;
 import io.muster.client.chat.ChatChannel;
 import io.muster.client.chat.ChatPage;
 import io.muster.client.chat.PlayerChat;
@@ -34,7 +35,9 @@ import io.muster.game.typed.wire.GameShape;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -48,11 +51,29 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
     private final JavaPlayer owner;
     private final Player player;
     private final List<String> texts = new ArrayList<>();
+    private final List<Object> toasts = new ArrayList<>();
     private List<Long> incoming;
     private GuildAction action;
     private RoomWatch watch;
     private Outdated outdated;
     private boolean isProposed;
+
+    private record Order(
+        String drink, String size, List<Long> table, Map<String, Double> tips, Optional<Integer> ice, boolean paid)
+    {
+    }
+
+    private record Repeat(Order order, int times)
+    {
+    }
+
+    private record Orders(List<Order> value)
+    {
+    }
+
+    private record Treat(long guest, String words)
+    {
+    }
 
     JavaFacetVerbs(final JavaPlayer owner, final Player player)
     {
@@ -77,6 +98,19 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
             case "tickets.isProposed" -> isProposed;
             case "tickets.isOpen" -> player.tickets().isOpen();
             case "tickets.accept" -> done(() -> player.tickets().answer(true));
+            case "bar.repeat" -> player.services().call("bar.repeat", new Repeat(new Order(a, "LARGE",
+                List.of((1L << 53) - 1), Map.of("SMALL", 0.5), Optional.empty(), true), 2), Orders.class)
+                .thenApply((orders) -> orders.value.stream()
+                    .map((it) -> it.drink + "/" + it.size + "/" + it.table.get(0) +
+                "/" + Math.round(it.tips.get("SMALL") * 2) + "/" + it.ice.isEmpty() + "/" + it.paid).toList());
+            case "bar.round" -> player.services().call("bar.round", "{}")
+                .exceptionally((failure) -> ((CallRefusedException)failure.getCause()).detail());
+            case "bar.treat" -> player.services().call("bar.treat", new Treat(number(a), b), Orders.class)
+                .thenApply((none) -> null);
+            case "bar.listen" -> done(() -> player.services()
+                .watchNotices((it) -> toasts.addAll(List.of(it.as(Treat.class).words, it.sender()))));
+            case "bar.toasts" -> toasts;
+            case "bar.call" -> player.services().call(a, b);
             case "store.rating" -> (b.isEmpty() ? player.store().rating(a) : player.store().rating(number(b), a))
                 .thenApply((found) -> found.map((it) -> List.of(it.games(), it.mean() > 1_500)));
             case "store.readOf" -> player.store().read(number(a), "hall.notes", b);

@@ -24,13 +24,16 @@ public final class TavernJar
     {
     }
 
-    /** Writes {@code tavern.jar} with the games Tavern and Swarm into a folder, and returns the file. */
+    /**
+     * Writes {@code tavern.jar} with the games Tavern and Swarm and the service Bar into a folder, and returns the
+     * file.
+     */
     public static Path writeTo(final Path folder) throws IOException
     {
         Files.writeString(Files.createDirectories(folder.resolve("tavern/muster/config")).resolve("menu.json"),
             "{\"dish\": \"crêpe\", \"cost\": 3}");
         return writeTo(folder, "tavern",
-            List.of(SOURCES.resolve("tavern/Tavern.java"), SOURCES.resolve("swarm/Swarm.java")));
+            Stream.of("tavern/Tavern.java", "tavern/Bar.java", "swarm/Swarm.java").map(SOURCES::resolve).toList());
     }
 
     /**

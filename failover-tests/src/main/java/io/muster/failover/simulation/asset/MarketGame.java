@@ -94,9 +94,11 @@ final class MarketGame extends TradingGame
         }
     }
 
-    private static void check(final boolean holds, final long sum, final Object notice)
+    private void check(final boolean holds, final long sum, final Object notice)
     {
-        InvariantViolation.check(holds, AssetFeature.INVARIANT, "a game has counted " + sum + " with " + notice);
+        // Below level 6 a game learns of no change from outside.
+        InvariantViolation.check(holds ||
+            stage.featureLevel() < 6, AssetFeature.INVARIANT, "a game has counted " + sum + " with " + notice);
     }
 
     @Override

@@ -11,9 +11,11 @@ import io.muster.game.host.GameSettings;
 import io.muster.game.host.HostEnvironment;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
+import io.muster.game.runner.ServiceSet;
 import io.muster.game.saved.SaveAgent;
 import io.muster.game.saved.SaveChannel;
 import io.muster.game.saved.SavedJars;
+import io.muster.game.service.ServiceTools;
 import io.muster.game.store.StoreAgent;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreEnvironment;
@@ -63,6 +65,7 @@ public final class SimulatedGameNode extends SimulatedNode
     private StoreAgent spool;
     private SaveAgent saves;
     private LongFunction<LoadedVersion> versions;
+    private ServiceSet services = ServiceSet.NONE;
     private long cycles;
 
     /** @param capacity number of instances that the master may place here. */
@@ -114,9 +117,14 @@ public final class SimulatedGameNode extends SimulatedNode
         final VersionSource source = new SlowSource();
         host = new GameHost(settings, types, library, source, schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
-            saveChannel,
-                new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new Random(nodeId() + epochMs()),
-                new GameFailureReports()));
+            saveChannel, new EventSender(nodeId(), settings.eventRingBytes, this::epochMs),
+            new Random(nodeId() + epochMs()), new GameFailureReports()), ServiceTools.inline(nodeId(), services));
+    }
+
+    /** Sets the services that the node runs from its next start on. */
+    public void serve(final ServiceSet newServices)
+    {
+        services = newServices;
     }
 
     /**

@@ -5,6 +5,8 @@ import io.muster.codecs.WriteResult;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.world.link.ReadRefusal;
+import io.muster.world.store.Commit;
+import io.muster.world.store.CommitOutcome;
 import io.muster.world.store.LedgerEntry;
 import io.muster.world.store.ListKey;
 import io.muster.world.store.ListOutcome;
@@ -92,6 +94,18 @@ final class SimulatedStore implements Store
                 world.counters().storedWrite();
             }
         }
+    }
+
+    @Override
+    public CompletableFuture<CommitOutcome> commit(final Commit commit)
+    {
+        return call(CommitOutcome.refused(RefusalCode.STORE_AWAY), () -> rows.commit(commit).join());
+    }
+
+    @Override
+    public CompletableFuture<List<Long>> dueOwners(final long beforeMs, final int ownersMax)
+    {
+        return rows.dueOwners(beforeMs, ownersMax);
     }
 
     @Override

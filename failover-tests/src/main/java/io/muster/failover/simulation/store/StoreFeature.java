@@ -13,6 +13,7 @@ import io.muster.game.Leaderboard;
 import io.muster.game.Stage;
 import io.muster.world.WorldFeatures;
 import io.muster.world.link.Outbox;
+import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.store.MemoryStore;
 
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.function.Consumer;
 
 /** The store in the simulated world: two world nodes, their database with its faults, and players with accounts. */
@@ -79,9 +81,11 @@ public final class StoreFeature implements SimulatedFeature
             .forEach(gameNodes::add);
         for (int i = 0; i < NODES; i++)
         {
+            final ServiceEnvironment environment =
+                new ServiceEnvironment(FIRST_NODE_ID + i, world::nowMs, new Random(FIRST_NODE_ID + i));
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
-                (outbox) -> started(outbox, new WorldFeatures(
-                    outbox, store, new SimulatedLogins(outbox, bans), stream.newPublisher(outbox), (warning) -> {}))));
+                (outbox) -> started(outbox, new WorldFeatures(outbox, store, new SimulatedLogins(outbox, bans),
+                    stream.newPublisher(outbox), environment, (warning) -> {}))));
         }
         worldNodes.forEach(world::add);
         world.players().addFacet((player) ->
@@ -199,6 +203,12 @@ public final class StoreFeature implements SimulatedFeature
     public void addToGame(final Leaderboard board, final Consumer<Stage> tickAction)
     {
         leaderboards.add(board);
+        tickActions.add(tickAction);
+    }
+
+    /** Makes the game of the accounts run an action in each tick. */
+    public void addToGame(final Consumer<Stage> tickAction)
+    {
         tickActions.add(tickAction);
     }
 

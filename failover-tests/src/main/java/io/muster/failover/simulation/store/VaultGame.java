@@ -182,6 +182,10 @@ final class VaultGame implements Game
     @Override
     public void written(final int seat, final WriteOutcome outcome)
     {
-        feature.store.effectOnce.onOutcome(byNumber.get(outcome.number()), outcome);
+        // The other writes are those of another feature's actions.
+        if (byNumber.containsKey(outcome.number()))
+        {
+            feature.store.effectOnce.onOutcome(byNumber.get(outcome.number()), outcome);
+        }
     }
 }

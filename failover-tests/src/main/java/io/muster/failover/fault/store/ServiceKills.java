@@ -1,0 +1,139 @@
+package io.muster.failover.fault.store;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.benchmarks.calls.ServiceJar;
+import io.muster.console.cluster.world.Requester;
+import io.muster.console.cluster.world.ShardAddition;
+import io.muster.console.cluster.world.WorldCalls;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.FileTrees;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.OperationClient;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.node.Await;
+import io.muster.world.sql.LocalPostgres;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Kills a game node, a world node, the leader and PostgreSQL while {@link TradingBots} trade across two shards. */
+public final class ServiceKills implements StoreFault
+{
+    private static final long PAUSE_MS = 3_000;
+
+    private LocalPostgres server;
+    private Path folder;
+
+    @Override
+    public String name()
+    {
+        return "service-kills";
+    }
+
+    @Override
+    public String description()
+    {
+        return "SIGKILL of a game node, a world node, the leader and PostgreSQL under calls and trades";
+    }
+
+    @Override
+    public Set<FaultRequirement> requirements()
+    {
+        return Set.of(FaultRequirement.POSTGRESQL);
+    }
+
+    @Override
+    public boolean takesDatabaseAway()
+    {
+        return true;
+    }
+
+    @Override
+    public boolean mayStopNodes()
+    {
+        return true;
+    }
+
+    @Override
+    public int injectionsMax()
+    {
+        return 1;
+    }
+
+    @Override
+    public List<String> expectedLogLines()
+    {
+        return Stream.of(StoreFault.super.expectedLogLines(), LoseGameNode.killed().expectedLogLines())
+            .flatMap(List::stream).toList();
+    }
+
+    @Override
+    public void prepare(final ClusterPlan plan)
+    {
+        try
+        {
+            folder = Files.createTempDirectory("muster-services-");
+            plan.games(ServiceJar.write(folder, TradingBots.SOURCE).toString());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        server = new LocalPostgres();
+        plan.storing()
+            .with(ProcessKind.WORLD, "store.url", "\"" + server.createDatabase("store") + "\"")
+            .with(ProcessKind.WORLD, "store.passwordFile", "\"" + server.passwordFile() + "\"");
+    }
+
+    @Override
+    public String inject(final FaultyCluster cluster)
+    {
+        final ObjectNode shard = JsonNodeFactory.instance.objectNode().put("url", "" + server.createDatabase("second"));
+        final ShardAddition addition = new WorldCalls(cluster::processes, new OperationClient(cluster.processes()))
+            .shardAddition(shard, new Requester("drill", "via=cli", UUID.randomUUID().toString()));
+        addition.begin();
+        IneffectiveFaultException.unless(addition.run((line) -> {}).state().equals("done"), "no shard was added");
+        try (TradingBots bots = new TradingBots(cluster.processes().playerEndpoints()))
+        {
+            Await.delay(PAUSE_MS);
+            LoseGameNode.killed().inject(cluster);
+            cluster.processes().nodes(ProcessKind.WORLD).forEach((node) -> killAndRestart(cluster, node));
+            killAndRestart(cluster, cluster.awaitLeader());
+            cluster.awaitAllHealthy();
+            cluster.notifyPlayers();
+            server.kill();
+            server.start();
+            awaitReturn(cluster);
+            Await.delay(PAUSE_MS);
+            return bots.check(cluster::addViolation);
+        }
+    }
+
+    private static void killAndRestart(final FaultyCluster cluster, final LocalNode node)
+    {
+        cluster.awaitAllHealthy();
+        cluster.kill(node);
+        Await.delay(PAUSE_MS);
+        cluster.restart(node);
+    }
+
+    @Override
+    public void release()
+    {
+        CloseHelper.close(server);
+        Optional.ofNullable(folder).ifPresent(FileTrees::delete);
+    }
+}

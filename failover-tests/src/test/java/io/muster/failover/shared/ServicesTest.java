@@ -1,0 +1,198 @@
+package io.muster.failover.shared;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.client.Player;
+import io.muster.client.account.Credential;
+import io.muster.client.call.CallRefusedException;
+import io.muster.client.chat.ChatChannel;
+import io.muster.client.ticket.TicketListener;
+import io.muster.client.ticket.TicketRequest;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.match.PlayerAttributes;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.node.TestCluster;
+import io.muster.failover.node.TestPlayer;
+import io.muster.failover.operate.Operator;
+import io.muster.failover.operate.StudioProject;
+import io.muster.node.Await;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A deployed service with each hook, as its players, its backend and its operator use it. */
+@OnSharedCluster
+class ServicesTest
+{
+    private static final String SOURCE = """
+        package games;
+        import io.muster.game.Saved;
+        import io.muster.game.service.*;
+        @Service class Club {
+            @Saved record Card(int level) { }
+            record Gone(long account) { }
+            @Notice record Cheer() { }
+            @On(Hook.ACCOUNT_CREATED) void created(Call call) { call.grant("created", 1); }
+            @On(Hook.LOGGED_IN) void entered(Call call) { call.grant("logins", 1); }
+            @On(Hook.ACCOUNT_DELETED) void deleted(Call call) { call.send(0, new Gone(call.accountId())); }
+            @On(Hook.TIMER) void gone(Call call, Gone gone) { call.save(new Card(7)); }
+            @On(Hook.MATCH_ENDED) void ended(Call call, MatchEnd end) { call.grant("rank", end.rank()); }
+            @On(Hook.SEASON_CLOSED) void closed(Call call, SeasonRank rank) { call.grant("season", rank.value()); }
+            @On(Hook.TICKET) Ticket queued(Call call, Ticket ticket) {
+                return ticket.with("role", "level" + level(call));
+            }
+            @On(Hook.NAME) String named(Call call, String name) { return name.replace("Rude", "Kind"); }
+            @On(Hook.CHAT) String said(Call call, String text) {
+                call.require(!text.contains("spam"), "SPAM");
+                return text;
+            }
+            @Callable int level(Call call) { return call.load(Card.class).level(); }
+            @Callable void race(Call call) {
+                call.save(new Card(1));
+                call.score("laps", 40);
+                call.notify(call.accountId(), new Cheer());
+                call.schedule("never", Long.MAX_VALUE, new Gone(0));
+            }
+            @Notice record Count(int number) { }
+            @Callable void count(Call call, long to, int from) {
+                for (int i = from; i < from + 220; i++) { call.notify(to, new Count(i)); }
+            }
+            @Callable void spin(Call call) { call.grant("spins", 1); while (call.nowMs() > 0) { } }
+            @Callable(Callable.Callers.BACKEND) int redeem(Call call, String code) {
+                call.claim(code);
+                call.grant("gems", 5);
+                return call.random().nextInt(1_000_000_000);
+            }
+        }
+        """;
+
+    private final Operator operator;
+    private final TestCluster players;
+
+    ServicesTest(final SharedCluster cluster)
+    {
+        operator = cluster.operator;
+        players = cluster.players;
+    }
+
+    @Test
+    void shouldRunEachHookOnceAndServeTheBackendAndTheOperator() throws IOException
+    {
+        new StudioProject(operator.folder().resolve("club")).write("pom.xml", "<project/>").withSource("", "")
+            .write("config/steps.json", "{\"size\": 1}").write("src/main/java/games/Club.java", SOURCE);
+        operator.run("deploy club");
+        try
+        {
+            players.await(() -> operator.run("services").contains("club.entered"));
+            final TestPlayer ada = players.login("RudeAda", Credential.device(Credential.newDeviceSecret()));
+            final Credential device = Credential.device(Credential.newDeviceSecret());
+            players.login("Clubber", device);
+            final TestPlayer bob = players.login("Clubber", device);
+            assertEquals("KindAda", ada.player().account().name());
+            assertEquals("SPAM", refusalOf(ada.player().chat().send(ChatChannel.named("club"), "spam")).detail());
+
+            callAsBackend(bob.player());
+            sendManyNotices(ada.player(), bob.player());
+            correctADocument(ada.player());
+            playAMatch(ada, bob);
+            operator.run("leaderboard close laps --yes");
+            awaitBalances(ada.player(), Map.of("created", 1L, "logins", 1L, "rank", 2L, "season", 40L));
+
+            assertTrue(operator.run("account export KindAda").matches("(?s).*waitingWork.*Gone.*notices.*Cheer.*"));
+            operator.run("account delete KindAda --confirm " + ada.player().account().id());
+            players.await(() -> operator.run("call club.level").strip().equals("7"));
+        }
+        finally
+        {
+            operator.run("rollback");
+            players.await(() -> !operator.run("services").contains("club.entered"));
+        }
+    }
+
+    private void callAsBackend(final Player bob)
+    {
+        final String redeem = "call club.redeem {\"code\":\"summer\"} --account Clubber --key order-";
+        final String drawn = operator.run(redeem + "first").strip();
+        assertEquals(drawn, operator.runRemote(redeem + "first").lines().findFirst().orElseThrow());
+        assertTrue(operator.execute(redeem + "second").out().contains("KEY_CLAIMED"));
+        assertEquals(RefusalCode.CALL_FAILED, refusalOf(bob.services().call("club.spin", "{}")).code());
+        awaitBalances(bob, Map.of("created", 1L, "logins", 2L, "gems", 5L));
+        players.await(() -> operator.run("crashes").contains(" club "));
+
+        final JsonNode ledger = operator.awaitApi().get("/v1/accounts/" + bob.account().id() + "/ledger");
+        final String callId = ledger.path("items").valueStream()
+            .filter((it) -> it.path("asset").asText().equals("gems")).findFirst().orElseThrow().path("callId").asText();
+        final String captures = operator.cluster().nodes(ProcessKind.GAME).stream()
+            .map((node) -> " data/" + node.name()).collect(Collectors.joining());
+        players.await(() -> operator.execute("replay call " + callId + captures).out().contains("result " + drawn));
+    }
+
+    /** They are more than the list of notices keeps. */
+    private void sendManyNotices(final Player sender, final Player receiver)
+    {
+        final List<String> received = new ArrayList<>();
+        receiver.services().watchNotices((notice) -> received.add(notice.json()));
+        IntStream.range(0, 5).forEach((i) ->
+            sender.services()
+                .call("club.count", "{\"to\":\"" + receiver.account().id() + "\",\"from\":" + 220 * i + "}"));
+        players.await(() -> received.size() >= 1_100);
+        assertEquals(IntStream.range(0, 1_100).mapToObj((i) -> "{\"number\":" + i + "}").toList(), received);
+    }
+
+    private void correctADocument(final Player ada)
+    {
+        operator.run("leaderboard put laps");
+        resultOf(ada.services().call("club.race", "{}"));
+        operator.runRemote("account set-field KindAda card main level=\"high\" --reason typo");
+        assertEquals(RefusalCode.DOCUMENT_UNREADABLE, refusalOf(ada.services().call("club.level", "{}")).code());
+        operator.run("account set-field KindAda card main level=3 --reason ticket-81");
+        assertEquals("3", resultOf(ada.services().call("club.level", "{}")));
+        assertTrue(operator.run("audit").contains("ticket-81"));
+    }
+
+    private void playAMatch(final TestPlayer ada, final TestPlayer bob)
+    {
+        final Path rules = Path.of(System.getProperty("muster.root"), "docs/examples/duel.json");
+        operator.run("queue put clubs " + rules + " --game " + Puppet.NAME);
+        Stream.of(ada, bob).forEach((it) -> it.player().tickets().submit(
+            new TicketRequest(1, "clubs", new PlayerAttributes().string("role", "level99")), new TicketListener() {}));
+        players.await(() -> ada.isSeated() && bob.isSeated(), ada, bob);
+        operator.run("queue delete clubs");
+        ada.player().input(Puppet.bytesOf("whoami"), 0, "whoami".length());
+        players.await(() -> ada.outputs() > 0, ada);
+        assertTrue(ada.shown().contains("ticket={role=level3}"), ada.shown());
+        final String ranks = "rank " + ada.player().userId() + "=2 " + bob.player().userId() + "=1";
+        ada.player().input(Puppet.bytesOf(ranks), 0, ranks.length());
+        ada.player().input(Puppet.bytesOf("end"), 0, "end".length());
+        players.await(() -> !ada.isSeated(), ada);
+    }
+
+    private void awaitBalances(final Player player, final Map<String, Long> balances)
+    {
+        Await.until(Operator.COMMAND_S, () -> balances + " instead of " + resultOf(player.store().balances()),
+            () -> resultOf(player.store().balances()).equals(balances));
+    }
+
+    private <T> T resultOf(final CompletableFuture<T> call)
+    {
+        players.await(call::isDone);
+        return call.join();
+    }
+
+    private CallRefusedException refusalOf(final CompletableFuture<?> call)
+    {
+        return (CallRefusedException)assertThrows(CompletionException.class, () -> resultOf(call)).getCause();
+    }
+}

@@ -1,0 +1,32 @@
+package io.muster.failover.simulation;
+
+import io.muster.failover.simulation.service.ServiceFeature;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ServiceScenarioTest
+{
+    static long appliedCalls(final long seed)
+    {
+        final Simulation simulation =
+            SimulationTest.run(SimulationFocus.SERVICES, seed, SimulationFocus.SERVICES.steps());
+        return ((ServiceFeature)simulation.features().get(1)).appliedCalls();
+    }
+
+    @Test
+    void shouldApplyEachCallAndTimerOnceUnderFaults()
+    {
+        assertTrue(appliedCalls(1) > 0);
+    }
+
+    /** No game node offers services there, so a world node must not wait for an offer. */
+    @Test
+    void shouldApplyTheFeedBelowTheLevelOfServices()
+    {
+        final Simulation simulation =
+            SimulationTest.run(Simulation.of(SimulationFocus.SERVICES, 1, 300).atLevel(5), 1, 300);
+
+        assertTrue(simulation.counters().storedWrites() > 0);
+    }
+}
