@@ -4761,7 +4761,7 @@
         <data name="method" id="5" type="keyString" description="Such as shop.buy"/>
         <data name="arguments" id="6" type="argumentsString" description="An object with the parameters by name"/>
     </sbe:message>
-    <sbe:message name="ServiceReplied" id="1001" semanticType="world>player" sinceVersion="6" description="The effects of a call are in the store">
+    <sbe:message name="ServiceReplied" id="1001" semanticType="world>player,session" sinceVersion="6" description="The effects of a call are in the store">
         <field name="callId" id="1" type="int64"/>
         <field name="changesBalances" id="3" type="BooleanType" description="If TRUE, the session node also sends BalancesChanged"/>
         <data name="result" id="2" type="valueString"/>

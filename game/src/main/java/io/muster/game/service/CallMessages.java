@@ -1,7 +1,6 @@
 package io.muster.game.service;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CallRanEncoder;
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.Keyword;
@@ -14,7 +13,6 @@ import io.muster.codecs.Trigger;
 import io.muster.game.Account;
 import io.muster.game.Document;
 import io.muster.game.GameRandom;
-import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.ServiceMethod;
@@ -86,21 +84,6 @@ public final class CallMessages
         final ByteBuffer bytes = ByteBuffer.allocate(ReasonStringEncoder.lengthMaxValue());
         StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(result.text()), bytes, true);
         return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
-    }
-
-    public static CallResult resultOf(final CallRanDecoder message)
-    {
-        final String code = message.code().name();
-        final List<CallEffect> effects = new ArrayList<>();
-        for (final CallRanDecoder.EffectsDecoder it : message.effects())
-        {
-            final String name = it.name();
-            final byte[] contents = new byte[it.contentsLength()];
-            it.getContents(contents, 0, contents.length);
-            effects.add(new CallEffect(CallEffect.Verb.valueOf(it.kind().name()), Keyword.text(it.collection()), name,
-                it.account(), it.amount(), contents));
-        }
-        return new CallResult(code, message.text(), effects, null);
     }
 
     /** Returns a ServicesOffered. */

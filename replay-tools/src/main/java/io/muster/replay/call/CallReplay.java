@@ -2,6 +2,7 @@ package io.muster.replay.call;
 
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CaptureWay;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RunCallDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -15,6 +16,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -54,7 +56,7 @@ public record CallReplay(Path capture, long version, CallInput input, CallResult
                     {
                         final CallRanDecoder ran =
                             new CallRanDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
-                        last = new CallReplay(capture, ran.version(), input, CallMessages.resultOf(ran));
+                        last = new CallReplay(capture, ran.version(), input, resultOf(ran));
                         lastNs = reader.captured().timeNs();
                     }
                 }
@@ -65,6 +67,21 @@ public record CallReplay(Path capture, long version, CallInput input, CallResult
             throw ErrorCode.CALL_NOT_CAPTURED.exception("there is no call " + callId + " in " + captures);
         }
         return last;
+    }
+
+    private static CallResult resultOf(final CallRanDecoder message)
+    {
+        final String code = message.code().name();
+        final List<CallEffect> effects = new ArrayList<>();
+        for (final CallRanDecoder.EffectsDecoder it : message.effects())
+        {
+            final String name = it.name();
+            final byte[] contents = new byte[it.contentsLength()];
+            it.getContents(contents, 0, contents.length);
+            effects.add(new CallEffect(CallEffect.Verb.valueOf(it.kind().name()), Keyword.text(it.collection()), name,
+                it.account(), it.amount(), contents));
+        }
+        return new CallResult(code, message.text(), effects, null);
     }
 
     /** Returns the file of the version that has run. */
