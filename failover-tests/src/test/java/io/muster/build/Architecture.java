@@ -79,7 +79,7 @@ final class Architecture
         return Stream.of(
             only("io.netty..", "session", "world.web", "server.page", "benchmarks.play"),
             only("com.typesafe.config..", "node"),
-            only("com.sun.net.httpserver.."),
+            only("com.sun.net.httpserver..", "benchmarks.calls"),
             only("picocli..", "console", "admin", "server", "replay", "benchmarks", "failover"),
             only("org.jline..", "replay"),
             only("io.vertx..", "admin", "server.page"),
@@ -121,10 +121,10 @@ final class Architecture
     List<String> gameServerDependencies()
     {
         return Stream.of(
-            classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner")
+            classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner", "io.muster.game.service")
                 .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
-                    "io.muster.game", "io.muster.game.runner", "org.agrona..", "java..")
+                    "io.muster.game", "io.muster.game.runner", "io.muster.game.service", "org.agrona..", "java..")
                     .or(describe("arrays", JavaClass::isArray))),
             noClasses().that().resideInAPackage("io.muster.game.samples..")
                 .should().dependOnClassesThat(resideInAnyPackage("io.aeron..", "io.muster.node..")))

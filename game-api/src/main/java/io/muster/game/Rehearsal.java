@@ -6,7 +6,6 @@ import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
-import io.muster.game.service.ServiceRehearsal;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;

@@ -115,8 +115,8 @@ public final class RehearsalStore
         return outcome;
     }
 
-    /** For {@link io.muster.game.service.ServiceRehearsal}: like {@link #preset}, but returns a refusal. */
-    public Cause change(final long accountId, final List<Change> changes)
+    /** For {@link ServiceRehearsal}: like {@link #preset}, but returns a refusal. */
+    Cause change(final long accountId, final List<Change> changes)
     {
         return applyOwn(new GameWrite(0, accountId, changes), fenceOf(accountId), null).cause();
     }

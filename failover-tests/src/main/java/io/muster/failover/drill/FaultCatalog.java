@@ -44,13 +44,13 @@ import io.muster.failover.fault.process.PauseNode;
 import io.muster.failover.fault.process.RestoreMasters;
 import io.muster.failover.fault.process.RollNodes;
 import io.muster.failover.fault.process.RollingRestart;
+import io.muster.failover.fault.service.ServiceKills;
 import io.muster.failover.fault.store.AddShard;
 import io.muster.failover.fault.store.DatabaseOutage;
 import io.muster.failover.fault.store.FullStoreDisk;
 import io.muster.failover.fault.store.KillWorldNode;
 import io.muster.failover.fault.store.KillWorldNodeWhileChatting;
 import io.muster.failover.fault.store.RestartWorldNodes;
-import io.muster.failover.fault.store.ServiceKills;
 import io.muster.failover.fault.store.SinkOutage;
 import io.muster.failover.fault.version.DeployUnderPlay;
 

@@ -1,12 +1,12 @@
 package io.muster.game.host;
 
 import io.muster.game.GameType;
+import io.muster.game.call.ServiceHost;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.saved.SaveChannel;
-import io.muster.game.service.ServiceHost;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.game.version.VersionReports;

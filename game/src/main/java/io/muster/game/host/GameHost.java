@@ -1,12 +1,12 @@
 package io.muster.game.host;
 
 import io.muster.game.GameType;
+import io.muster.game.call.ServiceHost;
+import io.muster.game.call.ServiceTools;
 import io.muster.game.guard.StepLimits;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.runner.ServiceSet;
-import io.muster.game.service.ServiceHost;
-import io.muster.game.service.ServiceTools;
 import io.muster.game.store.StoreClient;
 import io.muster.game.version.VersionLibrary;
 import io.muster.game.version.VersionReports;

@@ -1,11 +1,11 @@
 package io.muster.replay.call;
 
 import io.muster.codecs.Keyword;
+import io.muster.game.call.ServiceTools;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
-import io.muster.game.service.ServiceTools;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
 import io.muster.replay.text.ValueText;

@@ -3,7 +3,6 @@ package io.muster.console.cluster.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
@@ -161,7 +160,8 @@ public final class WorldCalls
     private ObjectNode services()
     {
         final List<JsonNode> lists = worldNodes.all().stream()
-            .flatMap((node) -> worldNodes.ask(node, "/services/list", Cluster.arguments()).stream()).toList();
+            .flatMap((node) -> worldNodes.ask(node, "/services/list", JsonNodeFactory.instance.objectNode()).stream())
+            .toList();
         if (lists.isEmpty())
         {
             throw ErrorCode.WORLD_NODES_SILENT.exception("the cluster has no world node that replies");
@@ -169,7 +169,7 @@ public final class WorldCalls
         final Map<String, ObjectNode> methods = new TreeMap<>();
         lists.forEach((list) -> list.path("items").forEach((it) ->
             methods.merge(it.path("method").asText(), (ObjectNode)it, WorldCalls::sumOf)));
-        final ObjectNode page = Cluster.arguments();
+        final ObjectNode page = JsonNodeFactory.instance.objectNode();
         page.putArray("items").addAll(methods.values().stream().map((it) ->
         {
             final long calls = it.path("results").valueStream().mapToLong(JsonNode::asLong).sum();

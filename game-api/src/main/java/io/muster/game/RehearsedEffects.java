@@ -1,8 +1,5 @@
-package io.muster.game.service;
+package io.muster.game;
 
-import io.muster.game.Change;
-import io.muster.game.RehearsalStore;
-import io.muster.game.WriteOutcome;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallEffect.Verb;
 import io.muster.game.runner.Json;

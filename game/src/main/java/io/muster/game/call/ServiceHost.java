@@ -1,4 +1,4 @@
-package io.muster.game.service;
+package io.muster.game.call;
 
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.Keyword;

@@ -1,5 +1,10 @@
-package io.muster.game.service;
+package io.muster.game;
 
+import io.muster.game.service.Call;
+import io.muster.game.service.CallRefusal;
+import io.muster.game.service.Hook;
+import io.muster.game.service.On;
+import io.muster.game.service.Service;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.muster.game.service;
+package io.muster.game.call;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRanEncoder;
@@ -16,6 +16,7 @@ import io.muster.game.GameRandom;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.ServiceMethod;
+import io.muster.game.service.Job;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

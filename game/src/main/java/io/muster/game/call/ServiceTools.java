@@ -1,4 +1,4 @@
-package io.muster.game.service;
+package io.muster.game.call;
 
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.StepLimits;

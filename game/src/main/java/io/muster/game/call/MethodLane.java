@@ -1,4 +1,4 @@
-package io.muster.game.service;
+package io.muster.game.call;
 
 import java.util.ArrayDeque;
 import java.util.Queue;

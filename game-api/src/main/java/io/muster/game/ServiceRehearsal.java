@@ -1,12 +1,13 @@
-package io.muster.game.service;
+package io.muster.game;
 
-import io.muster.game.GameRandom;
-import io.muster.game.RehearsalStore;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.RunningCall;
 import io.muster.game.runner.ServiceSet;
+import io.muster.game.service.Call;
+import io.muster.game.service.CallRefusal;
+import io.muster.game.service.Hook;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 

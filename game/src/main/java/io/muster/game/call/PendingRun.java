@@ -1,4 +1,4 @@
-package io.muster.game.service;
+package io.muster.game.call;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;

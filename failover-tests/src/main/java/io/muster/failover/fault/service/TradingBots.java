@@ -1,4 +1,4 @@
-package io.muster.failover.fault.store;
+package io.muster.failover.fault.service;
 
 import io.muster.benchmarks.calls.CallingPlayers;
 import io.muster.client.call.CallRefusedException;

@@ -1,4 +1,4 @@
-package io.muster.failover.fault.store;
+package io.muster.failover.fault.service;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +15,7 @@ import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
 import io.muster.world.sql.LocalPostgres;
 import org.agrona.CloseHelper;
