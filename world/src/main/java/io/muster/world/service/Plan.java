@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,7 @@ final class Plan
     /** The work that can be done at once. */
     final List<Change> ready = new ArrayList<>();
 
+    private final List<Task> tasks = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
     /** By key, what replaces a timer or an offer; null if nothing does. */
@@ -155,17 +157,20 @@ final class Plan
     private void later(
         final Task.Sort kind, final long account, final String name, final String text, final Task.Terms terms)
     {
-        ready.add(new Task(kind, parts.environment.nextId(), call.id, call.timeMs, account, name, text, terms, null, 0)
-            .put(call.timeMs + GRACE_MS));
+        tasks.add(new Task(kind, parts.environment.nextId(), call.id, call.timeMs, account, name, text, terms, null,
+            0));
     }
 
     /** Credits go first, so that a notice of a gift follows the gift. */
     private void finish()
     {
-        final int others = ready.size();
+        final int others = tasks.size();
         Receivers.transfersOf(run).forEach((account, amounts) ->
             later(Task.Sort.CREDIT, account, "", call.label, new Task.Terms(amounts, null)));
-        Collections.rotate(ready, -others);
+        Collections.rotate(tasks, -others);
+        // The names sort in this order, which so holds also if another node does the work.
+        tasks.forEach((it) -> ready.add(it.put(call.timeMs + GRACE_MS,
+            "w" + HexFormat.of().toHexDigits((short)ready.size()) + Long.toHexString(it.id()))));
         changes.addAll(ready);
         final List<Document> waiting = books.waiting();
         Futures.require(!ready.isEmpty() && waiting.size() > UNDELIVERED_MAX && waiting.stream().map(Task::of)
