@@ -46,7 +46,7 @@ public final class GuildFeed
     {
         this.store = store;
         this.outbox = outbox;
-        transfers = new Transfers(store, debts, warnings);
+        transfers = new Transfers(store, debts, () -> outbox.rules().hasFairPlay(), warnings);
         refunds = new Refunds(store, transfers, new Assets(outbox));
     }
 

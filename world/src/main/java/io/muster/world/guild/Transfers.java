@@ -17,6 +17,7 @@ import io.muster.world.store.Write;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,7 @@ final class Transfers
     private final Store store;
     private final RepeatedWrites writes;
     private final Debts debts;
+    private final BooleanSupplier hasEscrow;
     private final Consumer<String> warnings;
 
     /**
@@ -50,13 +52,6 @@ final class Transfers
             this(id, from, to, asset, amount, reason, null);
         }
 
-        /** @param sign of the amount; 0 for an empty write. */
-        private Write step(final long owner, final long number, final int sign)
-        {
-            return new Write(owner, writer(), number, 0, 0, false,
-                sign == 0 ? List.of() : List.of(Change.move(asset, sign * amount, reason)), sign < 0 ? guard : null);
-        }
-
         private long writer()
         {
             return Writers.ofWorld(TextHash.of("guild transfer " + id));
@@ -68,8 +63,10 @@ final class Transfers
         }
     }
 
-    Transfers(final Store store, final Debts debts, final Consumer<String> warnings)
+    /** @param hasEscrow false until the cluster is finalized, while the ledger posts to the mint and the sink. */
+    Transfers(final Store store, final Debts debts, final BooleanSupplier hasEscrow, final Consumer<String> warnings)
     {
+        this.hasEscrow = hasEscrow;
         this.store = store;
         writes = new RepeatedWrites(store);
         this.debts = debts;
@@ -82,7 +79,7 @@ final class Transfers
      */
     CompletableFuture<RefusalCode> move(final Transfer transfer)
     {
-        return writes.write(transfer.step(transfer.to, 1, 0))
+        return writes.write(step(transfer, transfer.to, 1, 0))
             .thenCompose((probe) ->
             probe == RefusalCode.STORE_REJECTED ? cancelDebit(transfer) :
                 addOrCancel(transfer, transfer.from, 1, -1))
@@ -94,7 +91,7 @@ final class Transfers
     /** Cancels the debit for all repeats. If an earlier attempt has made the debit, this returns that outcome. */
     private CompletableFuture<RefusalCode> cancelDebit(final Transfer transfer)
     {
-        return store.write(transfer.step(transfer.from, 1, 0)).thenCompose((outcome) -> switch (outcome.code())
+        return store.write(step(transfer, transfer.from, 1, 0)).thenCompose((outcome) -> switch (outcome.code())
         {
             case STORE_AWAY, STORE_REJECTED -> repeat();
             case WRITE_DIVERGED -> addOrCancel(transfer, transfer.from, 1, -1);
@@ -120,12 +117,11 @@ final class Transfers
     /** Assets that neither side can take are parked for the account, since the guild may end before it has room. */
     private CompletableFuture<RefusalCode> refund(final Transfer transfer, final RefusalCode cause)
     {
-        return store.write(transfer.step(transfer.from, 2, 1)).thenCompose((outcome) -> switch (outcome.code())
+        return store.write(step(transfer, transfer.from, 2, 1)).thenCompose((outcome) -> switch (outcome.code())
         {
             case NONE, OWNER_DELETED -> done(cause);
             case STORE_AWAY, STORE_REJECTED -> repeat();
-            default -> debts.release(transfer.accountId(), Writers.ofWorld(TextHash.of("guild refund " + transfer.id)),
-                Map.of(transfer.asset, transfer.amount), transfer.reason, 0)
+            default -> pay(transfer, transfer.accountId(), Writers.ofWorld(TextHash.of("guild refund " + transfer.id)))
                 .thenApply((ignored) -> transfer.accountId() == transfer.to ? RefusalCode.NONE : cause);
         });
     }
@@ -133,11 +129,11 @@ final class Transfers
     private CompletableFuture<RefusalCode> addOrCancel(
         final Transfer transfer, final long owner, final long number, final int sign)
     {
-        return store.write(transfer.step(owner, number, sign)).thenCompose((outcome) -> switch (outcome.code())
+        return store.write(step(transfer, owner, number, sign)).thenCompose((outcome) -> switch (outcome.code())
         {
             case STORE_AWAY -> repeat();
             case SAVE_PENDING -> outcome.result() == WriteResult.UNKNOWN ? repeat() : done(outcome.code());
-            case STORE_REJECTED -> cancel(transfer.step(owner, number, 0));
+            case STORE_REJECTED -> cancel(step(transfer, owner, number, 0));
             default -> done(outcome.code());
         });
     }
@@ -155,19 +151,34 @@ final class Transfers
      */
     CompletableFuture<RefusalCode> payOut(final Transfer transfer)
     {
-        return debts.release(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason,
-            0)
-            .thenCompose((ignored) -> writes.write(transfer.step(transfer.from, 1, -1)));
+        return pay(transfer, transfer.to, transfer.writer())
+            .thenCompose((ignored) -> writes.write(step(transfer, transfer.from, 1, -1)));
     }
 
     /** Returns a deposit from a guild that has ended. The debit comes first, since the guild may have less. */
     CompletableFuture<Void> giveBack(final Transfer transfer)
     {
-        return writes.write(transfer.step(transfer.from, 1, -1))
+        return writes.write(step(transfer, transfer.from, 1, -1))
             .thenCompose((code) -> code == RefusalCode.STORE_REJECTED ? repeat() : done(code))
             .thenCompose((code) -> code != RefusalCode.NONE ? CompletableFuture.completedFuture(null) :
-                debts.release(transfer.to, transfer.writer(), Map.of(transfer.asset, transfer.amount), transfer.reason,
-                    0));
+                pay(transfer, transfer.to, transfer.writer()));
+    }
+
+    /** @param sign of the amount; 0 for an empty write. */
+    private Write step(final Transfer transfer, final long owner, final long number, final int sign)
+    {
+        final long delta = sign * transfer.amount;
+        final Change change = hasEscrow.getAsBoolean() ?
+            Change.move(transfer.asset, delta, transfer.reason) : Change.add(transfer.asset, delta, transfer.reason);
+        return new Write(owner, transfer.writer(), number, 0, 0, false, sign == 0 ? List.of() : List.of(change),
+            sign < 0 ? transfer.guard : null);
+    }
+
+    private CompletableFuture<Void> pay(final Transfer transfer, final long accountId, final long writer)
+    {
+        final Map<String, Long> amounts = Map.of(transfer.asset, transfer.amount);
+        return hasEscrow.getAsBoolean() ? debts.release(accountId, writer, amounts, transfer.reason, 0) :
+            debts.pay(accountId, writer, amounts, transfer.reason);
     }
 
     private RefusalCode logRejected(final Transfer transfer)

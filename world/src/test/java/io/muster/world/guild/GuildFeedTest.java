@@ -9,12 +9,14 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.node.link.ClusterRules;
 import io.muster.world.debt.Debts;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.SentMessages;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
+import io.muster.world.store.LedgerEntry;
 import io.muster.world.store.ListRange;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.store.RepeatedWrites;
@@ -68,6 +70,18 @@ class GuildFeedTest
         entries.forEach((it) -> feed.apply(it).join());
         feed.apply(entry(4, GuildAction.DISBAND, 0)).join();
         assertEquals(Map.of("coins", 100L), store.peek(ADA).balances());
+    }
+
+    @Test
+    void shouldPostToTheEscrowOnceTheClusterIsFinalized()
+    {
+        give(ADA, 100);
+        finish(entry(1, GuildAction.DEPOSIT, 10));
+        outbox.rules(new ClusterRules(ClusterRules.FAIR_PLAY, false));
+        finish(entry(2, GuildAction.DEPOSIT, 10));
+
+        assertEquals(List.of("escrow", "sink"),
+            store.ledger(ADA, Long.MAX_VALUE, 2).join().stream().map(LedgerEntry::counterAccount).toList());
     }
 
     @Test
