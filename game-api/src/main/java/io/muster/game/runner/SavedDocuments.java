@@ -17,12 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Reads and writes the documents of {@link Saved} records. Any thread may call it. */
 public final class SavedDocuments
 {
     private static final String VERSION = "$version";
+    /** The oldest version that gives the fields the same meaning. Absent if every version does. */
+    private static final String SINCE = "$since";
 
     /** The values are stored in their classes, so they do not keep the class loader of a version alive. */
     private static final ClassValue<String> COLLECTIONS = new ClassValue<>()
@@ -143,6 +146,10 @@ public final class SavedDocuments
         {
             fields.keySet().retainAll(known);
         }
+        else if (fields.get(SINCE) instanceof Long since && since > version)
+        {
+            throw new IllegalArgumentException("its version " + since + " has changed the meaning of a field");
+        }
         else if (stored > version && !fields.keySet().containsAll(known))
         {
             // The later version has renamed a field. It would not see what this version saves there.
@@ -170,7 +177,35 @@ public final class SavedDocuments
     public static String write(final Record value, final Document replaced)
     {
         read(value.getClass(), replaced);
-        return Json.print(merged(JsonValues.treeOf(value), fieldsOf(value.getClass(), replaced), value.getClass()));
+        final Map<Object, Object> fields = new LinkedHashMap<>(
+            (Map<?, ?>)merged(JsonValues.treeOf(value), fieldsOf(value.getClass(), replaced), value.getClass()));
+        // The newest step that changes a meaning counts, and a mark stays until the next step.
+        for (int from = value.getClass().getAnnotation(Saved.class).version() - 1;
+            from > 0 && !fields.containsKey(SINCE); from--)
+        {
+            if (redefines(value.getClass(), from, fields))
+            {
+                fields.put(SINCE, from + 1L);
+            }
+        }
+        return Json.print(fields);
+    }
+
+    /** Tries a step on a copy, since the document of a new player has passed no step. */
+    private static boolean redefines(final Class<?> record, final int from, final Map<?, ?> fields)
+    {
+        final AtomicBoolean isRedefined = new AtomicBoolean();
+        final Object[] arguments = { from, new WatchedFields(fields, () -> isRedefined.set(true)) };
+        try
+        {
+            Reflection.call(() -> JsonValues.formOf(record).upgrade.invoke(null, arguments));
+        }
+        catch (final RuntimeException ex)
+        {
+            // The step expects a field that is gone or has another type, for which older versions refuse the document.
+            return isRedefined.get();
+        }
+        return isRedefined.get();
     }
 
     private static Object merged(final Object fresh, final Object old, final Type type)

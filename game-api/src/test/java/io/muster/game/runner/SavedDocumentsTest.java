@@ -48,6 +48,44 @@ class SavedDocumentsTest
     {
     }
 
+    @Saved("hero")
+    record Gold(long purse, List<Price> prices)
+    {
+    }
+
+    record Price(long amount)
+    {
+    }
+
+    @Saved(value = "hero", version = 2)
+    record Cents(long purse, List<Price> prices)
+    {
+        static void upgrade(final int from, final Map<String, Object> fields)
+        {
+            fields.compute("purse", (name, gold) -> 100 * (Long)gold);
+        }
+    }
+
+    @Saved(value = "hero", version = 2)
+    record PricesInCents(long purse, List<Price> prices)
+    {
+        @SuppressWarnings("unchecked")
+        static void upgrade(final int from, final Map<String, Object> fields)
+        {
+            ((List<Map<String, Object>>)fields.get("prices"))
+                .forEach((it) -> it.put("amount", 100 * (Long)it.get("amount")));
+        }
+    }
+
+    @Saved(value = "hero", version = 2)
+    record Ranked(long purse, List<Price> prices, long rank)
+    {
+        static void upgrade(final int from, final Map<String, Object> fields)
+        {
+            fields.put("rank", (Long)fields.get("purse") / 10);
+        }
+    }
+
     private static Document documentOf(final String text)
     {
         return new Document("hero", Saved.MAIN, 1, new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8)));
@@ -81,6 +119,27 @@ class SavedDocumentsTest
         final Document newer = documentOf(SavedDocuments.write(new Second("Max", 1, List.of()), old));
 
         assertThrows(SavedDocuments.Unreadable.class, () -> SavedDocuments.read(First.class, newer));
+    }
+
+    @Test
+    void shouldNotReadAFieldWhoseMeaningALaterVersionHasChanged()
+    {
+        final List<Price> prices = List.of(new Price(300));
+        for (final Record later : List.of(new Cents(0, prices), new PricesInCents(7, prices)))
+        {
+            final Document ofNewPlayer = documentOf(SavedDocuments.write(later, null));
+
+            assertEquals(later, SavedDocuments.read(later.getClass(), ofNewPlayer));
+            assertThrows(SavedDocuments.Unreadable.class, () -> SavedDocuments.read(Gold.class, ofNewPlayer));
+        }
+    }
+
+    @Test
+    void shouldReadADocumentToWhichALaterVersionHasAddedAComputedField()
+    {
+        final Document later = documentOf(SavedDocuments.write(new Ranked(70, List.of(), 2), null));
+
+        assertEquals(new Gold(70, List.of()), SavedDocuments.read(Gold.class, later));
     }
 
     @ParameterizedTest
