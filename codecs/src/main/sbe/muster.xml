@@ -3121,12 +3121,15 @@
         <field name="nameKeyHigh" id="2" type="int64" description="As in UserEnter"/>
         <field name="nameKeyLow" id="3" type="int64"/>
         <field name="nodeId" id="4" type="int32" description="The sender"/>
+        <data name="name" id="5" type="nameString" sinceVersion="6" description="For the check of the studio's services"/>
     </sbe:message>
     <sbe:message name="NameChecked" id="335" semanticType="world>session" sinceVersion="5" description="The result of CheckName">
         <field name="connectionId" id="1" type="int64"/>
         <field name="nameKeyHigh" id="2" type="int64" description="As in UserEnter"/>
         <field name="nameKeyLow" id="3" type="int64"/>
-        <field name="code" id="4" type="RefusalCode" description="NONE, NAME_TAKEN or ACCOUNTS_AWAY"/>
+        <field name="code" id="4" type="RefusalCode" description="NONE, NAME_TAKEN, ACCOUNTS_AWAY, or the refusal of the services' check"/>
+        <data name="name" id="5" type="nameString" sinceVersion="6" description="The name that the services have put in its place; empty if the name stays"/>
+        <data name="detail" id="6" type="reasonString" sinceVersion="6" description="As in CallRefused"/>
     </sbe:message>
 
     <!-- Calls of players to world nodes. A repeated call has the effect of one -->

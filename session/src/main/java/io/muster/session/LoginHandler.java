@@ -11,7 +11,6 @@ import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
-import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -163,16 +162,29 @@ final class LoginHandler implements Feature
             return;
         }
         player.login.isNameUnchecked = false;
-        if (packet.code() == NONE)
+        final int length = packet.getName(givenName, 0, givenName.length);
+        player.name = length == 0 ? player.name : names.check(givenName, length);
+        final RefusalCode code = packet.code() == NONE ? player.name.refusal() : packet.code();
+        if (code == NONE)
         {
             commands.userEnterOnce(player);
         }
         else
         {
-            // Earlier clients retry after MASTER_UNAVAILABLE, which is the right reaction to each other code.
-            final boolean isKnown = packet.code() == RefusalCode.NAME_TAKEN || player.schemaVersion >= ACCOUNTS_VERSION;
-            refuseLogin(player, isKnown ? packet.code() : MASTER_UNAVAILABLE, RefusalPublisher.NO_TEXT);
+            packet.wrapDetail(text);
+            refuseLogin(player, knownTo(player, code), text);
         }
+    }
+
+    /** Earlier clients retry after MASTER_UNAVAILABLE, which is the right reaction unless the name is at fault. */
+    private static RefusalCode knownTo(final Player player, final RefusalCode code)
+    {
+        return switch (code)
+        {
+            case CALL_DECLINED -> player.schemaVersion > ACCOUNTS_VERSION ? code : RefusalCode.NAME_RESERVED;
+            case NAME_TAKEN, NAME_RESERVED -> code;
+            default -> player.schemaVersion >= ACCOUNTS_VERSION ? code : MASTER_UNAVAILABLE;
+        };
     }
 
     void on(final Player player, final ResumeDecoder message)

@@ -118,7 +118,7 @@ public final class ScriptedWorld
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         fixture.backend.enqueuePacket(buffer, new NameCheckedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .connectionId(question.connectionId()).nameKeyHigh(question.nameKeyHigh())
-            .nameKeyLow(question.nameKeyLow()).code(code).encodedLength());
+            .nameKeyLow(question.nameKeyLow()).code(code).name("").detail("").encodedLength());
         fixture.step();
     }
 

@@ -38,7 +38,7 @@ class EventStreamTest
         assertTrue(status.matches("(?s).*file +\\S+events .*Shipped by world-.*"), status);
     }
 
-    private static List<String> linesIn(final Path folder)
+    static List<String> linesIn(final Path folder)
     {
         final List<String> lines = new ArrayList<>();
         try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty())

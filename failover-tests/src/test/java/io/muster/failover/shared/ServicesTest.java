@@ -17,16 +17,21 @@ import io.muster.failover.operate.StudioProject;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -38,7 +43,7 @@ class ServicesTest
 {
     private static final String SOURCE = """
         package games;
-        import io.muster.game.Saved;
+        import io.muster.game.*;
         import io.muster.game.service.*;
         @Service class Club {
             @Saved record Card(int level) { }
@@ -65,6 +70,10 @@ class ServicesTest
                 call.notify(call.accountId(), new Cheer());
                 call.schedule("never", Long.MAX_VALUE, new Gone(0));
             }
+            @Callable Card cheer(Call call, java.util.List<Card> cards) {
+                call.record(new GameEvent("cheered").with("cards", cards.size()));
+                return cards.get(0);
+            }
             @Notice record Count(int number) { }
             @Callable void count(Call call, long to, int from) {
                 for (int i = from; i < from + 220; i++) { call.notify(to, new Count(i)); }
@@ -74,6 +83,33 @@ class ServicesTest
                 call.claim(code);
                 call.grant("gems", 5);
                 return call.random().nextInt(1_000_000_000);
+            }
+        }
+        """;
+
+    private static final String BAZAAR = """
+        package games;
+        import io.muster.game.Player;
+        import io.muster.game.typed.*;
+        import java.util.Map;
+        @Rules(name = "bazaar", seatsMax = 2, usesStore = true, requiresAccount = true, format = 2)
+        public final class Bazaar extends TypedGame<Bazaar.Clock> {
+            static final class Clock { long nowMs; }
+            @Override protected void update(long tick) { state.nowMs = stage.nowMs(); }
+            @Override public void join(int seat, Player player) {
+                if (seat == 1) { stage.trade(player, Map.of("gems", 2L), stage.player(0), Map.of("rank", 1L), "swap"); }
+            }
+        }
+        """;
+
+    /** Uses the generated stubs as a studio's program does. */
+    private static final String CALLER = """
+        import games.Services;
+        import io.muster.client.Player;
+        public class Caller implements java.util.function.Function<Player, Object> {
+            public Object apply(Player player) {
+                return new Services.ClubService(player.services()).cheer(java.util.List.of(new Services.Card(4)))
+                    .thenApply(Services.Card::level);
             }
         }
         """;
@@ -88,10 +124,11 @@ class ServicesTest
     }
 
     @Test
-    void shouldRunEachHookOnceAndServeTheBackendAndTheOperator() throws IOException
+    void shouldRunEachHookOnceAndServeTheBackendAndTheOperator() throws Exception
     {
         new StudioProject(operator.folder().resolve("club")).write("pom.xml", "<project/>").withSource("", "")
-            .write("config/steps.json", "{\"size\": 1}").write("src/main/java/games/Club.java", SOURCE);
+            .write("config/steps.json", "{\"size\": 1}").write("src/main/java/games/Club.java", SOURCE)
+            .write("src/main/java/games/Bazaar.java", BAZAAR);
         operator.run("deploy club");
         try
         {
@@ -101,6 +138,8 @@ class ServicesTest
             players.login("Clubber", device);
             final TestPlayer bob = players.login("Clubber", device);
             assertEquals("KindAda", ada.player().account().name());
+            players.login("RudeGuest");
+            assertTrue(operator.run("users").contains("KindGuest"));
             assertEquals("SPAM", refusalOf(ada.player().chat().send(ChatChannel.named("club"), "spam")).detail());
 
             callAsBackend(bob.player());
@@ -109,6 +148,8 @@ class ServicesTest
             playAMatch(ada, bob);
             operator.run("leaderboard close laps --yes");
             awaitBalances(ada.player(), Map.of("created", 1L, "logins", 1L, "rank", 2L, "season", 40L));
+            tradeInAGameThatMoves(ada, bob);
+            callByStubs(bob.player());
 
             assertTrue(operator.run("account export KindAda").matches("(?s).*waitingWork.*Gone.*notices.*Cheer.*"));
             operator.run("account delete KindAda --confirm " + ada.player().account().id());
@@ -177,6 +218,46 @@ class ServicesTest
         ada.player().input(Puppet.bytesOf(ranks), 0, ranks.length());
         ada.player().input(Puppet.bytesOf("end"), 0, "end".length());
         players.await(() -> !ada.isSeated(), ada);
+    }
+
+    /** The state has the time, so the replay is identical only if both nodes and the replay had the same time. */
+    private void tradeInAGameThatMoves(final TestPlayer ada, final TestPlayer bob)
+    {
+        players.await(() -> !bob.isSeated(), bob);
+        ada.player().create("bazaar", 0);
+        players.await(ada::isSeated, ada);
+        final long instanceId = ada.player().instanceId();
+        operator.run("move " + instanceId);
+        bob.player().join(instanceId);
+        awaitBalances(ada.player(), Map.of("created", 1L, "logins", 1L, "rank", 1L, "season", 40L, "gems", 2L));
+        awaitBalances(bob.player(), Map.of("created", 1L, "logins", 2L, "rank", 2L, "gems", 3L));
+
+        Stream.of(ada, bob).forEach((it) -> it.player().leave(instanceId));
+        final String replay = "replay instance data/game-1 --also data/game-2 --instance " + instanceId;
+        players.await(() -> !ada.isSeated() && operator.execute(replay).exitStatus() == 0, ada);
+        final long nowMs = Long.parseLong(operator.run(replay).replaceFirst("(?s).*state\\.nowMs = (\\d+).*", "$1"));
+        assertEquals(System.currentTimeMillis(), nowMs, Duration.ofHours(1).toMillis());
+    }
+
+    @SuppressWarnings("unchecked")
+    private void callByStubs(final Player bob) throws Exception
+    {
+        final Path stubs = operator.folder().resolve("stubs");
+        try (Stream<Path> files = Files.walk(operator.folder().resolve("club")))
+        {
+            operator.run("generate " + files.filter((it) -> it.endsWith("game.jar")).findFirst().orElseThrow() +
+                " --java " + stubs);
+        }
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-Werror",
+            stubs.resolve("games/Services.java").toString(),
+            Files.writeString(stubs.resolve("Caller.java"), CALLER).toString()));
+        try (URLClassLoader loader = new URLClassLoader(new URL[]{ stubs.toUri().toURL() }))
+        {
+            final Object caller = loader.loadClass("Caller").getConstructor().newInstance();
+            assertEquals(4, resultOf(((Function<Player, CompletableFuture<Integer>>)caller).apply(bob)));
+        }
+        players.await(() -> EventStreamTest.linesIn(operator.folder().resolve("data/events")).stream()
+            .anyMatch((it) -> it.contains("cheered") && it.contains("account/" + bob.account().id())));
     }
 
     private void awaitBalances(final Player player, final Map<String, Long> balances)

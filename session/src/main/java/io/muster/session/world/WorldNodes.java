@@ -216,7 +216,8 @@ public final class WorldNodes implements Feature
             .connectionId(player.connectionId() ^ processMask)
             .nameKeyHigh(player.name.keyHigh())
             .nameKeyLow(player.name.keyLow())
-            .nodeId(nodeId);
+            .nodeId(nodeId)
+            .name(player.name.text());
         send(player.name.keyHigh(), login.checks++, checkName.limit());
     }
 

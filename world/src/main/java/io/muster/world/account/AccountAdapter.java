@@ -131,15 +131,17 @@ final class AccountAdapter implements AccountMessages
         final int nodeId = packet.nodeId();
         final long connectionId = packet.connectionId();
         final NameKey name = new NameKey(packet.nameKeyHigh(), packet.nameKeyLow());
-        logins.isTaken(name).whenComplete((isTaken, error) ->
+        logins.checkVisitor(name, packet.name()).whenComplete((other, error) ->
         {
-            final RefusalCode code =
-                error != null ? counters.refusalOf(error).code() : isTaken ? RefusalCode.NAME_TAKEN : RefusalCode.NONE;
+            final AccountRefusal refusal = error == null ? null : counters.refusalOf(error);
+            final RefusalCode code = refusal != null ? refusal.code() : other.code();
             // A busy node does not reply, and the session node repeats the request.
             if (code != RefusalCode.AUTH_BUSY)
             {
                 outbox.send(nodeId, (buffer, encoder) -> new NameCheckedEncoder().wrapAndApplyHeader(buffer, 0, encoder)
-                    .connectionId(connectionId).nameKeyHigh(name.high()).nameKeyLow(name.low()).code(code).limit());
+                    .connectionId(connectionId).nameKeyHigh(name.high()).nameKeyLow(name.low()).code(code)
+                    .name(code == RefusalCode.NONE ? other.text() : "")
+                    .detail(refusal == null ? "" : refusal.detail()).limit());
             }
         });
     }

@@ -20,10 +20,17 @@ record LoginRequest(
     /** Returns this request with a name that a service has returned. */
     LoginRequest with(final String given)
     {
-        final CheckedName checked = new NameRules(List.of()).check(given);
-        AccountRefusal.require(checked.refusal() == RefusalCode.NONE, checked.refusal());
+        final CheckedName checked = cleaned(given);
         return new LoginRequest(
             call, kind, mayCreate, checked.text(), new NameKey(checked.keyHigh(), checked.keyLow()), subject, secret);
+    }
+
+    /** @throws AccountRefusal if a service has returned a name that is not valid. */
+    static CheckedName cleaned(final String given)
+    {
+        final CheckedName checked = new NameRules(List.of()).check(given);
+        AccountRefusal.require(checked.refusal() == RefusalCode.NONE, checked.refusal());
+        return checked;
     }
 
     @Override

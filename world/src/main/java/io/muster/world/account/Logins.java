@@ -3,6 +3,8 @@ package io.muster.world.account;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
+import io.muster.node.playername.CheckedName;
+import io.muster.world.link.CheckedText;
 import io.muster.world.sql.Sql;
 import org.agrona.concurrent.EpochClock;
 
@@ -90,10 +92,24 @@ final class Logins
         });
     }
 
-    /** True if an account has the name. */
-    CompletableFuture<Boolean> isTaken(final NameKey name)
+    /**
+     * Returns the name that the services give a visitor, which is empty if its own name stays. The code is NAME_TAKEN
+     * if an account has the resulting name.
+     *
+     * @param given empty from a session node of 0.3, which sends only the key.
+     */
+    CompletableFuture<CheckedText> checkVisitor(final NameKey key, final String given)
     {
-        return database.read((sql) -> AccountTables.find(sql, name) != null);
+        final CompletableFuture<String> checked = given.isEmpty() ? CompletableFuture.completedFuture(given) :
+            hooks.get().checkName(0, given).thenApply(AccountRefusal::nameOf);
+        return checked.thenCompose((text) ->
+        {
+            final CheckedName other = text.equals(given) ? null : LoginRequest.cleaned(text);
+            final NameKey used = other == null ? key : new NameKey(other.keyHigh(), other.keyLow());
+            return database.read((sql) -> new CheckedText(
+                AccountTables.find(sql, used) != null ? RefusalCode.NAME_TAKEN : RefusalCode.NONE,
+                other == null ? "" : other.text()));
+        });
     }
 
     private CompletableFuture<AcceptedLogin> logInByKey(

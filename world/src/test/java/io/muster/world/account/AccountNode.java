@@ -246,7 +246,7 @@ final class AccountNode implements WorldBackend, EventIntake
     {
         final NameKey key = NameKey.ofFolded(NameKey.fold(name));
         return (buffer, encoder) -> new CheckNameEncoder().wrapAndApplyHeader(buffer, 0, encoder).connectionId(1)
-            .nameKeyHigh(key.high()).nameKeyLow(key.low()).nodeId(SESSION_NODE).limit();
+            .nameKeyHigh(key.high()).nameKeyLow(key.low()).nodeId(SESSION_NODE).name(name).limit();
     }
 
     /** Returns a PlayerCall of the connection that has got a reply to its login. */

@@ -66,6 +66,7 @@ record SimulatedLogins(Outbox outbox, SimulatedBans bans) implements AccountMess
         final long keyHigh = packet.nameKeyHigh();
         final long keyLow = packet.nameKeyLow();
         outbox.send(packet.nodeId(), (buffer, header) -> new NameCheckedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .connectionId(connectionId).nameKeyHigh(keyHigh).nameKeyLow(keyLow).code(RefusalCode.NONE).limit());
+            .connectionId(connectionId).nameKeyHigh(keyHigh).nameKeyLow(keyLow).code(RefusalCode.NONE).name("")
+            .detail("").limit());
     }
 }
