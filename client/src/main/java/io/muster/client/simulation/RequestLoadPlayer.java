@@ -156,7 +156,8 @@ final class RequestLoadPlayer implements PlayerListener
     public void onRequestRefused(
         final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
     {
-        if (!(step == RequestStep.LEAVING ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code)))
+        if (!(step == RequestStep.LEAVING ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code)) &&
+            !simulation.expects(code))
         {
             ledger.addRefusal("a request was refused", code, sentence);
         }
