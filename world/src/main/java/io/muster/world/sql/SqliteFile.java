@@ -29,6 +29,10 @@ final class SqliteFile
     private static final int BUSY_PAUSE_MS = 10;
     private static final long POLL_NS = 250_000;
     private static final int LOG_BYTES_KEPT = 64 << 20;
+    /** Holds the pages of the largest group of writes. With the default of 2 MiB, a group writes some pages twice. */
+    private static final int CACHE_KIB = 16 << 10;
+    /** A checkpoint copies each page once, however often it has changed. One large group reaches the default. */
+    private static final int CHECKPOINT_PAGES = 8_192;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** SQLite's own pauses grow to 100 ms, so a busy process would keep another one from ever writing. */
@@ -79,6 +83,8 @@ final class SqliteFile
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
         config.setBusyTimeout(BUSY_MS);
         config.setJournalSizeLimit(LOG_BYTES_KEPT);
+        config.setCacheSize(-CACHE_KIB);
+        config.setPragma(SQLiteConfig.Pragma.WAL_AUTOCHECKPOINT, String.valueOf(CHECKPOINT_PAGES));
         config.setGetGeneratedKeys(false);
         config.enforceForeignKeys(true);
         final SQLiteDataSource source = new SQLiteDataSource(config)

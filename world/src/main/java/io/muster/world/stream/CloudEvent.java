@@ -1,7 +1,11 @@
 package io.muster.world.stream;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Map;
 
@@ -32,16 +36,25 @@ record CloudEvent(String source, long sequence, long timeMs, EventType type, Str
     {
         final String digits = Long.toString(sequence);
         final String id = "0".repeat(SEQUENCE_DIGITS - digits.length()) + digits;
-        return JSON.createObjectNode()
-            .put("specversion", "1.0")
-            .put("type", type.type())
-            .put("source", source)
-            .put("id", id)
-            .put("sequence", id)
-            .put("time", Instant.ofEpochMilli(timeMs).toString())
-            .put("partitionkey", key)
-            .put("datacontenttype", "application/json")
-            .set("data", JSON.valueToTree(data))
-            .toString();
+        final StringWriter line = new StringWriter();
+        try (JsonGenerator out = JSON.createGenerator(line))
+        {
+            out.writeStartObject();
+            out.writeStringField("specversion", "1.0");
+            out.writeStringField("type", type.type());
+            out.writeStringField("source", source);
+            out.writeStringField("id", id);
+            out.writeStringField("sequence", id);
+            out.writeStringField("time", Instant.ofEpochMilli(timeMs).toString());
+            out.writeStringField("partitionkey", key);
+            out.writeStringField("datacontenttype", "application/json");
+            out.writeObjectField("data", data);
+            out.writeEndObject();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        return line.toString();
     }
 }
