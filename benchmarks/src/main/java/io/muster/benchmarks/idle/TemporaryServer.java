@@ -4,6 +4,7 @@ import io.muster.console.Muster;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.FileTrees;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.console.local.LocalCluster;
 import io.muster.console.local.PortBlock;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
@@ -70,9 +71,14 @@ public final class TemporaryServer implements AutoCloseable
         }
     }
 
+    public LocalCluster cluster()
+    {
+        return BackgroundCluster.find(folder.resolve("data"));
+    }
+
     public List<String> playerEndpoints()
     {
-        return BackgroundCluster.find(folder.resolve("data")).playerEndpoints();
+        return cluster().playerEndpoints();
     }
 
     private void stop()

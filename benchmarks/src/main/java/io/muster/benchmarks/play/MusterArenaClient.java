@@ -25,7 +25,7 @@ import java.util.List;
  */
 final class MusterArenaClient implements ArenaClient
 {
-    private static final int ENVELOPE_BYTES =
+    static final int ENVELOPE_BYTES =
         MessageHeaderDecoder.ENCODED_LENGTH + OutputDecoder.BLOCK_LENGTH + OutputDecoder.payloadHeaderLength();
 
     private final Client client;

@@ -1,13 +1,17 @@
 package io.muster.benchmarks.play;
 
+import io.muster.benchmarks.idle.TemporaryServer;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.FileTrees;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +48,9 @@ final class PlayBenchmark
                 {
                     case MUSTER, STANDBY, TYPED -> runMuster(server);
                     case COLYSEUS -> runColyseus(colyseus);
-                    default -> runReference(server, FloorServer.command(), FloorServer::reserve);
+                    case SERVE -> runServe();
+                    case FLOOR -> runReference(server, FloorServer.command(), FloorServer::reserve);
+                    default -> runLoop(server);
                 }
             }
             return report;
@@ -73,10 +79,42 @@ final class PlayBenchmark
             {
                 report.addNodes(server, kind, run, run.coresOf(processes(cluster, kind)));
             }
-            report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
             report.require(server != PlayServer.STANDBY || sum(cluster, "standbys") > 0, "no instance had a standby");
-            report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
-                sum(cluster, "capture_suspended") > 0);
+            addChecks(client, cluster);
+        }
+    }
+
+    private void runServe() throws IOException
+    {
+        try (TemporaryServer server = new TemporaryServer())
+        {
+            final List<ProcessHandle> measured = List.of(ProcessHandle.of(server.start(List.of())).orElseThrow());
+            try (MusterArenaClient client = new MusterArenaClient(server.cluster(), false))
+            {
+                final PlayMeasurement run = play(client, measured);
+                report.add(PlayServer.SERVE, run, run.coresOf(measured));
+                addChecks(client, server.cluster());
+            }
+        }
+    }
+
+    private void addChecks(final MusterArenaClient client, final LocalCluster cluster)
+    {
+        report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
+        report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
+            sum(cluster, "capture_suspended") > 0);
+    }
+
+    private void runLoop(final PlayServer server) throws IOException
+    {
+        final Path captureDir = Files.createTempDirectory("muster-");
+        try
+        {
+            runReference(server, LoopServer.command(server, captureDir), FloorServer::reserve);
+        }
+        finally
+        {
+            FileTrees.delete(captureDir);
         }
     }
 
@@ -112,7 +150,8 @@ final class PlayBenchmark
         throws IOException
     {
         final Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        try (ArenaClient client = new ReferenceArenaClient(awaitPort(process), reservation))
+        try (ArenaClient client =
+            new ReferenceArenaClient(awaitPort(process), reservation, server.has(PlayServer.LOOP)))
         {
             final List<ProcessHandle> measured = List.of(process.toHandle());
             final PlayMeasurement run = play(client, measured);

@@ -49,7 +49,8 @@ public final class PlayCommand implements MusterCommand
         split = ",",
         defaultValue = "muster,colyseus,floor",
         description = "the servers that run, in this order; standby is muster with a standby for each instance, " +
-            "and typed is muster with the typed arena")
+            "typed is muster with the typed arena, and serve is one process. loop is a bare server that wakes only " +
+            "for ticks; checked, numbered, kept, captured, selected and handed each add a duty to it")
     private List<PlayServer> servers;
 
     @Option(

@@ -44,6 +44,11 @@ final class PlayReport
             server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
         putRatio("ratioToColyseus", PlayServer.COLYSEUS);
         putRatio("ratioToFloor", PlayServer.FLOOR);
+        if (json.has(PlayServer.SERVE.key(COST)) && json.has(PlayServer.COLYSEUS.key(COST)))
+        {
+            put("serveRatioToColyseus", number(PlayServer.SERVE.key(COST)) / number(PlayServer.COLYSEUS.key(COST)));
+            put("serveP99RatioToColyseus", number("serveP99Ms") / number("colyseusP99Ms"));
+        }
         if (json.has(COST) && json.has(PlayServer.TYPED.key(COST)))
         {
             put("typedRatio", number(PlayServer.TYPED.key(COST)) / number(COST));

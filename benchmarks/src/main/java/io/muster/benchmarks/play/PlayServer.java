@@ -2,10 +2,19 @@ package io.muster.benchmarks.play;
 
 import java.util.Locale;
 
-/** The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena. */
+/**
+ * The servers that are compared. STANDBY is Muster with a standby for each instance, TYPED with the typed arena, and
+ * SERVE in one process. Those from LOOP on are a {@link LoopServer}, and each adds one duty to the one before it.
+ */
 enum PlayServer
 {
-    MUSTER, STANDBY, TYPED, COLYSEUS, FLOOR;
+    MUSTER, STANDBY, TYPED, SERVE, COLYSEUS, FLOOR, LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
+
+    /** True if this loop does what another loop has added. */
+    boolean has(final PlayServer duty)
+    {
+        return compareTo(duty) >= 0;
+    }
 
     /** Returns the JSON key of a figure, such as {@code p99Ms} for Muster and {@code floorP99Ms} for the floor. */
     String key(final String figure)

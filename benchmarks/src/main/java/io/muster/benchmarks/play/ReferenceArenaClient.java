@@ -2,6 +2,9 @@ package io.muster.benchmarks.play;
 
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
+import io.muster.codecs.InputEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -18,7 +21,7 @@ import java.util.List;
 
 /**
  * Connects players to Colyseus or to the floor, with the connections of the Java SDK. Both servers use the messages of
- * Colyseus: a code, a type, and the bytes of the arena.
+ * Colyseus: a code, a type, and the bytes of the arena. A {@link LoopServer} uses Muster's Input and Output instead.
  */
 final class ReferenceArenaClient implements ArenaClient
 {
@@ -37,14 +40,19 @@ final class ReferenceArenaClient implements ArenaClient
 
     private static final int SEND_BYTES = 8 * 1024;
 
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final InputEncoder inputEncoder = new InputEncoder();
+    private final OutputDecoder outputDecoder = new OutputDecoder();
+    private final boolean isLoop;
     private final int port;
     private final SeatReservation reservation;
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(4 * Connection.FRAME_BYTES_MAX);
     private final List<Connection> connections = new ArrayList<>();
 
-    ReferenceArenaClient(final int port, final SeatReservation reservation) throws IOException
+    ReferenceArenaClient(final int port, final SeatReservation reservation, final boolean isLoop) throws IOException
     {
+        this.isLoop = isLoop;
         this.port = port;
         this.reservation = reservation;
         selector = Selector.open();
@@ -82,6 +90,9 @@ final class ReferenceArenaClient implements ArenaClient
         private final ArenaPlayer player;
         private final int seat;
 
+        private long inputSeq;
+        private long outputSeq;
+
         SeatConnection(final ArenaPlayer player, final int seat)
         {
             this.player = player;
@@ -97,7 +108,11 @@ final class ReferenceArenaClient implements ArenaClient
         @Override
         public void onFrame(final DirectBuffer frame)
         {
-            if (frame.getByte(0) == ROOM_DATA_BYTES)
+            if (isLoop)
+            {
+                onLoopFrame(frame);
+            }
+            else if (frame.getByte(0) == ROOM_DATA_BYTES)
             {
                 player.onOutput(frame, PREFIX_BYTES, frame.capacity(), System.nanoTime());
             }
@@ -106,6 +121,30 @@ final class ReferenceArenaClient implements ArenaClient
                 connection.buffer().putByte(connection.claim(1), JOIN_ROOM);
                 player.onSeated(seat, this::send);
             }
+        }
+
+        private void onLoopFrame(final DirectBuffer frame)
+        {
+            if (frame.capacity() == 1)
+            {
+                player.onSeated(seat, this::sendNumbered);
+                return;
+            }
+            outputSeq = outputDecoder.wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH, OutputDecoder.BLOCK_LENGTH,
+                OutputDecoder.SCHEMA_VERSION).outputSeq();
+            player.onOutput(frame, MusterArenaClient.ENVELOPE_BYTES, frame.capacity(), System.nanoTime());
+        }
+
+        private boolean sendNumbered(final DirectBuffer input)
+        {
+            final int at = connection.claim(MessageHeaderEncoder.ENCODED_LENGTH + InputEncoder.BLOCK_LENGTH +
+                InputEncoder.payloadHeaderLength() + input.capacity());
+            if (at >= 0)
+            {
+                inputEncoder.wrapAndApplyHeader(connection.buffer(), at, header).instanceId(1).inputSeq(++inputSeq)
+                    .ackedOutputSeq(outputSeq).ackedStateSeq(0).eventSeq(0).putPayload(input, 0, input.capacity());
+            }
+            return at >= 0;
         }
 
         private boolean send(final DirectBuffer input)

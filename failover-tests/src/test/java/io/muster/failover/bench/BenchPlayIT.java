@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,6 +44,19 @@ class BenchPlayIT
         assertPositive(json, "colyseusUsPerPacket", "ratioToColyseus", "colyseusP99Ms");
         assertEquals(0, json.get("colyseusInputsLost").asInt());
         assertEquals(json.get("floorBytesPerOutput").asDouble(), json.get("colyseusBytesPerOutput").asDouble(), 1);
+    }
+
+    @Test
+    void shouldMeasureOneProcessAndTheLoops() throws IOException
+    {
+        final JsonNode json = run("serve,loop,captured,handed", NODE, "3");
+
+        for (final String server : List.of("serve", "loop", "captured", "handed"))
+        {
+            assertPositive(json, server + "PacketsPerSecond", server + "P99Ms");
+            assertEquals(0, json.get(server + "InputsLost").asInt(), json::toPrettyString);
+        }
+        assertEquals(json.get("serveBytesPerOutput").asDouble(), json.get("loopBytesPerOutput").asDouble(), 20);
     }
 
     @Test
