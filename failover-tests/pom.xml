@@ -71,6 +71,11 @@
             <artifactId>muster-server</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-suite</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
             <scope>test</scope>
@@ -144,30 +149,18 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- The tests of the shared cluster run last, and in one process, so that one cluster is started. -->
+            <!-- SharedClusterTest runs the tests of the shared cluster in one process, so that one cluster is started. -->
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>default-test</id>
-                        <configuration>
-                            <excludedGroups>shared-cluster</excludedGroups>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>shared-cluster</id>
-                        <goals>
-                            <goal>test</goal>
-                        </goals>
-                        <configuration>
-                            <groups>shared-cluster</groups>
-                            <forkCount>1</forkCount>
-                            <systemPropertyVariables>
-                                <muster.replyTimeoutMs>60000</muster.replyTimeoutMs>
-                            </systemPropertyVariables>
-                        </configuration>
-                    </execution>
-                </executions>
+                <configuration>
+                    <excludes>
+                        <exclude>io/muster/failover/shared/*</exclude>
+                        <exclude>**/*$*</exclude>
+                    </excludes>
+                    <systemPropertyVariables>
+                        <muster.replyTimeoutMs>60000</muster.replyTimeoutMs>
+                    </systemPropertyVariables>
+                </configuration>
             </plugin>
         </plugins>
     </build>

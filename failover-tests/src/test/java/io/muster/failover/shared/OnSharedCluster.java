@@ -1,6 +1,5 @@
 package io.muster.failover.shared;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.lang.annotation.ElementType;
@@ -11,7 +10,6 @@ import java.lang.annotation.Target;
 /** Marks a class whose tests or constructor have the parameter {@link SharedCluster}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@Tag("shared-cluster")
 @ExtendWith(SharedClusterExtension.class)
 @interface OnSharedCluster
 {
