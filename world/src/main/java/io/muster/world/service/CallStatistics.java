@@ -11,6 +11,9 @@ import java.util.TreeMap;
 /** The results and durations of the calls that this node has served, by method. Thread-safe. */
 public final class CallStatistics
 {
+    /** The label of calls whose method does not exist. */
+    static final String UNKNOWN = "unknown";
+
     /** An author may put anything into a code. Beyond this number for one method, codes count as CALL_DECLINED. */
     private static final int CODES_MAX = 32;
 
@@ -22,6 +25,12 @@ public final class CallStatistics
         final DurationHistogram metric =
             new DurationHistogram("muster_service_call_seconds", "time from the start of a call to its commit");
         long totalNs;
+    }
+
+    /** One series begins at 0, so that both metrics exist before the first call. */
+    CallStatistics()
+    {
+        rows.computeIfAbsent(UNKNOWN, (same) -> new MethodCounts()).results.put(RefusalCode.METHOD_UNKNOWN.name(), 0L);
     }
 
     synchronized void count(final String method, final Reply reply, final long durationNs)

@@ -63,7 +63,7 @@ final class Execution
         key = RunInput.newKey(parts.environment.secrets());
         timeMs = parts.nowMs();
         final Catalog.Method method = parts.catalog.find(request.trigger(), request.name());
-        label = method == null ? "unknown" : method.label();
+        label = method == null ? CallStatistics.UNKNOWN : method.label();
         isCreationTried = !Owners.isAccount(request.owner()) || request.trigger() == Trigger.ACCOUNT_CREATED ||
             request.trigger() == Trigger.ACCOUNT_DELETED || request.isCheck();
     }
