@@ -48,9 +48,13 @@ final class FrameFuzzer
     {
         assertDoesNotThrow(() -> check(WARM_UP, null), mutator::toString);
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
-        final long before = threads.getCurrentThreadAllocatedBytes();
-        assertDoesNotThrow(() -> check(frames, null), mutator::toString);
-        final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        // The count begins inside the lambda, because linking a lambda allocates.
+        final long allocated = assertDoesNotThrow(() ->
+        {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            check(frames, null);
+            return threads.getCurrentThreadAllocatedBytes() - before;
+        }, mutator::toString);
 
         assertTrue(allocated < frames / 10, allocated + " bytes allocated, " + mutator);
         assertTrue(admitted > frames / 10, "only " + admitted + " passed, " + mutator);
