@@ -6,6 +6,7 @@ import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,7 +46,10 @@ class TypedToolsTest
 
     private static void shouldReplayForTheConsole(final AdminClient api, final String instance)
     {
-        final JsonNode move = api.get(instance + "/moves?from=0").findParents("kind").stream()
+        // A page also ends after some seconds of replay, so a slow machine has more pages.
+        final JsonNode move = Stream.iterate(api.get(instance + "/moves?from=0"), Objects::nonNull,
+            (page) -> page.has("next") ? api.get(instance + "/moves?from=" + page.get("next").asLong()) : null)
+            .flatMap((page) -> page.findParents("kind").stream())
             .filter((item) -> item.get("name").asText().equals("move")).findFirst().orElseThrow();
         final JsonNode state = api.get(instance + "/state?seat=spectators&tick=" + move.get("tick"));
 
