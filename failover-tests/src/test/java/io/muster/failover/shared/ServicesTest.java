@@ -126,9 +126,8 @@ class ServicesTest
     @Test
     void shouldRunEachHookOnceAndServeTheBackendAndTheOperator() throws Exception
     {
-        new StudioProject(operator.folder().resolve("club")).write("pom.xml", "<project/>").withSource("", "")
-            .write("config/steps.json", "{\"size\": 1}").write("src/main/java/games/Club.java", SOURCE)
-            .write("src/main/java/games/Bazaar.java", BAZAAR);
+        new StudioProject(operator.folder().resolve("club")).write("pom.xml", "<project/>")
+            .write("src/main/java/games/Club.java", SOURCE).write("src/main/java/games/Bazaar.java", BAZAAR);
         operator.run("deploy club");
         try
         {
