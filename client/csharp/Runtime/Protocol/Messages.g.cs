@@ -1121,8 +1121,9 @@ namespace Muster.Protocol
         public long InstanceId { get; set; }
         public long OutputSeq { get; set; }
         public long AckedStateSeq { get; set; }
+        public int AckedTick { get; set; }
         internal override int TemplateId => 23;
-        internal override int Length => 32;
+        internal override int Length => 36;
 
         internal override void Write(Block block)
         {
@@ -1130,6 +1131,7 @@ namespace Muster.Protocol
             block.PutNumber(8, 8, OutputSeq);
             block.PutNumber(16, 8, AckedStateSeq);
             block.PutNumber(24, 8, EventSeq);
+            block.PutNumber(32, 4, (long)AckedTick);
         }
 
         internal override void Read(Block block)
@@ -1138,6 +1140,7 @@ namespace Muster.Protocol
             OutputSeq = block.Number(8, 8);
             AckedStateSeq = block.Number(16, 8);
             EventSeq = block.Number(24, 8);
+            AckedTick = (int)block.Number(32, 4);
         }
     }
 
@@ -5005,6 +5008,23 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class NearerNode : Message
+    {
+        public int NodeId { get; set; }
+        internal override int TemplateId => 1014;
+        internal override int Length => 4;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 4, (long)NodeId);
+        }
+
+        internal override void Read(Block block)
+        {
+            NodeId = (int)block.Number(0, 4);
+        }
+    }
+
     internal static class Schema
     {
         internal const int Id = 901;
@@ -5151,6 +5171,7 @@ namespace Muster.Protocol
             1001 => new ServiceReplied(),
             1002 => new ReadNotices(),
             1003 => new NoticesRead(),
+            1014 => new NearerNode(),
             _ => null,
         };
     }

@@ -84,7 +84,7 @@ export interface Messages {
     SeatClosed: { requestSeq: number, eventSeq: number, instanceId: string, reason: SeatReason, text: string };
     Input: { instanceId: string, inputSeq: number, ackedOutputSeq: number, ackedStateSeq: number, eventSeq: number, payload: Uint8Array };
     Output: { instanceId: string, outputSeq: number, ackedInputSeq: number, tick: number, payload: Uint8Array };
-    OutputAck: { instanceId: string, outputSeq: number, ackedStateSeq: number, eventSeq: number };
+    OutputAck: { instanceId: string, outputSeq: number, ackedStateSeq: number, eventSeq: number, ackedTick: number };
     Attached: { instanceId: string, ackedInputSeq: number, ackedOutputSeq: number, ackedStateSeq: number, code: string };
     EventAck: { eventSeq: number };
     State: { instanceId: string, stateSeq: number, previousStateSeq: number, ackedInputSeq: number, tick: number, key: number, payload: Uint8Array };
@@ -202,6 +202,7 @@ export interface Messages {
     ServiceReplied: { callId: number, changesBalances: boolean, result: string };
     ReadNotices: { callId: number, attempt: number, handled: string };
     NoticesRead: { callId: number, notices: { number: number, timeMs: number, sender: string, name: string, contents: string }[] };
+    NearerNode: { nodeId: number };
 }
 
 export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {
@@ -226,7 +227,7 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     SeatClosed: [19, [25, [['requestSeq', 0, 8, 'int'], ['eventSeq', 8, 8, 'int'], ['instanceId', 16, 8, 'id'], ['reason', 24, 1, SeatReason]], [], [['text', 160, 1]]]],
     Input: [21, [40, [['instanceId', 0, 8, 'id'], ['inputSeq', 8, 8, 'int'], ['ackedOutputSeq', 16, 8, 'int'], ['ackedStateSeq', 24, 8, 'int'], ['eventSeq', 32, 8, 'int']], [], [['payload', 4096, 0]]]],
     Output: [22, [32, [['instanceId', 0, 8, 'id'], ['outputSeq', 8, 8, 'int'], ['ackedInputSeq', 16, 8, 'int'], ['tick', 24, 8, 'int']], [], [['payload', 4096, 0]]]],
-    OutputAck: [23, [32, [['instanceId', 0, 8, 'id'], ['outputSeq', 8, 8, 'int'], ['ackedStateSeq', 16, 8, 'int'], ['eventSeq', 24, 8, 'int']], [], []]],
+    OutputAck: [23, [36, [['instanceId', 0, 8, 'id'], ['outputSeq', 8, 8, 'int'], ['ackedStateSeq', 16, 8, 'int'], ['eventSeq', 24, 8, 'int'], ['ackedTick', 32, 4, 'int']], [], []]],
     Attached: [24, [40, [['instanceId', 0, 8, 'id'], ['ackedInputSeq', 8, 8, 'int'], ['ackedOutputSeq', 16, 8, 'int'], ['ackedStateSeq', 24, 8, 'int'], ['code', 32, 8, 'word']], [], []]],
     EventAck: [25, [8, [['eventSeq', 0, 8, 'int']], [], []]],
     State: [26, [41, [['instanceId', 0, 8, 'id'], ['stateSeq', 8, 8, 'int'], ['previousStateSeq', 16, 8, 'int'], ['ackedInputSeq', 24, 8, 'int'], ['tick', 32, 8, 'int'], ['key', 40, 1, 'uint']], [], [['payload', 4096, 0]]]],
@@ -344,4 +345,5 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     ServiceReplied: [1001, [9, [['callId', 0, 8, 'int'], ['changesBalances', 8, 1, 'bool']], [], [['result', 16000, 1]]]],
     ReadNotices: [1002, [17, [['callId', 0, 8, 'int'], ['attempt', 8, 1, 'uint'], ['handled', 9, 8, 'id']], [], []]],
     NoticesRead: [1003, [8, [['callId', 0, 8, 'int']], [['notices', 32, [24, [['number', 0, 8, 'int'], ['timeMs', 8, 8, 'int'], ['sender', 16, 8, 'id']], [], [['name', 48, 1], ['contents', 16000, 1]]]]], []]],
+    NearerNode: [1014, [4, [['nodeId', 0, 4, 'int']], [], []]],
 };

@@ -216,6 +216,7 @@
             <validValue name="TO_MASTER" description="Sent to the master, or to a replica as a query">6</validValue>
             <validValue name="JOURNAL" description="A call of a game, or an action of the game; peer is the instance">7</validValue>
             <validValue name="CALL" sinceVersion="6" description="A run of a method of a service, or its result; peer is the call">8</validValue>
+            <validValue name="TO_PLAYERS" sinceVersion="6" description="Outputs and states for several players, with equal payloads stored once; peer is the number of frames. Each frame has its connection (int64), its user (int64), the offset of its payload in this record (int32), the lengths of its payload and of the part before that (uint16 each), and that part. A payload follows its first frame. Readers show each frame as TO_PLAYER">9</validValue>
         </enum>
         <enum name="ClusterSetting" encodingType="uint8" description="A limit or timeout that affects results. It is replicated state; the first leader of a new log takes it from the master.* settings">
             <validValue name="NODES_MAX" description="master.nodesMax">1</validValue>
@@ -991,7 +992,7 @@
         <field name="seatsMax" id="9" type="uint8"/>
         <field name="resumed" id="10" type="BooleanType"/>
         <field name="loginId" id="12" type="int64" sinceVersion="6" description="Identifies this login to an account, above 0; 0 for a visitor"/>
-        <field name="checksTypes" id="85" type="BooleanType" sinceVersion="6" description="TRUE if the cluster knows AnnounceTypes and ReadVersionFile"/>
+        <field name="checksTypes" id="85" type="BooleanType" sinceVersion="6" description="TRUE if the cluster knows AnnounceTypes, ReadVersionFile and OutputAck.ackedTick"/>
         <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">
@@ -1008,6 +1009,9 @@
     <sbe:message name="MoveToNode" id="59" semanticType="session>player" sinceVersion="4" description="This session node is about to close the connection. Connect to the named one instead. Closing follows">
         <field name="nodeId" id="1" type="int32" description="A node of the last SessionNodes"/>
         <field name="delayMs" id="2" type="int32" description="Wait for this time first, so that not all players connect at once"/>
+    </sbe:message>
+    <sbe:message name="NearerNode" id="1014" semanticType="session>player" sinceVersion="6" description="The instance of the player runs in the process of another session node. A client may send Resume on a second connection to that node, and plays on this connection until Welcome arrives there. It may send its inputs on both meanwhile. This connection then closes with USER_MOVED">
+        <field name="nodeId" id="1" type="int32" description="A node of the last SessionNodes"/>
     </sbe:message>
     <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat; the reply is Closing with LOGGED_OUT">
         <field name="clientNs" id="1" type="int64" description="The player's clock"/>
@@ -1110,6 +1114,7 @@
         <field name="outputSeq" id="2" type="int64"/>
         <field name="ackedStateSeq" id="3" type="int64" sinceVersion="2" description="As in Input"/>
         <field name="eventSeq" id="4" type="int64" sinceVersion="2" description="As in Input"/>
+        <field name="ackedTick" id="5" type="int32" sinceVersion="6" description="The tick of the client's state in a typed game, or 0. It replaces the input that only acknowledges, if Welcome.checksTypes is TRUE"/>
     </sbe:message>
     <sbe:message name="Attached" id="24" semanticType="session>player" description="The game node accepts inputs from this connection. The player sends every input after ackedInputSeq again">
         <field name="instanceId" id="1" type="int64"/>
@@ -1526,6 +1531,7 @@
         <field name="ackedStateSeq" id="4" type="int64" sinceVersion="2"/>
         <field name="eventSeq" id="5" type="int64" sinceVersion="2" description="As in SeatInput"/>
         <field name="attachment" id="6" type="int32" sinceVersion="5" description="As in SeatInput"/>
+        <field name="ackedTick" id="7" type="int32" sinceVersion="6" description="As in OutputAck; 0 below feature level 6, since a standby may not know this field"/>
     </sbe:message>
     <sbe:message name="SeatAttached" id="110" semanticType="game>session" description="The game node accepts inputs of this player. Also sent when an input arrives out of order">
         <field name="instanceId" id="1" type="int64"/>
@@ -1536,6 +1542,7 @@
         <field name="ackedStateSeq" id="6" type="int64" sinceVersion="5" description="The last state that was acknowledged; the newest value of every key follows"/>
         <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
         <field name="attachment" id="8" type="int32" sinceVersion="5" description="As in AttachSeat. The numbers for an earlier connection are not passed on"/>
+        <field name="frontNodeId" id="9" type="int32" sinceVersion="6" description="The session node in the process of this game node, or 0"/>
     </sbe:message>
     <sbe:message name="SeatOutput" id="111" semanticType="game>session" description="A player's output">
         <field name="instanceId" id="1" type="int64"/>

@@ -20,8 +20,10 @@ final class BatchFileWriter implements AutoCloseable
     private static final int PAGE_BYTES = 4096;
     /** Larger than an index of Chronicle. */
     private static final int MARGIN_BYTES = 32 * 1024;
+    /** A write costs more than its bytes, so the zeros are written for several batches at once. */
+    private static final int AHEAD_BYTES = 96 * 1024;
 
-    private final ByteBuffer zeros = ByteBuffer.allocateDirect(MARGIN_BYTES + PAGE_BYTES);
+    private final ByteBuffer zeros = ByteBuffer.allocateDirect(MARGIN_BYTES + AHEAD_BYTES + PAGE_BYTES);
     private Path file;
     private FileChannel channel;
     /** The offset up to which the file has blocks. */
@@ -44,12 +46,17 @@ final class BatchFileWriter implements AutoCloseable
         long until = place;
         for (final ByteBuffer part : batch)
         {
-            until = writeAll(part, until);
+            until += part.remaining();
+        }
+        channel.position(place);
+        for (long at = place; at < until;)
+        {
+            at += channel.write(batch);
         }
         end = Math.max(end, until);
         if (end < until + MARGIN_BYTES)
         {
-            zeros.clear().limit((int)(BitUtil.align(until + MARGIN_BYTES, PAGE_BYTES) - end));
+            zeros.clear().limit((int)(BitUtil.align(until + MARGIN_BYTES + AHEAD_BYTES, PAGE_BYTES) - end));
             end = writeAll(zeros, end);
         }
     }

@@ -26,6 +26,7 @@ public final class CaptureReader implements AutoCloseable
     private final Iterator<Path> files;
     private final boolean isSalvaged;
     private final TimeOrderedBatch order = new TimeOrderedBatch();
+    private final SharedFramesReader frames = new SharedFramesReader();
     private CaptureFileReader file;
     private String corruption;
     private long corruptions;
@@ -78,6 +79,24 @@ public final class CaptureReader implements AutoCloseable
      */
     public boolean next()
     {
+        while (frames.hasNext() || nextRecord())
+        {
+            if (!frames.hasNext())
+            {
+                return true;
+            }
+            if (frames.next())
+            {
+                captured.wrap(frames.message, 0, file.batch().capturedBlockLength(), file.version());
+                return true;
+            }
+            fail(file.path() + ": a frame of batch " + batchSeq + " exceeds the end of its record");
+        }
+        return false;
+    }
+
+    private boolean nextRecord()
+    {
         while (!order.hasNext())
         {
             if (!order.isWellFormed())
@@ -90,6 +109,10 @@ public final class CaptureReader implements AutoCloseable
             }
         }
         captured.wrap(file.buffer(), order.next(), file.batch().capturedBlockLength(), file.version());
+        if (captured.wayRaw() == CaptureWay.TO_PLAYERS.value())
+        {
+            frames.begin(file.buffer(), captured.offset(), file.batch().capturedBlockLength(), captured.length());
+        }
         return true;
     }
 
@@ -211,7 +234,7 @@ public final class CaptureReader implements AutoCloseable
     /** Returns the buffer that contains the message, until the next one. */
     public DirectBuffer buffer()
     {
-        return file.buffer();
+        return captured.buffer();
     }
 
     /** Returns the offset of the message, which begins with its header. */

@@ -114,6 +114,22 @@ public final class CaptureRing
         }
     }
 
+    /** Captures a record of {@link SharedFrames}. Each of its frames counts as a message. */
+    void captureFrames(final DirectBuffer record, final int length, final int frameCount)
+    {
+        final int index = claim(CaptureWay.TO_PLAYERS, frameCount, 0, length);
+        if (index > 0)
+        {
+            buffer.putBytes(index, record, 0, length);
+            messages += frameCount - 1;
+            commit();
+        }
+        else if (isEnabled())
+        {
+            capture.counters().dropped.getAndAdd(frameCount - 1);
+        }
+    }
+
     /**
      * Reserves space for a message. Write it into {@link #buffer} at the returned index, and then {@link #commit} it. A
      * claim that is not committed is discarded by the next one.
@@ -256,14 +272,20 @@ public final class CaptureRing
         int count = 0;
         while (index - begin < bytesMax && index < end)
         {
+            count += messagesAt(index);
             index += CapturedEncoder.BLOCK_LENGTH +
                 buffer.getInt(index + CapturedEncoder.lengthEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
-            count++;
         }
         show(begin, index, 0);
         taken += index - begin;
         takenMessages += count;
         return count;
+    }
+
+    private int messagesAt(final int index)
+    {
+        return buffer.getByte(index + CapturedEncoder.wayEncodingOffset()) == CaptureWay.TO_PLAYERS.value() ?
+            (int)buffer.getLong(index + CapturedEncoder.peerEncodingOffset(), ByteOrder.LITTLE_ENDIAN) : 1;
     }
 
     private boolean isOneRound()

@@ -156,7 +156,7 @@ final class CaptureCursor implements AutoCloseable
     {
         return switch (way())
         {
-            case FROM_PLAYER, TO_PLAYER, PLAYER_CAME, PLAYER_WENT -> true;
+            case FROM_PLAYER, TO_PLAYER, TO_PLAYERS, PLAYER_CAME, PLAYER_WENT -> true;
             case FROM_MASTER, TO_MASTER, JOURNAL, CALL, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }

@@ -25,6 +25,12 @@ public final class BatchClock implements NanoClock
         capture.beginBatch();
     }
 
+    /** Ends a batch of outputs. */
+    public void endBatch()
+    {
+        capture.flush();
+    }
+
     @Override
     public long nanoTime()
     {

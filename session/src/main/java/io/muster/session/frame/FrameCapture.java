@@ -2,9 +2,12 @@ package io.muster.session.frame;
 
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OutputEncoder;
+import io.muster.codecs.StateEncoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.codecs.frame.MessageTrimmer;
 import io.muster.node.capture.CaptureRing;
+import io.muster.node.capture.SharedFrames;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -31,28 +34,39 @@ public final class FrameCapture
     private final MessageTrimmer trimmer = MessageTrimmer.withoutCredentials(FRAMES, VERSION);
     private final ExpandableArrayBuffer trimmed = new ExpandableArrayBuffer(1024);
     private final CaptureRing capture;
+    private final SharedFrames shared;
     private int received;
 
     public FrameCapture(final CaptureRing capture)
     {
         this.capture = capture;
+        shared = new SharedFrames(capture);
     }
 
     /** Starts a batch of frames with the same time. */
     public void beginBatch()
     {
+        shared.flush();
         capture.beginBatch();
+    }
+
+    /** Captures the outputs and states that wait for further frames with the same payload. */
+    public void flush()
+    {
+        shared.flush();
     }
 
     /** A connection is open. */
     public void onConnected(final long connectionId)
     {
+        shared.flush();
         capture.captureEvent(CaptureWay.PLAYER_CAME, connectionId, 0);
     }
 
     /** A connection is gone. */
     public void onDisconnected(final long connectionId, final long userId)
     {
+        shared.flush();
         capture.captureEvent(CaptureWay.PLAYER_WENT, connectionId, userId);
     }
 
@@ -77,7 +91,7 @@ public final class FrameCapture
         final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
     {
         final int captured = userId == 0 && length > LOGIN_BYTES_MAX ? HEADER_BYTES : length;
-        received = capture.claim(CaptureWay.FROM_PLAYER, connectionId, userId, captured);
+        received = claim(CaptureWay.FROM_PLAYER, connectionId, userId, captured);
         if (received > 0)
         {
             capture.buffer().putBytes(received, buffer, offset, captured);
@@ -98,7 +112,7 @@ public final class FrameCapture
         final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
     {
         final int captured = Math.min(length, HEADER_BYTES);
-        copy(capture.claim(CaptureWay.FROM_PLAYER, connectionId, userId, captured), buffer, offset, captured);
+        copy(claim(CaptureWay.FROM_PLAYER, connectionId, userId, captured), buffer, offset, captured);
     }
 
     /**
@@ -110,12 +124,19 @@ public final class FrameCapture
     public long onSent(
         final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
     {
-        final boolean isWelcome = header.wrap(buffer, offset).templateId() == WelcomeEncoder.TEMPLATE_ID;
+        final int templateId = header.wrap(buffer, offset).templateId();
+        if ((templateId == OutputEncoder.TEMPLATE_ID || templateId == StateEncoder.TEMPLATE_ID) && shared.add(
+            connectionId, userId, buffer, offset, length, HEADER_BYTES + header.blockLength()))
+        {
+            return userId;
+        }
+
+        final boolean isWelcome = templateId == WelcomeEncoder.TEMPLATE_ID;
         final int userIdOffset = offset + MessageHeaderDecoder.ENCODED_LENGTH + WelcomeEncoder.userIdEncodingOffset();
         final long nowUserId = isWelcome ? buffer.getLong(userIdOffset, ByteOrder.LITTLE_ENDIAN) : userId;
-        final boolean hasCredential = FRAMES.hasCredential(header.templateId());
+        final boolean hasCredential = FRAMES.hasCredential(templateId);
         final int captured = hasCredential ? trim(buffer, offset, length) : length;
-        copy(capture.claim(CaptureWay.TO_PLAYER, connectionId, nowUserId, captured),
+        copy(claim(CaptureWay.TO_PLAYER, connectionId, nowUserId, captured),
             hasCredential ? trimmed : buffer, hasCredential ? 0 : offset, captured);
         return nowUserId;
     }
@@ -129,6 +150,12 @@ public final class FrameCapture
         }
         trimmed.putBytes(0, buffer, offset, HEADER_BYTES);
         return HEADER_BYTES;
+    }
+
+    private int claim(final CaptureWay way, final long connectionId, final long userId, final int length)
+    {
+        shared.flush();
+        return capture.claim(way, connectionId, userId, length);
     }
 
     private void copy(final int index, final DirectBuffer buffer, final int offset, final int length)
