@@ -90,7 +90,7 @@ public final class MatchNode implements Node
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final MatchAgent agent = new MatchAgent(SystemNanoClock.INSTANCE,
             (listener) -> new AeronMatchBackend(new MasterLink(link, aeron, registration, listener, counters, capture),
-                new PlayPeers(node, aeron, playEndpoint, counters)), (backend) ->
+                new PlayPeers(node, aeron, playEndpoint, threadSource.localPeers(), counters)), (backend) ->
             new QueueHost(node.nodeId, match, backend, ratings, capture, counters), counters, MatchNode::warn);
         initialQueues.forEach(agent::addInitialQueue);
         resources.add(threads.run(agent));

@@ -25,6 +25,7 @@ import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusPage;
+import io.muster.node.thread.SharedThreads;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
 import io.muster.server.project.Project;
@@ -57,7 +58,7 @@ public final class Server implements Node
     private static final long STAMP_INTERVAL_MS = 60_000;
 
     private final NodeResources resources = new NodeResources();
-    private final SharedThreads threads = new SharedThreads();
+    private final SharedThreads threads = new SharedThreads(true);
     private final List<StartingNode> nodes = new ArrayList<>();
     private final Project project;
     private final ServerSettings settings;

@@ -160,8 +160,7 @@ final class BackendMessageDispatcher implements BackendListener
             case UserMovedDecoder.TEMPLATE_ID ->
                 features.users.on(userMoved.wrapAndApplyHeader(buffer, offset, header));
             case UserLeftDecoder.TEMPLATE_ID -> on(userLeft.wrapAndApplyHeader(buffer, offset, header));
-            case UserMessageDecoder.TEMPLATE_ID ->
-                features.requests.on(userMessage.wrapAndApplyHeader(buffer, offset, header));
+            case UserMessageDecoder.TEMPLATE_ID -> on(userMessage.wrapAndApplyHeader(buffer, offset, header));
             case UserSeatedDecoder.TEMPLATE_ID -> on(userSeated.wrapAndApplyHeader(buffer, offset, header));
             case UserUnseatedDecoder.TEMPLATE_ID ->
                 features.seats.on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
@@ -227,6 +226,12 @@ final class BackendMessageDispatcher implements BackendListener
         {
             features.logouts.proceed(player, 0);
         }
+    }
+
+    private void on(final UserMessageDecoder event)
+    {
+        features.requests.on(event);
+        features.seats.on(event);
     }
 
     private void on(final UserSeatedDecoder event)

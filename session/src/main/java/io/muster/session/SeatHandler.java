@@ -12,6 +12,7 @@ import io.muster.codecs.SeatsMovedDecoder;
 import io.muster.codecs.TickOutputsDecoder;
 import io.muster.codecs.TickOutputsDecoder.DeliveriesDecoder;
 import io.muster.codecs.UserEnteredDecoder;
+import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.seat.Causes;
@@ -19,6 +20,7 @@ import io.muster.session.backend.GameNodePublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
 import io.muster.session.player.Seat;
 import org.agrona.concurrent.NanoClock;
@@ -30,6 +32,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SeatHandler implements Feature
 {
+    /** A client that moves to a nearer node sends its inputs on both connections. Those before Welcome are dropped. */
+    private static final int COPIES_SINCE_VERSION = 6;
+
     private final UnsafeBuffer payloads = new UnsafeBuffer(0, 0);
     private final NanoClock clock;
     private final Players players;
@@ -64,6 +69,7 @@ final class SeatHandler implements Feature
         {
             player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.ackedOutputSeq());
             player.seat.inputSeq = Math.max(player.seat.inputSeq, message.inputSeq());
+            player.seat.countPacket();
             play.seatInput(player, message);
             counters.inputs.increment();
         }
@@ -75,7 +81,7 @@ final class SeatHandler implements Feature
         if (checkSeat(player, message.instanceId()))
         {
             player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.outputSeq());
-            play.seatAck(player, message);
+            play.seatAck(player, message, publisher.checksTypes());
         }
     }
 
@@ -143,6 +149,7 @@ final class SeatHandler implements Feature
             packet.attachment() == SeatAttachedDecoder.attachmentNullValue()))
         {
             player.seat.isAttached = true;
+            player.seat.frontNodeId = packet.frontNodeId();
             publisher.attached(player, packet);
             player.seat.isFlushUnknown = packet.actingVersion() < SeatBarrier.SINCE_VERSION;
             if (player.seat.isFlushUnknown)
@@ -197,7 +204,26 @@ final class SeatHandler implements Feature
         if (event.eventSeq() > player.seat.eventSeq)
         {
             player.seat.eventSeq = event.eventSeq();
+            player.seat.isGrantDue = true;
             take(player, event.instanceId(), event.gameNodeId());
+        }
+    }
+
+    /**
+     * The player has received a message of its mailbox. If that is the grant of its seat, and the game node's reply has
+     * overtaken the grant, then the player has ignored the reply and needs another.
+     */
+    void on(final UserMessageDecoder event)
+    {
+        final Player player = players.byUser(event.userId());
+        if (player != null && player.seat.isGrantDue && event.eventSeq() >= player.seat.eventSeq)
+        {
+            player.seat.isGrantDue = false;
+            if (player.seat.isTaken() && player.seat.isAttached)
+            {
+                player.seat.isAttached = false;
+                attach(player);
+            }
         }
     }
 
@@ -266,6 +292,11 @@ final class SeatHandler implements Feature
 
     private boolean checkSeat(final Player player, final long instanceId)
     {
+        if (player.state() == PlayerState.LOGGING_IN && player.schemaVersion >= COPIES_SINCE_VERSION)
+        {
+            return false;
+        }
+
         // A player that logs out repeats the inputs that the game node still lacks. Closing is its only other reply.
         final boolean isLoggedIn = player.state().isLoggedIn();
         final RefusalCode code = isLoggedIn || player.seat.flush == Seat.Flush.PENDING ?
@@ -292,6 +323,7 @@ final class SeatHandler implements Feature
             counters.packetsStray.increment();
             return null;
         }
+        player.seat.countPacket();
         return player;
     }
 
@@ -306,8 +338,7 @@ final class SeatHandler implements Feature
             seat.isFlushUnknown = false;
         }
         seat.flush = Seat.Flush.NONE; // A Leave that still waits sends FlushSeat for the new attachment.
-        seat.gameNodeId = gameNodeId;
-        seat.isAttached = false;
+        seat.moveTo(gameNodeId);
         attach(player);
     }
 

@@ -19,6 +19,7 @@ import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.friend.FriendHandler;
 import io.muster.session.friend.PresenceWatches;
+import io.muster.session.front.NearerNodes;
 import io.muster.session.guild.ConnectedMembers;
 import io.muster.session.guild.GuildNames;
 import io.muster.session.key.UserKeys;
@@ -131,7 +132,8 @@ final class SessionFeatures
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
-            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions };
+            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
+            new NearerNodes(publisher, sessionNodes, counters.nearerNodes, settings.namesNearerNodes) };
     }
 
     void onRegistered()

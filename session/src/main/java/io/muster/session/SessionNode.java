@@ -17,6 +17,8 @@ import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.NodeMetrics;
+import io.muster.node.play.LocalPeers;
+import io.muster.node.play.TickPace;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.NodeProbes;
@@ -96,7 +98,9 @@ public final class SessionNode implements Node
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final CertificateWatcher<SslContext> certificate = session.gateway.certificate(SessionNode::warn);
-        final Gateway gateway = startGateway(certificate, threads, onFailure);
+        final LocalPeers local = threadSource.localPeers();
+        local.setSessionNodeId(node.nodeId);
+        final Gateway gateway = startGateway(certificate, threads, local.pace, onFailure);
 
         final int tcpPort = gateway.tcpPort();
         final int webSocketPort = gateway.webSocketPort();
@@ -107,7 +111,7 @@ public final class SessionNode implements Node
             session,
             new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
             gateway.rings(),
-            new AeronBackend(node, link, aeron, registration, counters, capture.createRing()),
+            new AeronBackend(node, link, aeron, registration, local, counters, capture.createRing()),
             new SessionNodeList(node.nodeId, address),
             keys,
             new SessionCounters(counters, gateway.refusals()));
@@ -123,10 +127,13 @@ public final class SessionNode implements Node
     }
 
     private Gateway startGateway(
-        final CertificateWatcher<SslContext> certificate, final NodeThreads threads, final ErrorHandler onFailure)
+        final CertificateWatcher<SslContext> certificate,
+        final NodeThreads threads,
+        final TickPace pace,
+        final ErrorHandler onFailure)
     {
         final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, SystemNanoClock.INSTANCE,
-            counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
+            pace, counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
         gateway.rings().inbound().onWritten(threads::wake);
         gateway.start(siteOrNull);
         return gateway;

@@ -24,6 +24,7 @@ public final class SessionSettings
     final int playerQueriesMax;
     final int chatRate;
     final boolean visitorChat;
+    final boolean namesNearerNodes;
     final List<String> reservedNames;
 
     public SessionSettings(final Settings settings)
@@ -51,6 +52,8 @@ public final class SessionSettings
             "chat messages a second for a player; bursts may have five times as many");
         visitorChat = settings.flag("session.visitorChat", true,
             "visitors may send chat messages; only accounts can be muted");
+        namesNearerNodes = settings.flag("session.nearerNodes", true,
+            "SDKs move to the front node that runs their instance; false: this node relays their packets");
         lists = new ListSettings(settings);
         reservedNames = Stream.of(settings.commaSeparated("session.reservedNames",
             "admin,administrator,moderator,muster,server,staff,support,system",

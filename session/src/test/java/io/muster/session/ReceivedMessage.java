@@ -5,6 +5,7 @@ import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.FoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
+import io.muster.codecs.NearerNodeDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.SeatClosedDecoder;
@@ -96,6 +97,11 @@ public record ReceivedMessage(byte[] bytes)
     public AttachedDecoder attached()
     {
         return new AttachedDecoder().wrapAndApplyHeader(buffer(), 0, new MessageHeaderDecoder());
+    }
+
+    public NearerNodeDecoder nearerNode()
+    {
+        return new NearerNodeDecoder().wrapAndApplyHeader(buffer(), 0, new MessageHeaderDecoder());
     }
 
     public MoveToNodeDecoder moveToNode()

@@ -53,6 +53,9 @@ public final class ScriptedMaster
     /** The attachment in later SeatAttached packets; none by default, as from a game node of an earlier version. */
     public int packetAttachment = SeatAttachedEncoder.attachmentNullValue();
 
+    /** The session node that SeatAttached names. */
+    public int frontNodeId;
+
     public ScriptedMaster(final FakeBackend backend)
     {
         this.backend = backend;
@@ -121,10 +124,20 @@ public final class ScriptedMaster
 
     public void seated(final long userId, final long requestSeq, final long eventSeq, final long instanceId)
     {
+        userSeated(userId, requestSeq, eventSeq, instanceId);
+        seatGranted(userId, requestSeq, eventSeq, instanceId);
+    }
+
+    void userSeated(final long userId, final long requestSeq, final long eventSeq, final long instanceId)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         backend.enqueueEvent(buffer, new UserSeatedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .userId(userId).requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId).gameNodeId(9)
             .putGameType(CONNECT_FOUR, 0).seat((short)1).seatsMax((short)2).encodedLength());
+    }
+
+    void seatGranted(final long userId, final long requestSeq, final long eventSeq, final long instanceId)
+    {
         final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
         message(userId, eventSeq, requestSeq, message, new SeatGrantedEncoder().wrapAndApplyHeader(message, 0, header)
             .requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId)
@@ -181,11 +194,16 @@ public final class ScriptedMaster
 
     public void nodeUp(final int nodeId, final NodeKind kind)
     {
+        nodeUp(nodeId, kind, "wss://host-" + nodeId + "/play");
+    }
+
+    public void nodeUp(final int nodeId, final NodeKind kind, final String url)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         backend.enqueueEvent(buffer, new NodeUpEncoder().wrapAndApplyHeader(buffer, 0, header)
             .nodeId(nodeId).tcpPort(7000 + nodeId).webSocketPort(8000 + nodeId).kind(kind)
             .playEndpoint("10.0.0." + nodeId + ":40").playerHost("host-" + nodeId)
-            .webSocketUrl("wss://host-" + nodeId + "/play").encodedLength());
+            .webSocketUrl(url).encodedLength());
     }
 
     /** Begins or ends the drain of a session node. Node 5 can take some of its players. */
@@ -247,7 +265,7 @@ public final class ScriptedMaster
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         backend.enqueuePacket(buffer, new SeatAttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(userId).eventSeq(packetEventSeq).ackedInputSeq(ackedInputSeq)
-            .attachment(packetAttachment).encodedLength());
+            .attachment(packetAttachment).frontNodeId(frontNodeId).encodedLength());
     }
 
     public void seatFlushed(final long instanceId, final long userId, final long eventSeq)

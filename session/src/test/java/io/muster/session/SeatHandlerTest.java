@@ -14,6 +14,7 @@ import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.TickOutputsEncoder;
 import io.muster.codecs.UserDetachDecoder;
@@ -65,6 +66,34 @@ class SeatHandlerTest
         assertEquals(70, attached.instanceId());
         assertEquals(4, attached.ackedInputSeq());
         assertTrue(rig.count("attaches_retried_total") >= 2);
+    }
+
+    @Test
+    void shouldAttachAgainIfTheReplyHasOvertakenTheGrant()
+    {
+        final RawPlayer player = rig.loggedIn(500);
+        rig.master.userSeated(500, 0, 1, 70);
+        nextAttach();
+        rig.master.seatAttached(70, 500, 0);
+        rig.expectMessage(player, AttachedDecoder.TEMPLATE_ID);
+
+        rig.master.seatGranted(500, 0, 1, 70);
+
+        rig.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID);
+        assertEquals(70, nextAttach().instanceId());
+    }
+
+    @Test
+    void shouldDropTheCopiesOfInputsThatPrecedeWelcome()
+    {
+        final RawPlayer player = rig.connect().sendMessage(PlayerFrameEncoder.login(1, "ada"))
+            .sendMessage(PlayerFrameEncoder.input(70, 1, 0, 4)).sendMessage(PlayerFrameEncoder.checkIn(1));
+        final long connectionId = rig.awaitUserEnter().connectionId();
+        rig.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
+
+        rig.master.entered(connectionId, 500, 0, 0);
+
+        rig.expectMessage(player, WelcomeDecoder.TEMPLATE_ID);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.muster.codecs.WelcomeDecoder;
 import io.muster.node.WaitTimeoutException;
 import io.muster.node.capture.Capture;
 import io.muster.node.link.NodeRegistration.SessionPart;
+import io.muster.node.play.TickPace;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.session.gateway.Gateway;
@@ -69,8 +70,8 @@ public final class SessionFixture implements AutoCloseable
         final SessionSettings settings = new SessionSettings(all);
         all.validate();
 
-        gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), nowNs::get, counters,
-            Capture.DISABLED, failures::add, failures::add);
+        gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), nowNs::get,
+            new TickPace(), counters, Capture.DISABLED, failures::add, failures::add);
         gateway.start();
         agent = new SessionAgent(
             settings,

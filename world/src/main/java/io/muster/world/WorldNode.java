@@ -113,7 +113,7 @@ public final class WorldNode implements Node
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
-                new PlayPeers(node, aeron, playEndpoint, counters),
+                new PlayPeers(node, aeron, playEndpoint, threadSource.localPeers(), counters),
                 new QueryClient(link, aeron, eventEndpoint, outbox.queries(), counters, Capture.DISABLED.createRing())),
             () -> new DatabaseIds(
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),

@@ -60,11 +60,11 @@ public final class GameHost implements AutoCloseable
             final WorkerChannel channel =
                 WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes, environment.saves());
             channels.add(channel);
-            workers.add(new WorkerAgent(i, clock, channel, library, new InstanceHost(settings.limits, stepLimits,
-                channel.commands(), channel.toPlayers(), environment.journals().get(),
-                new StoreClient(environment.store(), i), environment.events().newRecorder(), counted,
-                environment.reports()),
-                environment.loader(), environment.secrets(), counters));
+            final InstanceHost host = new InstanceHost(settings.limits, stepLimits, channel.commands(),
+                channel.toPlayers(), environment.journals().get(), new StoreClient(environment.store(), i),
+                environment.events().newRecorder(), counted, environment.reports());
+            workers.add(new WorkerAgent(i, services.nodeId(), clock, channel, library, host, environment.loader(),
+                environment.secrets(), counters));
         }
         final VersionReports versions =
             new VersionReports(library, source, settings.types.isBlank(), environment.reports()::onError);

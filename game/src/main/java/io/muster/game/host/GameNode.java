@@ -41,6 +41,7 @@ import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GamePart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.NodeMetrics;
+import io.muster.node.play.LocalPeers;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -125,10 +126,11 @@ public final class GameNode implements Node
         final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId, crashes);
         final LoaderThreads loaders = resources.add(new LoaderThreads(game.loaders, game.instancesMax));
         final EventSender events = new EventSender(node.nodeId, game.eventRingBytes, SystemEpochClock.INSTANCE);
+        final LocalPeers local = threadSource.localPeers();
         final HostEnvironment environment = new HostEnvironment(
             (listener) -> MasterPort.of(
                 new MasterLink(link, aeron, registration, listener, counters, capture.createRing())),
-            PlayPort.of(new PlayPeers(node, aeron, playEndpoint, counters)),
+            PlayPort.of(new PlayPeers(node, aeron, playEndpoint, local, counters), local.pace),
             loaders,
             () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
             spool.channel(),
@@ -144,6 +146,7 @@ public final class GameNode implements Node
             .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)),
             (instanceId) -> endFatal(instanceId, host.agent(), saves.channel()));
 
+        host.workers().forEach((worker) -> worker.join(local));
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
         resources.add(threads.restWhile(() -> counters.value("instances") == 0));

@@ -2,7 +2,10 @@ package io.muster.game.host;
 
 import io.aeron.logbuffer.FragmentHandler;
 import io.muster.node.play.PlayPeers;
+import io.muster.node.play.TickPace;
 import org.agrona.DirectBuffer;
+
+import java.util.function.BooleanSupplier;
 
 /** The connections to session nodes and world nodes: {@link PlayPeers} in a node, a fake in tests. */
 public interface PlayPort extends AutoCloseable
@@ -28,9 +31,10 @@ public interface PlayPort extends AutoCloseable
     @Override
     void close();
 
-    /** Returns a port that uses peers. */
-    static PlayPort of(final PlayPeers peers)
+    /** Returns a port that uses peers, and lets ticks run when it has delivered their inputs. */
+    static PlayPort of(final PlayPeers peers, final TickPace pace)
     {
+        final BooleanSupplier isInboxEmpty = peers::isInboxEmpty;
         return new PlayPort()
         {
             @Override
@@ -60,7 +64,7 @@ public interface PlayPort extends AutoCloseable
             @Override
             public int poll(final FragmentHandler handler, final int fragmentLimit)
             {
-                return peers.poll(handler, fragmentLimit);
+                return peers.poll(handler, fragmentLimit) + pace.poll(System.nanoTime(), isInboxEmpty);
             }
 
             @Override

@@ -7,6 +7,7 @@ import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.output.KeptBroadcasts;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
@@ -95,14 +96,16 @@ final class GameActions implements GameListener
     @Override
     public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
+        final int kept = seat == ALL_SEATS ? seats.kept.add(payload, offset, length) : KeptBroadcasts.NONE;
         for (int i = Seats.first(seat); i <= seats.last(seat); i++)
         {
             if (runner.canReceive(i))
             {
-                seats.bufferOutput(seats.at(i), runner.stage().tick(), payload, offset, length);
+                seats.bufferOutput(seats.at(i), runner.stage().tick(), payload, offset, length, kept);
                 evictIfOverrun(seats.at(i));
             }
         }
+        seats.kept.release(kept);
         game.recordEvent(seat, payload, offset, length);
         if (hash != null)
         {

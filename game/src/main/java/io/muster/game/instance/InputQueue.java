@@ -13,6 +13,8 @@ final class InputQueue
 {
     private static final int NO_SEAT = -1;
     private static final int LENGTH_OFFSET = 4;
+    /** The sign bit of the length marks an input without a number. */
+    private static final int UNNUMBERED = Integer.MIN_VALUE;
     private static final int HEADER_BYTES = 8;
 
     private final BufferPool pool;
@@ -25,12 +27,12 @@ final class InputQueue
         this.pool = pool;
     }
 
-    void add(final int seat, final DirectBuffer payload, final int offset, final int length)
+    void add(final int seat, final boolean isNumbered, final DirectBuffer payload, final int offset, final int length)
     {
         final int bytes = recordBytes(length);
         ensureCapacity(bytes);
         buffer.putInt(tail, seat);
-        buffer.putInt(tail + LENGTH_OFFSET, length);
+        buffer.putInt(tail + LENGTH_OFFSET, isNumbered ? length : length | UNNUMBERED);
         buffer.putBytes(tail + HEADER_BYTES, payload, offset, length);
         tail += bytes;
     }
@@ -38,7 +40,7 @@ final class InputQueue
     /** Discards the inputs of a seat whose player has left. */
     void discard(final int seat)
     {
-        for (int at = next; at < tail; at += recordBytes(buffer.getInt(at + LENGTH_OFFSET)))
+        for (int at = next; at < tail; at += recordBytes(lengthAt(at)))
         {
             if (buffer.getInt(at) == seat)
             {
@@ -56,7 +58,7 @@ final class InputQueue
         return next < tail;
     }
 
-    /** Returns the seat of the next input. The three methods below also refer to it. */
+    /** Returns the seat of the next input. The four methods below also refer to it. */
     int seat()
     {
         return buffer.getInt(next);
@@ -74,7 +76,13 @@ final class InputQueue
 
     int length()
     {
-        return buffer.getInt(next + LENGTH_OFFSET);
+        return lengthAt(next);
+    }
+
+    /** False for an input that the node has made of an acknowledgement. */
+    boolean isNumbered()
+    {
+        return buffer.getInt(next + LENGTH_OFFSET) >= 0;
     }
 
     /** Removes the next input. */
@@ -92,6 +100,11 @@ final class InputQueue
             next = 0;
             tail = 0;
         }
+    }
+
+    private int lengthAt(final int record)
+    {
+        return buffer.getInt(record + LENGTH_OFFSET) & ~UNNUMBERED;
     }
 
     private void ensureCapacity(final int bytes)

@@ -90,7 +90,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         hasSnapshot = prepared.hasSnapshot();
         game = host.journal().of(id, prepared);
         seats = new Seats(prepared.setup(), host);
-        inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
+        inputs = new PlayerInputs(id, type, seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
         closing = new SeatClosing(id, seats, inputs, host);
         actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, host);

@@ -15,6 +15,8 @@ import io.muster.game.output.UnackedStates;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
+import java.util.function.IntSupplier;
+
 /**
  * Publishes a worker's packets for players to a ring buffer that the game agent reads. The type id of a ring message is
  * the destination session node. A packet that does not fit is dropped: unacknowledged outputs are sent again later.
@@ -31,6 +33,7 @@ public final class PlayPublisher
     private final RingBuffer ring;
     private final InstanceCounters counters;
     private final TickPackets tickPackets;
+    private IntSupplier frontNodeId = () -> 0;
     private boolean isInTick;
 
     public PlayPublisher(final RingBuffer ring, final InstanceCounters counters)
@@ -44,6 +47,20 @@ public final class PlayPublisher
     public static PlayPublisher muted(final InstanceCounters counters)
     {
         return new PlayPublisher(null, counters);
+    }
+
+    /** Returns a publisher of the same packets to another ring buffer. */
+    public PlayPublisher divertedTo(final RingBuffer otherRing)
+    {
+        final PlayPublisher diverted = new PlayPublisher(otherRing, counters);
+        diverted.nameFrontNode(() -> frontNodeId.getAsInt());
+        return diverted;
+    }
+
+    /** @param nodeId returns the session node in this process, or 0. */
+    public void nameFrontNode(final IntSupplier nodeId)
+    {
+        frontNodeId = nodeId;
     }
 
     /** Sends a packet that was held, or drops it if there is no room. */
@@ -80,6 +97,7 @@ public final class PlayPublisher
                 .ackedOutputSeq(seat.outputs.ackedSeq())
                 .ackedStateSeq(seat.states.ackedSeq())
                 .attachment(seat.attachment)
+                .frontNodeId(frontNodeId.getAsInt())
                 .code(roomCode);
             ring.commit(index);
         }

@@ -2,8 +2,12 @@ package io.muster.game.instance;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatInputDecoder;
+import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.runner.GameRunner;
+import io.muster.game.typed.TypedGameType;
+import io.muster.game.typed.wire.RunWriter;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.RefusalCode.INPUTS_TOO_MANY;
 import static io.muster.codecs.RefusalCode.PAYLOAD_TOO_LARGE;
@@ -13,12 +17,16 @@ final class PlayerInputs
 {
     /** Maximum queued per player between two ticks. The longest inputs of 200 players fit into one buffer. */
     static final int SEAT_BYTES_MAX = 64 * 1024;
+    private static final int ACK_BYTES_MAX = 8;
 
     private final long instanceId;
     private final int inputBytesMax;
     private final Seats seats;
     private final InstanceHost host;
     private final InputQueue queued;
+    /** Both null unless the game is typed. */
+    private final RunWriter ack;
+    private final UnsafeBuffer ackBytes;
 
     /** The input in which the game has failed, or null. */
     FailedInput failed;
@@ -35,10 +43,12 @@ final class PlayerInputs
         }
     }
 
-    PlayerInputs(final long instanceId, final int inputBytesMax, final Seats seats, final InstanceHost host)
+    PlayerInputs(final long instanceId, final GameType type, final Seats seats, final InstanceHost host)
     {
         this.instanceId = instanceId;
-        this.inputBytesMax = inputBytesMax;
+        inputBytesMax = type.inputBytesMax();
+        ack = type instanceof TypedGameType ? new RunWriter() : null;
+        ackBytes = ack == null ? null : new UnsafeBuffer(new byte[ACK_BYTES_MAX]);
         this.seats = seats;
         this.host = host;
         queued = new InputQueue(host.pool());
@@ -70,9 +80,23 @@ final class PlayerInputs
         else
         {
             final int offset = packet.limit() + SeatInputDecoder.payloadHeaderLength();
-            queued.add(seat.number, packet.buffer(), offset, length);
+            queued.add(seat.number, true, packet.buffer(), offset, length);
             seat.queuedInputSeq = inputSeq;
             seat.inputBytesQueued += length;
+        }
+    }
+
+    /**
+     * Queues the tick of a player's state for a typed game, as the input that only acknowledges. The input has no
+     * number, since the next acknowledgement replaces a lost one.
+     */
+    void queueTick(final Seat seat, final int tick)
+    {
+        if (ack != null && tick > 0 && seat.isPlaying() && !seat.isSpectator && !seat.isTickQueued)
+        {
+            seat.isTickQueued = true;
+            queued.add(seat.number, false, ackBytes, 0, ack.wrap(ackBytes, 0).putByte(0).putVarint(tick).putVarint(0)
+                .end());
         }
     }
 
@@ -101,7 +125,8 @@ final class PlayerInputs
         while (queued.hasNext())
         {
             final Seat seat = seats.at(queued.seat());
-            if (runner.input(seat.number, queued.buffer(), queued.offset(), queued.length()))
+            final boolean isApplied = runner.input(seat.number, queued.buffer(), queued.offset(), queued.length());
+            if (isApplied && queued.isNumbered())
             {
                 seat.appliedInputSeq++;
                 host.counters().inputsApplied.increment();
@@ -110,7 +135,8 @@ final class PlayerInputs
                     failed = new FailedInput(runner.occupant(seat.number), seat.number, seat.appliedInputSeq);
                 }
             }
-            seat.inputBytesQueued -= queued.length();
+            seat.inputBytesQueued -= queued.isNumbered() ? queued.length() : 0;
+            seat.isTickQueued = false;
             queued.removeNext();
         }
         queued.clear();

@@ -6,6 +6,7 @@ import io.muster.codecs.seat.Causes;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
 import io.muster.game.output.CurrentStates;
+import io.muster.game.output.KeptBroadcasts;
 import io.muster.game.output.OutputLimits;
 import io.muster.game.output.ResendTimer;
 import io.muster.game.output.StateWindow;
@@ -51,6 +52,8 @@ final class Seat
     long appliedInputSeq;
     /** Total size of the inputs between the two. */
     int inputBytesQueued;
+    /** True if the acknowledgement of a typed state waits for the next tick. */
+    boolean isTickQueued;
     /** True if too many outputs are unacknowledged: the player loses its seat when the game's method has returned. */
     boolean isOverrun;
     /** Earliest time of the next reply to an input that is out of order. */
@@ -79,13 +82,14 @@ final class Seat
         final boolean isSpectator,
         final BufferPool pool,
         final OutputLimits limits,
-        final UnackedStates broadcasts)
+        final UnackedStates broadcasts,
+        final KeptBroadcasts kept)
     {
         this.isSpectator = isSpectator;
         this.number = number;
         this.limits = limits;
         memory = pool.budget();
-        outputs = new UnackedOutputs(pool, limits.bytesMax());
+        outputs = new UnackedOutputs(pool, kept, limits.bytesMax());
         states = new UnackedStates(pool);
         round = new UnackedStates(pool);
         currentStates = new CurrentStates(pool, broadcasts);
@@ -102,6 +106,7 @@ final class Seat
         queuedInputSeq = 0;
         appliedInputSeq = 0;
         inputBytesQueued = 0;
+        isTickQueued = false;
         nextReplyNs = nowNs;
     }
 
@@ -154,10 +159,10 @@ final class Seat
     }
 
     /** Buffers an output for the player. Sets {@link #isOverrun} if it exceeds a limit. */
-    void bufferOutput(final long tick, final DirectBuffer payload, final int offset, final int length)
+    void bufferOutput(final long tick, final DirectBuffer payload, final int offset, final int length, final int kept)
     {
         outputs.limit(limits.bytesMax(isAttached(), memory.isShort()));
-        isOverrun = !outputs.append(tick, payload, offset, length);
+        isOverrun = !outputs.append(tick, payload, offset, length, kept);
     }
 
     /**

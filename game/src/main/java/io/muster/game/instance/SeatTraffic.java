@@ -92,6 +92,7 @@ public final class SeatTraffic
             seat.ackOutputs(packet.outputSeq(), nowNs, host.counters());
             seat.ackStates(packet.ackedStateSeq(), nowNs, host.counters());
             actions.setConnected(seat, true);
+            inputs.queueTick(seat, packet.ackedTick());
         }
     }
 

@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.game.output.KeptBroadcasts;
 import io.muster.game.output.UnackedStates;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameSetup;
@@ -29,6 +30,7 @@ final class Seats
     private final Long2ObjectHashMap<Seat> spectators;
     /** The newest broadcast of each state key. */
     final UnackedStates broadcasts;
+    final KeptBroadcasts kept;
     private final InstanceHost host;
     private int places;
     private boolean mayHaveUnacked;
@@ -39,6 +41,7 @@ final class Seats
         seatsMax = setup.seatsMax();
         roomCode = setup.origin().code().isEmpty() ? Keyword.NONE : Keyword.of(setup.origin().code());
         broadcasts = new UnackedStates(host.pool());
+        kept = new KeptBroadcasts(host.pool(), host.limits().outputs().bytesMax());
         seats = new Seat[setup.placesMax()];
         spectators = seats.length == seatsMax ? null : new Long2ObjectHashMap<>();
         while (places < seatsMax)
@@ -49,7 +52,7 @@ final class Seats
 
     private void addPlace()
     {
-        seats[places] = new Seat(places, places >= seatsMax, host.pool(), host.limits().outputs(), broadcasts);
+        seats[places] = new Seat(places, places >= seatsMax, host.pool(), host.limits().outputs(), broadcasts, kept);
         places++;
     }
 
@@ -189,10 +192,18 @@ final class Seats
 
     /**
      * Buffers an output for a player. Sets {@link Seat#isOverrun} if it exceeds the limit of unacknowledged outputs.
+     *
+     * @param position of the same payload in {@link #kept}, if any.
      */
-    void bufferOutput(final Seat seat, final long tick, final DirectBuffer payload, final int offset, final int length)
+    void bufferOutput(
+        final Seat seat,
+        final long tick,
+        final DirectBuffer payload,
+        final int offset,
+        final int length,
+        final int position)
     {
-        seat.bufferOutput(tick, payload, offset, length);
+        seat.bufferOutput(tick, payload, offset, length, position);
         mayHaveUnacked = true;
     }
 

@@ -24,11 +24,13 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class TickWheel
 {
     private static final long SECOND_NS = 1_000_000_000L;
+    private static final int PHASES = 1_000;
     private static final int SLOTS = 256;
     private static final int SLOT_BITS = 8;
     private static final int SLOT_ROOM = 8;
 
-    /** Instances that share a slot while other slots are empty. */
+    /** Instances that share a slot while other slots are empty: half of all, within these limits. */
+    private static final int GROUP_MIN = 4;
     private static final int GROUP_MAX = 8;
 
     /** The time that the ticks of such a group may take together. */
@@ -59,10 +61,12 @@ public final class TickWheel
     private long meanTickNs;
 
     /**
+     * @param phase    of the ticks, in thousandths of their interval.
      * @param clock    also measures the duration of ticks.
      * @param progress records which instance is being called.
      */
     TickWheel(
+        final int phase,
         final LoadedVersion version,
         final GameType type,
         final NanoClock clock,
@@ -77,9 +81,9 @@ public final class TickWheel
         this.progress = progress;
         instancesOfType = counters.instancesOf(type.name());
         slotsPerSecond = (long)type.ticksPerSecond() * SLOTS;
-        // The workers of a node have the same phase, so that their ticks share the wake-ups of the game agent.
+        // Each worker has a phase of its own. Otherwise the outputs of all would wait for each other at the sockets.
         final long nowNs = clock.nanoTime();
-        startNs = nowNs - Math.floorMod(nowNs, SECOND_NS);
+        startNs = nowNs - Math.floorMod(nowNs, SECOND_NS) - phase % PHASES * SECOND_NS / PHASES / type.ticksPerSecond();
         skipEmptySlots(nowNs);
     }
 
@@ -122,7 +126,8 @@ public final class TickWheel
     /** Returns the first slot whose group is not full, or else the slot with the fewest instances. */
     private int slotForNew()
     {
-        final long group = Math.max(1, Math.min(GROUP_MAX, GROUP_NS_MAX / Math.max(1, meanTickNs)));
+        final int wanted = Math.max(GROUP_MIN, Math.min(GROUP_MAX, count / 2));
+        final long group = Math.max(1, Math.min(wanted, GROUP_NS_MAX / Math.max(1, meanTickNs)));
         int slot = 0;
         for (int i = 1; i < SLOTS && counts[slot] >= group; i++)
         {
@@ -148,16 +153,17 @@ public final class TickWheel
      * Runs the instances of the next slot that is due and not empty. One call runs at most one such slot, so that the
      * worker polls its players in between.
      *
+     * @param clearedNs the time up to which slots count as due.
      * @return the number of instances; {@link #lateNs} returns how late they were.
      */
-    public int tickDueSlot(final long nowNs, final InstanceRegistry instances)
+    public int tickDueSlot(final long nowNs, final long clearedNs, final InstanceRegistry instances)
     {
-        if (nowNs - nextDueNs < 0)
+        if (clearedNs - nextDueNs < 0)
         {
             return 0;
         }
 
-        final long duePosition = skipEmptySlots(nowNs);
+        final long duePosition = skipEmptySlots(clearedNs);
         if (position > duePosition)
         {
             return 0;

@@ -16,6 +16,7 @@ public final class TickWheels
     /** To be read only. Callers walk it by index, which allocates nothing. */
     public final List<TickWheel> all = new ArrayList<>();
 
+    private final int phase;
     private final VersionLibrary library;
     private final NanoClock clock;
     private final InstanceCounters counters;
@@ -23,11 +24,13 @@ public final class TickWheels
 
     /** The wheels of the node's own games exist from the start, so that their metrics do. */
     public TickWheels(
+        final int phase,
         final VersionLibrary library,
         final NanoClock clock,
         final InstanceCounters counters,
         final WorkerProgress progress)
     {
+        this.phase = phase;
         this.library = library;
         this.clock = clock;
         this.counters = counters;
@@ -61,7 +64,7 @@ public final class TickWheels
         {
             return null;
         }
-        all.add(new TickWheel(version, type, clock, counters, progress));
+        all.add(new TickWheel(phase, version, type, clock, counters, progress));
         return all.get(all.size() - 1);
     }
 

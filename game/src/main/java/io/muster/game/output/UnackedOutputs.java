@@ -4,33 +4,36 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import static io.muster.game.output.KeptBroadcasts.NONE;
+
 /**
  * The unacknowledged outputs of one player, numbered from 1, with a cursor at the next one to send.
  * <pre>
  *   head ──────────── unsent ──────────── tail
  *    │ sent, not acked   │ not sent, or to be sent again
  * </pre>
- * Holds a pooled buffer only while it is not empty. The buffer grows with its content, up to the limit.
+ * A record has its payload, or the position of that among the {@link KeptBroadcasts}. Either counts towards the limit.
  */
 public final class UnackedOutputs
 {
+    private static final int KEPT_OFFSET = 4;
     private static final int TICK_OFFSET = 8;
     private static final int HEADER_BYTES = 16;
 
-    private final BufferPool pool;
+    private final PooledQueue records;
+    private final KeptBroadcasts broadcasts;
     private int bytesMax;
-    private UnsafeBuffer buffer;
-    private int head;
+    private int bytes;
     private int unsent;
-    private int tail;
     private long headSeq = 1;
     private long unsentSeq = 1;
     private long nextSeq = 1;
 
     /** @param bytesMax limit of the total size, 16 bytes per output included. */
-    public UnackedOutputs(final BufferPool pool, final int bytesMax)
+    public UnackedOutputs(final BufferPool pool, final KeptBroadcasts broadcasts, final int bytesMax)
     {
-        this.pool = pool;
+        records = new PooledQueue(pool);
+        this.broadcasts = broadcasts;
         this.bytesMax = bytesMax;
     }
 
@@ -43,17 +46,33 @@ public final class UnackedOutputs
     /** Appends an output. Returns false, and changes nothing, when it would exceed the limit or the node's memory. */
     public boolean append(final long tick, final DirectBuffer payload, final int offset, final int length)
     {
-        final int bytes = recordBytes(length);
-        if (bytes() + bytes > bytesMax || needsLargerBuffer(bytes) && pool.budget().isExhausted())
+        return append(tick, payload, offset, length, NONE);
+    }
+
+    /** As the other method. @param kept the position of the same payload among the broadcasts, if any. */
+    public boolean append(
+        final long tick, final DirectBuffer payload, final int offset, final int length, final int kept)
+    {
+        final int record = records.tail();
+        if (bytes + sizeOf(length) > bytesMax || !records.append(kept == NONE ? sizeOf(length) : HEADER_BYTES))
         {
             return false;
         }
 
-        ensureCapacity(bytes);
-        buffer.putInt(tail, length);
-        buffer.putLong(tail + TICK_OFFSET, tick);
-        buffer.putBytes(tail + HEADER_BYTES, payload, offset, length);
-        tail += bytes;
+        final UnsafeBuffer buffer = records.buffer();
+        final int index = records.indexOf(record);
+        buffer.putInt(index, length);
+        buffer.putInt(index + KEPT_OFFSET, kept);
+        buffer.putLong(index + TICK_OFFSET, tick);
+        if (kept == NONE)
+        {
+            buffer.putBytes(index + HEADER_BYTES, payload, offset, length);
+        }
+        else
+        {
+            broadcasts.hold(kept);
+        }
+        bytes += sizeOf(length);
         nextSeq++;
         return true;
     }
@@ -66,19 +85,16 @@ public final class UnackedOutputs
             return false;
         }
 
-        while (headSeq <= seq)
+        for (; headSeq <= seq; headSeq++)
         {
-            head += recordBytes(buffer.getInt(head));
-            headSeq++;
+            final int record = records.head();
+            bytes -= sizeOf(records.intAt(record));
+            broadcasts.release(keptOf(record));
+            records.remove(recordBytes(record));
         }
         if (unsentSeq < headSeq)
         {
-            unsent = head;
-            unsentSeq = headSeq;
-        }
-        if (isEmpty())
-        {
-            releaseBuffer();
+            rewind();
         }
         return true;
     }
@@ -86,56 +102,50 @@ public final class UnackedOutputs
     /** Passes all outputs to a visitor. */
     public void visit(final PayloadVisitor visitor)
     {
-        long seq = headSeq;
-        for (int record = head; record < tail; record += recordBytes(buffer.getInt(record)))
+        int record = records.head();
+        for (long seq = headSeq; seq < nextSeq; seq++, record += recordBytes(record))
         {
-            visitor.onPayload(seq++, 0, buffer.getLong(record + TICK_OFFSET),
-                new UnsafeBuffer(buffer, record + HEADER_BYTES, buffer.getInt(record)));
+            visitor.onPayload(
+                seq, 0, tickOf(record), new UnsafeBuffer(bufferOf(record), offsetOf(record), records.intAt(record)));
         }
     }
 
     /** Removes all outputs, and continues the numbers of another buffer after its last acknowledged output. */
     public void restore(final long ackedSeq)
     {
-        reset();
-        headSeq += ackedSeq;
-        unsentSeq = headSeq;
+        ack(lastSeq());
+        headSeq = ackedSeq + 1;
         nextSeq = headSeq;
+        rewind();
     }
 
     /** Schedules all outputs to be sent again. */
     public void rewind()
     {
-        unsent = head;
+        unsent = records.head();
         unsentSeq = headSeq;
     }
 
     /** Removes all outputs, and restarts the numbers at 1 for another player. */
     public void reset()
     {
-        if (buffer != null)
-        {
-            releaseBuffer();
-        }
-        headSeq = 1;
-        unsentSeq = 1;
-        nextSeq = 1;
+        restore(0);
     }
 
     public boolean isEmpty()
     {
-        return head == tail;
+        return headSeq == nextSeq;
     }
 
     public boolean hasUnsent()
     {
-        return unsent < tail;
+        return unsentSeq < nextSeq;
     }
 
     /** True if an output was sent and is not acknowledged. */
     public boolean awaitsAck()
     {
-        return head < unsent;
+        return headSeq < unsentSeq;
     }
 
     /** Returns the number of the last output that was acknowledged. */
@@ -153,7 +163,7 @@ public final class UnackedOutputs
     /** Returns the total size in bytes. */
     public int bytes()
     {
-        return tail - head;
+        return bytes;
     }
 
     /** Returns the number of the next output to send. The four methods below also refer to it. */
@@ -164,77 +174,57 @@ public final class UnackedOutputs
 
     public long unsentTick()
     {
-        return buffer.getLong(unsent + TICK_OFFSET);
+        return tickOf(unsent);
     }
 
     public DirectBuffer unsentBuffer()
     {
-        return buffer;
+        return bufferOf(unsent);
     }
 
     public int unsentOffset()
     {
-        return unsent + HEADER_BYTES;
+        return offsetOf(unsent);
     }
 
     public int unsentLength()
     {
-        return buffer.getInt(unsent);
+        return records.intAt(unsent);
     }
 
     /** Advances the cursor to the following output. */
     public void sent()
     {
-        unsent += recordBytes(unsentLength());
+        unsent += recordBytes(unsent);
         unsentSeq++;
     }
 
-    private void ensureCapacity(final int bytes)
+    private int keptOf(final int record)
     {
-        if (buffer == null)
-        {
-            buffer = pool.acquire(bytes);
-        }
-        else if (needsLargerBuffer(bytes))
-        {
-            moveTo(pool.acquire(Math.max(buffer.capacity() + 1, bytes() + bytes)));
-        }
-        else if (tail + bytes > buffer.capacity())
-        {
-            moveTo(buffer);
-        }
+        return records.intAt(record + KEPT_OFFSET);
     }
 
-    /** Compacting a buffer that is at most half full moves each byte at most once for each byte appended. */
-    private boolean needsLargerBuffer(final int bytes)
+    private long tickOf(final int record)
     {
-        return buffer != null && tail + bytes > buffer.capacity() && bytes() + bytes > buffer.capacity() / 2;
+        return records.buffer().getLong(records.indexOf(record) + TICK_OFFSET);
     }
 
-    private void moveTo(final UnsafeBuffer target)
+    private DirectBuffer bufferOf(final int record)
     {
-        final UnsafeBuffer source = buffer;
-        target.putBytes(0, source, head, tail - head);
-        tail -= head;
-        unsent -= head;
-        head = 0;
-        buffer = target;
-        if (source != target)
-        {
-            pool.release(source);
-        }
+        return keptOf(record) == NONE ? records.buffer() : broadcasts.buffer();
     }
 
-    private void releaseBuffer()
+    private int offsetOf(final int record)
     {
-        pool.release(buffer);
-        buffer = null;
-        head = 0;
-        unsent = 0;
-        tail = 0;
+        return keptOf(record) == NONE ? records.indexOf(record) + HEADER_BYTES : broadcasts.offsetOf(keptOf(record));
     }
 
-    private static int recordBytes(final int length)
+    private int recordBytes(final int record)
+    {
+        return keptOf(record) == NONE ? sizeOf(records.intAt(record)) : HEADER_BYTES;
+    }
+
+    private static int sizeOf(final int length)
     {
         return BitUtil.align(HEADER_BYTES + length, Long.BYTES);
     }

@@ -38,7 +38,7 @@ final class DivertedPorts
     {
         final RingBuffer ring = ring(HELD_RING_BYTES);
         return new DivertedPorts(ring, new InstanceHost.Ports(
-            new MasterPublisher(ring), new PlayPublisher(ring, host.counters()), host.journal(),
+            new MasterPublisher(ring), host.players().divertedTo(ring), host.journal(),
             host.events().holdingIn(ring, HeldOutput.EVENT), host.counters(), host.failures()));
     }
 

@@ -3,6 +3,7 @@ package io.muster.game.worker;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.MasterPublisher;
+import io.muster.game.instance.PlayPublisher;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.instance.TickWheels;
 import io.muster.game.output.BufferPool;
@@ -11,6 +12,8 @@ import io.muster.game.progress.WorkerProgress;
 import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreClient;
 import io.muster.game.version.VersionLibrary;
+import io.muster.node.play.LocalPeers;
+import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -30,12 +33,17 @@ public final class WorkerAgent implements Agent
     /** Sleep while the worker waits for another thread. Also the least time between two wake-ups for ticks. */
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    /** The ticks of workers and of the nodes of a machine begin so many thousandths of an interval apart. */
+    private static final int WORKER_PHASE = 300;
+    private static final int NODE_PHASE = 135;
+
     private final int index;
     private final NanoClock clock;
     private final WorkerChannel channel;
     private final StoreClient store;
     private final WorkerProgress progress;
     private final MasterPublisher toMaster;
+    private final PlayPublisher toPlayers;
     private final BufferPool buffers;
     private final TickWheels wheels;
     private final InstanceRegistry instances;
@@ -46,6 +54,9 @@ public final class WorkerAgent implements Agent
     private final SlowestInstances slowest = new SlowestInstances();
     private long windowEndNs;
     private long tickedNs;
+    private TickPace pace = new TickPace();
+    /** The time of the next tick. Other threads read it. */
+    private volatile long dueNs;
 
     /**
      * @param host   the context of all its instances, connected to the same channel.
@@ -54,6 +65,7 @@ public final class WorkerAgent implements Agent
      */
     public WorkerAgent(
         final int index,
+        final int nodeId,
         final NanoClock clock,
         final WorkerChannel channel,
         final VersionLibrary library,
@@ -68,8 +80,9 @@ public final class WorkerAgent implements Agent
         store = host.store();
         progress = channel.progress();
         toMaster = host.master();
+        toPlayers = host.players();
         buffers = host.pool();
-        wheels = new TickWheels(library, clock, host.counters(), progress);
+        wheels = new TickWheels(index * WORKER_PHASE + nodeId * NODE_PHASE, library, clock, host.counters(), progress);
         instances = new InstanceRegistry(wheels, host, progress);
         standbys = new Standbys(host, instances, channel.toPlayers(), loader, channel.saves());
         fromMaster = new MasterAdapter(
@@ -80,6 +93,14 @@ public final class WorkerAgent implements Agent
         tickLateness = new TickLateness(counters, index, nowNs);
         windowEndNs = nowNs + WINDOW_NS;
         tickedNs = nowNs - POLL_NS;
+    }
+
+    /** Keeps step with a session node in this process, and names that node to players. Called before the start. */
+    public void join(final LocalPeers local)
+    {
+        toPlayers.nameFrontNode(local::sessionNodeId);
+        pace = local.pace;
+        pace.addWorker(() -> dueNs);
     }
 
     /** Returns the instances whose ticks took the most time. Any thread may read them. */
@@ -97,13 +118,14 @@ public final class WorkerAgent implements Agent
     /** Returns how long the worker may sleep without a message. Called by its own thread. */
     public long timerNs()
     {
+        final long nowNs = clock.nanoTime();
+        final long untilTickNs = pace.waitNs(planTick(nowNs));
         if (fromMaster.isLoading() || toMaster.isWaiting() || hasUrgent())
         {
             return POLL_NS;
         }
 
-        final long nowNs = clock.nanoTime();
-        return Math.max(Math.min(planTick(nowNs), standbys.untilPollNs(nowNs)), tickedNs + POLL_NS - nowNs);
+        return Math.max(Math.min(untilTickNs, standbys.untilPollNs(nowNs)), tickedNs + POLL_NS - nowNs);
     }
 
     /**
@@ -118,14 +140,15 @@ public final class WorkerAgent implements Agent
             final TickWheel wheel = wheels.all.get(i);
             untilNs = Math.min(untilNs, wheel.untilNextTickNs(nowNs));
         }
-        progress.planTick(nowNs + Math.min(untilNs, standbys.isEmpty() ? WINDOW_NS : 0));
+        dueNs = nowNs + Math.min(untilNs, WINDOW_NS);
+        progress.planTick(standbys.isEmpty() ? dueNs : nowNs + Math.min(untilNs, 0));
         return untilNs;
     }
 
     /** True if the worker must be woken. An input is no reason: it counts at the next tick. Any thread may call it. */
     public boolean hasUrgent()
     {
-        return channel.hasUrgent() || store.hasReply() && !channel.saves().isStopped;
+        return channel.hasUrgent() || (store.hasReply() || pace.isRouted(dueNs)) && !channel.saves().isStopped;
     }
 
     /**
@@ -139,7 +162,7 @@ public final class WorkerAgent implements Agent
         progress.startCycle();
         final int work = !toMaster.sendWaiting() ? 0 :
             channel.saves().isStopDue && (standbys.isStopping() || channel.events().size() == 0) ? stop(nowNs) :
-            fromMaster.poll(nowNs) + fromPlayers.poll(nowNs) + tick(nowNs);
+            fromMaster.poll(nowNs) + play(nowNs);
         progress.endCycle();
         return work;
     }
@@ -151,13 +174,20 @@ public final class WorkerAgent implements Agent
         return work;
     }
 
-    private int tick(final long nowNs)
+    /** Asks which ticks may run before it reads their inputs, so that no input is missed. */
+    private int play(final long nowNs)
+    {
+        final long clearedNs = pace.clearedNs(nowNs);
+        return fromPlayers.poll(nowNs) + tick(nowNs, clearedNs);
+    }
+
+    private int tick(final long nowNs, final long clearedNs)
     {
         int ticked = 0;
         for (int i = 0; i < wheels.all.size(); i++)
         {
             final TickWheel wheel = wheels.all.get(i);
-            final int now = wheel.tickDueSlot(nowNs, instances);
+            final int now = wheel.tickDueSlot(nowNs, clearedNs, instances);
             if (now > 0)
             {
                 tickLateness.record(now, wheel.lateNs());

@@ -16,7 +16,9 @@ import io.muster.node.Await;
 import io.muster.node.NodeSettings;
 import io.muster.node.Preflight;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.play.LocalPeers;
 import io.muster.node.play.PlayPeers;
+import io.muster.node.play.TickPace;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
@@ -58,7 +60,8 @@ class AeronPlayTest
     private final GameHost host = new GameHost(
         new GameSettings(Settings.of(null, Map.of("game.workers", "1", "game.resend", "200ms"))),
         List.of(new ScriptedGame.Type()), SystemNanoClock.INSTANCE, counters,
-        new HostEnvironment(master::join, PlayPort.of(new PlayPeers(settings, aeron, gameEndpoint, counters)),
+        new HostEnvironment(master::join,
+            PlayPort.of(new PlayPeers(settings, aeron, gameEndpoint, new LocalPeers(), counters), new TickPace()),
             Runnable::run,
             Journal::off, new Random(1), new RecordingHostListener()));
 
@@ -136,7 +139,7 @@ class AeronPlayTest
 
     private PlayPeers sessionNode()
     {
-        final PlayPeers peers = new PlayPeers(settings, aeron, sessionEndpoint, new Counters());
+        final PlayPeers peers = new PlayPeers(settings, aeron, sessionEndpoint, new LocalPeers(), new Counters());
         peers.onNodeUp(GAME_NODE, gameEndpoint);
         return peers;
     }

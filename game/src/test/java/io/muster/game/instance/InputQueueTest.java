@@ -61,7 +61,7 @@ class InputQueueTest
 
     private void add(final int seat, final String text)
     {
-        inputs.add(seat, new UnsafeBuffer(text.getBytes()), 0, text.length());
+        inputs.add(seat, seat % 2 == 0, new UnsafeBuffer(text.getBytes()), 0, text.length());
     }
 
     private List<String> takeAll()

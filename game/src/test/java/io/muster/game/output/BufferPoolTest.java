@@ -46,7 +46,7 @@ class BufferPoolTest
     @Test
     void shouldNotEnlargeTheBufferOfAnyPlayerWhenMemoryIsExhausted()
     {
-        final UnackedOutputs outputs = new UnackedOutputs(pool, 64 * KIB);
+        final UnackedOutputs outputs = new UnackedOutputs(pool, new KeptBroadcasts(pool, 0), 64 * KIB);
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[500]);
         assertTrue(outputs.append(1, payload, 0, payload.capacity()));
 

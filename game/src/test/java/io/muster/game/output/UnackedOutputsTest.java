@@ -17,7 +17,7 @@ class UnackedOutputsTest
     private static final int BYTES_MAX = 64 * 1024;
 
     private final BufferPool pool = TestBuffers.pool(Long.MAX_VALUE);
-    private final UnackedOutputs outputs = new UnackedOutputs(pool, BYTES_MAX);
+    private final UnackedOutputs outputs = new UnackedOutputs(pool, new KeptBroadcasts(pool, 0), BYTES_MAX);
 
     /** An output in the model of the test. */
     private record ExpectedOutput(long seq, long tick, byte[] payload)

@@ -210,6 +210,7 @@ public final class TestMessages
             .userId(userId)
             .outputSeq(outputSeq)
             .ackedStateSeq(stateSeq)
+            .ackedTick(0)
             .attachment(inputAttachment)
             .eventSeq(eventSeq)
             .encodedLength());

@@ -61,7 +61,7 @@ final class WorkerFixture
         final List<GameType> types = new ArrayList<>(List.of(others));
         types.add(scriptedGames);
         counted = new InstanceCounters(counters);
-        worker = new WorkerAgent(0, () -> nowNs, channel, new VersionLibrary(types), new InstanceHost(
+        worker = new WorkerAgent(0, 0, () -> nowNs, channel, new VersionLibrary(types), new InstanceHost(
             limits, new StepLimits(() -> 0, Long.MAX_VALUE, Long.MAX_VALUE), channel.commands(), channel.toPlayers(),
             journal, new StoreClient(new StoreChannel(), 0), new EventSender(1, 1 << 16, this::epochMs).newRecorder(),
             counted, failures::add), loading::add,

@@ -24,7 +24,7 @@ class WorkerSleepTest
         for (int wakeUps = 1; wakeUps <= 20; wakeUps++)
         {
             fixture.stall((int)TimeUnit.NANOSECONDS.toMillis(fixture.worker.timerNs()) + 1);
-            assertEquals(8 * wakeUps, fixture.counted.ticks.get());
+            assertEquals(4 * wakeUps, fixture.counted.ticks.get());
         }
         assertEquals(0, fixture.counted.ticksSkipped.get());
     }

@@ -5,6 +5,7 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.muster.codecs.StreamIds;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.node.NodeSettings;
@@ -14,10 +15,15 @@ import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
+
+import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
  * Sends packets to the nodes of the other kind, and receives theirs. Owned by one agent's thread.
@@ -26,7 +32,8 @@ import java.util.Queue;
  * that its content is sent again.
  * <p>
  * Publications are added one at a time. The media driver sends nothing while it allocates their buffers, so a dozen
- * nodes that register together would otherwise pause all games.
+ * nodes that register together would otherwise pause all games. A node of the same process needs none: see
+ * {@link LocalPeers}.
  */
 public final class PlayPeers implements AutoCloseable
 {
@@ -40,6 +47,14 @@ public final class PlayPeers implements AutoCloseable
     private final FragmentAssembler assembler = new FragmentAssembler(this::deliver);
     private final Int2ObjectHashMap<PeerPublication> peers = new Int2ObjectHashMap<>();
     private final Queue<RetriedPublication> unconnected = new ArrayDeque<>();
+    private final Int2ObjectHashMap<RingBuffer> localPeers = new Int2ObjectHashMap<>();
+    private final LocalPeers local;
+    private final RingBuffer inbox;
+    private final int senderId;
+    /** Gives a packet of this process the session id by which a handler knows its sender. */
+    private final Header localHeader = new Header(0, 0);
+    private final DataHeaderFlyweight localFrame = new DataHeaderFlyweight(ByteBuffer.allocate(HEADER_LENGTH));
+    private final MessageHandler deliverLocal = this::deliverLocal;
     private final AtomicCounter packetsSent;
     private final AtomicCounter packetsDropped;
     private final AtomicCounter packetsReceived;
@@ -50,10 +65,21 @@ public final class PlayPeers implements AutoCloseable
     /** True if the node of that publication has gone down. */
     private boolean isAddingAbandoned;
 
-    /** @param playEndpoint {@code host:port} (UDP) at which this node receives packets; bound here. */
+    /**
+     * @param playEndpoint {@code host:port} (UDP) at which this node receives packets; bound here.
+     * @param local        the nodes of this process, which this node joins.
+     */
     public PlayPeers(
-        final NodeSettings settings, final Aeron aeron, final String playEndpoint, final Counters counters)
+        final NodeSettings settings,
+        final Aeron aeron,
+        final String playEndpoint,
+        final LocalPeers local,
+        final Counters counters)
     {
+        this.local = local;
+        inbox = local.add(playEndpoint, Math.max(settings.termBytes, DOCUMENT_TERM_BYTES));
+        senderId = local.newSenderId();
+        localHeader.buffer(localFrame);
         this.settings = settings;
         this.aeron = aeron;
         packetsSent = counters.counter("play_packets_sent_total", "packets sent to nodes of the other kind");
@@ -73,30 +99,38 @@ public final class PlayPeers implements AutoCloseable
     public void onNodeUp(final int nodeId, final String playEndpoint, final boolean carriesDocuments)
     {
         final PeerPublication known = peers.get(nodeId);
-        if (known != null && known.endpoint.equals(playEndpoint))
+        final RingBuffer localInbox = local.inboxOrNull(playEndpoint);
+        if (known != null && known.endpoint.equals(playEndpoint) && localInbox == null)
         {
             return;
         }
 
         onNodeDown(nodeId);
+        if (localInbox != null)
+        {
+            localPeers.put(nodeId, localInbox);
+            countPeers();
+            return;
+        }
         final int termBytes = Math.max(settings.termBytes, carriesDocuments ? DOCUMENT_TERM_BYTES : 0);
         final PeerPublication peer = new PeerPublication(playEndpoint, RetriedPublication.addLater(aeron,
             "aeron:udp?endpoint=" + playEndpoint + "|mtu=" + settings.mtuBytes + "|term-length=" + termBytes,
             StreamIds.PLAY));
         peers.put(nodeId, peer);
         unconnected.add(peer.publication);
-        peersUp.setRelease(peers.size());
+        countPeers();
         connect();
     }
 
     public void onNodeDown(final int nodeId)
     {
         final PeerPublication peer = peers.remove(nodeId);
+        localPeers.remove(nodeId);
+        countPeers();
         if (peer == null)
         {
             return;
         }
-        peersUp.setRelease(peers.size());
         if (peer.publication == adding)
         {
             // The driver may yet refuse the publication, and would then report its removal as an error.
@@ -112,8 +146,10 @@ public final class PlayPeers implements AutoCloseable
     /** Sends a packet if possible. @return false if it was dropped. */
     public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
-        final PeerPublication peer = peers.get(nodeId);
-        final boolean isSent = peer != null && peer.publication.offer(buffer, offset, length);
+        final RingBuffer localInbox = localPeers.get(nodeId);
+        final PeerPublication peer = localInbox == null ? peers.get(nodeId) : null;
+        final boolean isSent = localInbox != null ? localInbox.write(senderId, buffer, offset, length) :
+            peer != null && peer.publication.offer(buffer, offset, length);
         (isSent ? packetsSent : packetsDropped).incrementRelease();
         return isSent;
     }
@@ -122,7 +158,22 @@ public final class PlayPeers implements AutoCloseable
     public int poll(final FragmentHandler newHandler, final int fragmentLimit)
     {
         handler = newHandler;
-        return connect() + subscription.poll(assembler, fragmentLimit);
+        // A read stops at the end of the ring buffer, and nothing wakes this thread for the packets at its beginning.
+        final int read = inbox.read(deliverLocal, fragmentLimit);
+        return connect() + subscription.poll(assembler, fragmentLimit) + read +
+            inbox.read(deliverLocal, fragmentLimit - read);
+    }
+
+    /** True if a node runs in this process. */
+    public boolean isLocal(final int nodeId)
+    {
+        return localPeers.containsKey(nodeId);
+    }
+
+    /** True if no packet of a node of this process waits. */
+    public boolean isInboxEmpty()
+    {
+        return inbox.size() == 0;
     }
 
     @Override
@@ -130,6 +181,11 @@ public final class PlayPeers implements AutoCloseable
     {
         peers.values().forEach((peer) -> peer.publication.close());
         CloseHelper.quietCloseAll(isAddingAbandoned ? adding : null, subscription);
+    }
+
+    private void countPeers()
+    {
+        peersUp.setRelease(peers.size() + localPeers.size());
     }
 
     private int connect()
@@ -169,6 +225,12 @@ public final class PlayPeers implements AutoCloseable
     {
         packetsReceived.incrementRelease();
         handler.onFragment(buffer, offset, length, header);
+    }
+
+    private void deliverLocal(final int sender, final DirectBuffer buffer, final int offset, final int length)
+    {
+        localFrame.sessionId(sender);
+        deliver(buffer, offset, length, localHeader);
     }
 
     private record PeerPublication(String endpoint, RetriedPublication publication)

@@ -4,6 +4,7 @@ import io.muster.node.AeronLauncher;
 import io.muster.node.NodeResources;
 import io.muster.node.NodeSettings;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.play.LocalPeers;
 import io.muster.node.status.Counters;
 import org.agrona.ErrorHandler;
 
@@ -26,4 +27,10 @@ public interface ThreadSource
      * @param resources receives what must be closed with the node.
      */
     NodeThreads open(NodeSettings node, Counters counters, NodeResources resources, ErrorHandler onFailure);
+
+    /** Returns the nodes that share these threads. */
+    default LocalPeers localPeers()
+    {
+        return new LocalPeers();
+    }
 }

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -31,8 +33,8 @@ class PlayPeersTest
     private final String sessionEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
     private final String gameEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
     private final AeronFixture fixture = new AeronFixture();
-    private final PlayPeers session = new PlayPeers(fixture.settings, fixture.aeron, sessionEndpoint, new Counters());
-    private final PlayPeers game = new PlayPeers(fixture.settings, fixture.aeron, gameEndpoint, new Counters());
+    private final PlayPeers session = peersAt(sessionEndpoint, new LocalPeers());
+    private final PlayPeers game = peersAt(gameEndpoint, new LocalPeers());
     private final UnsafeBuffer packet = new UnsafeBuffer(new byte[PACKET_BYTES_MAX]);
     private final List<Long> received = new ArrayList<>();
     private final FragmentHandler ignore = (buffer, offset, length, header) -> {};
@@ -60,6 +62,41 @@ class PlayPeersTest
     }
 
     @Test
+    void shouldPassPacketsWithinAProcessAtOnceAndInOrder()
+    {
+        final LocalPeers local = new LocalPeers();
+        final String endpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
+        try (PlayPeers sender = peersAt("127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0), local))
+        {
+            sender.onNodeUp(GAME, endpoint); // The master still lists the node of an earlier process.
+            try (PlayPeers receiver = peersAt(endpoint, local))
+            {
+                sender.onNodeUp(GAME, endpoint);
+                final Set<Integer> senders = new HashSet<>();
+                for (long i = 0; i < 1_000; i++)
+                {
+                    final long number = i;
+                    packet.putLong(0, number);
+                    assertTrue(sender.offer(GAME, packet, 0, PACKET_BYTES_MAX));
+                    assertEquals(1, receiver.poll((buffer, offset, length, header) ->
+                    {
+                        assertEquals(number, buffer.getLong(offset));
+                        senders.add(header.sessionId());
+                    }, 10));
+                }
+                assertEquals(Set.of(1), senders);
+                sender.onNodeDown(GAME);
+                assertFalse(sender.offer(GAME, packet, 0, 8));
+            }
+        }
+    }
+
+    private PlayPeers peersAt(final String endpoint, final LocalPeers local)
+    {
+        return new PlayPeers(fixture.settings, fixture.aeron, endpoint, local, new Counters());
+    }
+
+    @Test
     void shouldDropPacketsForANodeThatIsDown()
     {
         assertFalse(session.offer(GAME, packet, 0, 8));
@@ -75,7 +112,7 @@ class PlayPeersTest
     {
         connect();
         final String movedEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
-        try (PlayPeers moved = new PlayPeers(fixture.settings, fixture.aeron, movedEndpoint, new Counters()))
+        try (PlayPeers moved = peersAt(movedEndpoint, new LocalPeers()))
         {
             session.onNodeUp(GAME, movedEndpoint);
             Await.until("a packet is sent",

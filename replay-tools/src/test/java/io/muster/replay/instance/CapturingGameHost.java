@@ -60,7 +60,7 @@ final class CapturingGameHost implements AutoCloseable
         capture = Capture.of(settings, counters);
         writer = new CaptureWriter(capture, settings, NodeKind.GAME, 1, System::currentTimeMillis, System.err);
         writer.onStart();
-        worker = new WorkerAgent(0, () -> nowNs, channel, new VersionLibrary(List.of(type)), new InstanceHost(
+        worker = new WorkerAgent(0, 0, () -> nowNs, channel, new VersionLibrary(List.of(type)), new InstanceHost(
             LIMITS, channel.commands(), channel.toPlayers(), new Journal(capture.createRing(),
                 TimeUnit.SECONDS.toNanos(2)),
             new InstanceCounters(counters), (thrown) -> {}), Runnable::run, new Random(1), counters);

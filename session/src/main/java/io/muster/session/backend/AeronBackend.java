@@ -8,7 +8,9 @@ import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.QueryClient;
 import io.muster.node.link.NodeRegistration;
+import io.muster.node.play.LocalPeers;
 import io.muster.node.play.PlayPeers;
+import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
@@ -16,6 +18,8 @@ import org.agrona.DirectBuffer;
 public final class AeronBackend implements Backend
 {
     private static final int PACKETS_MAX = 256;
+    /** The number of packets from which the share of local packets is taken. */
+    private static final int SAMPLE_PACKETS = 1_024;
 
     private final MasterLink link;
     private final QueryClient queries;
@@ -24,18 +28,24 @@ public final class AeronBackend implements Backend
     private final FragmentHandler onPacket =
         (buffer, offset, length, ignored) -> listener.onPacket(buffer, offset, length);
     private final int queriesMax;
+    private final TickPace pace;
+
+    private int sentCount;
+    private int localCount;
 
     public AeronBackend(
         final NodeSettings nodeSettings,
         final LinkSettings linkSettings,
         final Aeron aeron,
         final NodeRegistration registration,
+        final LocalPeers local,
         final Counters counters,
         final CaptureRing capture)
     {
         link = new MasterLink(linkSettings, aeron, registration, listener, counters, capture);
         queries = new QueryClient(linkSettings, aeron, registration.eventEndpoint(), listener, counters, capture);
-        peers = new PlayPeers(nodeSettings, aeron, registration.playEndpoint(), counters);
+        peers = new PlayPeers(nodeSettings, aeron, registration.playEndpoint(), local, counters);
+        pace = local.pace;
         queriesMax = linkSettings.queriesMax;
     }
 
@@ -81,6 +91,13 @@ public final class AeronBackend implements Backend
     @Override
     public boolean sendPacket(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
+        localCount += peers.isLocal(nodeId) ? 1 : 0;
+        if (++sentCount == SAMPLE_PACKETS)
+        {
+            pace.setMostlyLocal(localCount >= SAMPLE_PACKETS / 4 * 3);
+            sentCount = 0;
+            localCount = 0;
+        }
         return peers.offer(nodeId, buffer, offset, length);
     }
 

@@ -4,6 +4,7 @@ import io.muster.node.Preflight;
 import io.muster.node.capture.Capture;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.frame.BatchClock;
@@ -64,6 +65,7 @@ public final class Gateway implements AutoCloseable
     /**
      * @param certificate closed with this object.
      * @param nanoClock   the time of all deadlines and rates; every event loop reads it.
+     * @param pace        has the ticks of this process, for which a busy event loop reads.
      * @param capture     records the frames of players.
      * @param onFailure   ends the process because an event loop cannot continue. Any event loop may call it, as the
      *                    next.
@@ -74,6 +76,7 @@ public final class Gateway implements AutoCloseable
         final GatewaySettings settings,
         final CertificateWatcher<SslContext> certificate,
         final NanoClock nanoClock,
+        final TickPace pace,
         final Counters counters,
         final Capture capture,
         final ErrorHandler onFailure,
@@ -86,7 +89,8 @@ public final class Gateway implements AutoCloseable
         final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
         eventLoops = new MultiThreadIoEventLoopGroup(settings.eventLoops, new DefaultThreadFactory("gateway"),
             (executor) -> new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
-            SystemNanoClock.INSTANCE, settings.gatherNs, inbound::wakeAgent));
+            SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound));
+        pace.setInbound(inbound::isEmpty);
         final GatewayErrorHandler errors = new GatewayErrorHandler(gatewayCounters, onFailure, onBug);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];

@@ -265,6 +265,7 @@ final class GatewayEventLoop implements OutboundListener
         clock.update();
         final int drained = outbound.drain(this, DRAIN_MAX);
         writer.flush();
+        clock.endBatch();
         if (drained == DRAIN_MAX)
         {
             waker.wake(); // Reads from sockets in between.

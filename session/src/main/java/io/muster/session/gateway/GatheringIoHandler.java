@@ -1,5 +1,7 @@
 package io.muster.session.gateway;
 
+import io.muster.node.play.TickPace;
+import io.muster.session.ring.InboundRing;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
 import io.netty.channel.IoHandlerContext;
@@ -9,7 +11,8 @@ import org.agrona.concurrent.NanoClock;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets a busy event loop read its sockets once in each interval of {@code session.gather}.
+ * Lets a busy event loop read its sockets once in each interval of {@code session.gather}, or for each group of ticks
+ * of its own process.
  * <p>
  * Waking a thread costs several times as much as reading an input, and an input counts only at the next tick. So a loop
  * that has served a few sockets pauses for the rest of the interval. Then it reads all that has arrived, and wakes the
@@ -21,44 +24,75 @@ final class GatheringIoHandler implements IoHandler
     /** Sockets that are served in an interval before the loop pauses. */
     static final int EAGER_READS = 3;
 
+    private static final IoHandlerContext WITHOUT_WAIT = new IoHandlerContext()
+    {
+        @Override
+        public boolean canBlock()
+        {
+            return false;
+        }
+
+        @Override
+        public long delayNanos(final long currentTimeNanos)
+        {
+            return 0;
+        }
+
+        @Override
+        public long deadlineNanos()
+        {
+            return 0;
+        }
+    };
+
     private final IoHandler sockets;
     private final NanoClock clock;
     private final long gatherNs;
-    private final Runnable afterBatch;
+    private final TickPace.Reader pace;
+    private final InboundRing inbound;
 
     private long intervalEndNs;
     private int reads;
     private volatile Thread pausedThread;
 
-    /** @param afterBatch is called after the loop has served sockets or tasks. */
-    GatheringIoHandler(final IoHandler sockets, final NanoClock clock, final long gatherNs, final Runnable afterBatch)
+    GatheringIoHandler(
+        final IoHandler sockets,
+        final NanoClock clock,
+        final long gatherNs,
+        final TickPace.Reader pace,
+        final InboundRing inbound)
     {
         this.sockets = sockets;
         this.clock = clock;
         this.gatherNs = gatherNs;
-        this.afterBatch = afterBatch;
+        this.pace = pace;
+        this.inbound = inbound;
         intervalEndNs = clock.nanoTime();
     }
 
     @Override
     public int run(final IoHandlerContext context)
     {
-        afterBatch.run();
+        inbound.wakeAgent(false);
         final long nowNs = clock.nanoTime();
-        if (nowNs - intervalEndNs >= 0)
+        final boolean isBusy = reads >= EAGER_READS && gatherNs > 0;
+        final long pauseNs = isBusy ? pace.nextReadNs(gatherNs) - nowNs : 0;
+        pace.setGathering(isBusy);
+        if (pauseNs > 0)
         {
-            intervalEndNs = nowNs + gatherNs;
-            reads = 0;
-        }
-        else if (reads >= EAGER_READS)
-        {
-            pause(context, intervalEndNs - nowNs);
+            pause(context, pauseNs);
             return 0;
         }
 
-        final int served = sockets.run(context);
+        final int served = sockets.run(isBusy ? WITHOUT_WAIT : context);
+        final long readNs = isBusy ? nowNs : clock.nanoTime();
+        if (isBusy || readNs - intervalEndNs >= 0)
+        {
+            intervalEndNs = readNs + gatherNs;
+            reads = 0;
+        }
         reads += served;
-        afterBatch.run();
+        inbound.wakeAgent(pace.onRead(readNs));
         return served;
     }
 

@@ -8,6 +8,7 @@ import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.MoveToNodeEncoder;
+import io.muster.codecs.NearerNodeEncoder;
 import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RecordsReader;
@@ -63,6 +64,7 @@ public final class PlayerPublisher
     private final StateEncoder state = new StateEncoder();
     private final AttachedEncoder attached = new AttachedEncoder();
     private final MoveToNodeEncoder moveToNode = new MoveToNodeEncoder();
+    private final NearerNodeEncoder nearerNode = new NearerNodeEncoder();
 
     private final OutboundRings outbound;
     private final RefusalPublisher refusals;
@@ -85,6 +87,12 @@ public final class PlayerPublisher
     public void onRules(final ClusterRules rules)
     {
         checksTypes = rules.hasFairPlay();
+    }
+
+    /** True if the feature level has typed games as Welcome announces them. */
+    public boolean checksTypes()
+    {
+        return checksTypes;
     }
 
     /** Sends Welcome: the user is logged in. */
@@ -398,6 +406,17 @@ public final class PlayerPublisher
         if (index > 0)
         {
             moveToNode.wrapAndApplyHeader(outbound.buffer(), index, header).nodeId(nodeId).delayMs(delayMs);
+            outbound.commit();
+        }
+    }
+
+    /** Names the node that runs the player's instance in its own process. */
+    public void nearerNode(final Player player, final int nodeId)
+    {
+        final int index = claim(player, ENCODED_LENGTH + NearerNodeEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            nearerNode.wrapAndApplyHeader(outbound.buffer(), index, header).nodeId(nodeId);
             outbound.commit();
         }
     }

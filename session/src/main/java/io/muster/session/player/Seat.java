@@ -17,7 +17,13 @@ public final class Seat
     public long eventSeq;
     /** The game node has replied to AttachSeat. */
     public boolean isAttached;
+    /** The player has not received the message that grants this seat. */
+    public boolean isGrantDue;
     public long attachRetryNs;
+    /** The session node in the process of the game node, or 0. */
+    public int frontNodeId;
+    /** The packets since the game node was chosen, up to the highest byte; negative once the front node is named. */
+    public byte packets;
     /** The last output that the player has acknowledged. */
     public long ackedOutputSeq;
     /** The highest input that was forwarded, or that the player has named in Leave or Logout. */
@@ -46,13 +52,21 @@ public final class Seat
         return instanceId != 0;
     }
 
+    public void countPacket()
+    {
+        if (packets >= 0 && packets < Byte.MAX_VALUE)
+        {
+            packets++;
+        }
+    }
+
     void clear()
     {
         instanceId = 0;
-        gameNodeId = 0;
+        moveTo(0);
         attachment = 0;
         eventSeq = 0;
-        isAttached = false;
+        isGrantDue = false;
         ackedOutputSeq = 0;
         inputSeq = 0;
         isFlushUnknown = false;
@@ -78,6 +92,8 @@ public final class Seat
     public void moveTo(final int newGameNodeId)
     {
         gameNodeId = newGameNodeId;
+        frontNodeId = 0;
+        packets = 0;
         isAttached = false;
     }
 }

@@ -9,6 +9,7 @@ import org.agrona.MutableDirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -32,6 +33,13 @@ public final class SessionNodeList
 
     private record NodeAddress(int nodeId, int tcpPort, int webSocketPort, byte[] host, byte[] webSocketUrl)
     {
+        /** Behind a load balancer, all nodes have its URL, or its host and ports. */
+        private boolean isSame(final NodeAddress other)
+        {
+            return webSocketUrl.length > 0 ? Arrays.equals(webSocketUrl, other.webSocketUrl) :
+                Arrays.equals(host, other.host) && tcpPort == other.tcpPort && webSocketPort == other.webSocketPort;
+        }
+
         private int encodedLength()
         {
             final int length = NodesEncoder.sbeBlockLength() + NodesEncoder.hostHeaderLength() + host.length;
@@ -100,6 +108,19 @@ public final class SessionNodeList
                 }
             }
         }
+    }
+
+    /** True if a node takes players, at another address than this node. */
+    public boolean hasOtherAddress(final int nodeId)
+    {
+        for (int i = 1; i < nodes.size() && nodes.get(0).nodeId == ownNodeId; i++)
+        {
+            if (nodes.get(i).nodeId == nodeId)
+            {
+                return !nodes.get(i).isSame(nodes.get(0));
+            }
+        }
+        return false;
     }
 
     /** Returns the length of {@code SessionNodes}, header included. */

@@ -46,10 +46,20 @@ public final class InboundRing
         onWritten = wakeAgent;
     }
 
-    /** Wakes the agent if there are messages. Called by an event loop after a batch. */
-    public void wakeAgent()
+    /** True if the agent has handled all messages. Any thread may call this. */
+    public boolean isEmpty()
     {
-        if (ring.size() > 0)
+        return ring.size() == 0;
+    }
+
+    /**
+     * Wakes the agent if there are messages. Called by an event loop after a batch.
+     *
+     * @param isAwaited true if a tick waits for the batch, even if that is empty.
+     */
+    public void wakeAgent(final boolean isAwaited)
+    {
+        if (isAwaited || !isEmpty())
         {
             onWritten.run();
         }
@@ -59,7 +69,9 @@ public final class InboundRing
     public int poll(final InboundListener newListener, final int messagesMax)
     {
         listener = newListener;
-        return ring.read(dispatch, messagesMax);
+        // A read stops at the end of the buffer, and nothing wakes the agent for the messages at its beginning.
+        final int read = ring.read(dispatch, messagesMax);
+        return read + ring.read(dispatch, messagesMax - read);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.muster.session.gateway;
 
+import io.muster.node.play.TickPace;
+import io.muster.session.ring.InboundRing;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
 import io.netty.channel.IoHandlerContext;
@@ -19,8 +21,10 @@ class GatheringIoHandlerTest
     private static final long GATHER_NS = TimeUnit.HOURS.toNanos(1);
 
     private final CachedNanoClock clock = new CachedNanoClock();
-    private final ManualIoEventLoop loop =
-        new ManualIoEventLoop(null, (executor) -> new GatheringIoHandler(new OneReady(), clock, GATHER_NS, () -> {}));
+    private final TickPace pace = new TickPace();
+    private final InboundRing inbound = new InboundRing(1 << 16);
+    private final ManualIoEventLoop loop = new ManualIoEventLoop(
+        null, (executor) -> new GatheringIoHandler(new OneReady(), clock, GATHER_NS, pace.addReader(), inbound));
 
     @Test
     void shouldServeAFewSocketsAtOnceAndTheOthersInTheNextInterval()
@@ -31,6 +35,22 @@ class GatheringIoHandlerTest
 
         clock.advance(1);
         assertEquals(1, loop.runNow());
+    }
+
+    @Test
+    void shouldReadForATickOfItsProcessAndWakeTheAgent()
+    {
+        final AtomicInteger wakeUps = new AtomicInteger();
+        inbound.onWritten(wakeUps::incrementAndGet);
+        pace.addWorker(() -> GATHER_NS / 2);
+        serveUntilThePause();
+
+        clock.advance(GATHER_NS / 2 - 1);
+        assertEquals(0, loop.runNow());
+        assertEquals(0, wakeUps.get());
+        clock.advance(1);
+        assertEquals(1, loop.runNow());
+        assertEquals(1, wakeUps.get());
     }
 
     @Test

@@ -41,6 +41,8 @@ final class Catalog
 
     /** Null until the store or a game node has been heard. */
     private volatile List<Method> methods;
+    /** For each hook, if one of the methods is for it. */
+    private List<Boolean> hooks;
     private volatile Map<Integer, Offer> live = Map.of();
     private volatile List<Method> stored;
     private volatile List<Method> loaded;
@@ -138,6 +140,7 @@ final class Catalog
         up.values().removeIf((it) -> !it.isUp);
         live = up;
         methods = offers.values().stream().flatMap((it) -> it.methods.stream()).distinct().toList();
+        hooks = hooksOf(methods);
     }
 
     /** Reads the stored catalog once, and stores and announces each change. */
@@ -154,9 +157,9 @@ final class Catalog
             stored = loaded;
             loaded = null;
         }
-        if (methods != null && !hooksOf(methods).equals(switched))
+        if (methods != null && !hooks.equals(switched))
         {
-            switchHooks(hooksOf(methods));
+            switchHooks();
         }
         if (access.isDone() && (stored == null || !stored.equals(methods)) &&
             (accessNs == 0 || nowNs - accessNs >= RETRY_NS))
@@ -172,7 +175,7 @@ final class Catalog
             .map((hook) -> all.stream().anyMatch((it) -> it.trigger == hook)).toList();
     }
 
-    private void switchHooks(final List<Boolean> hooks)
+    private void switchHooks()
     {
         switched = hooks;
         final IntFunction<BooleanType> flag = (i) -> hooks.get(i) ? BooleanType.TRUE : BooleanType.FALSE;

@@ -1,7 +1,10 @@
 package io.muster.failover.simulation.node;
 
+import io.muster.codecs.InputEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
+import io.muster.session.ring.InboundRing;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -16,10 +19,12 @@ public final class SimulatedConnection
 {
     private final long id;
     private final SimulatedConnections port;
-    private final ConnectionListener player;
     private final SimulationScheduler schedule;
     private final long latencyNs;
     private final Deque<DirectBuffer> unread = new ArrayDeque<>();
+    private ConnectionListener player;
+    /** Receives a copy of each input while the player moves, or null. */
+    private SimulatedConnection nearer;
     private RefusalCode closing = RefusalCode.NONE;
     private boolean isOpen = true;
     private boolean isEnding;
@@ -47,7 +52,23 @@ public final class SimulatedConnection
     /** Sends a frame, which begins at {@code InboundRing.FRAME_OFFSET}. @return false if the node's ring is full. */
     public boolean send(final MutableDirectBuffer buffer, final int length)
     {
+        if (nearer != null && FrameSchema.templateId(buffer, InboundRing.FRAME_OFFSET) == InputEncoder.TEMPLATE_ID)
+        {
+            nearer.send(buffer, length);
+        }
         return isOpen && !isEnding && port.send(id, buffer, length);
+    }
+
+    /** Sends all later inputs on a second connection too. */
+    public void copyInputsTo(final SimulatedConnection second)
+    {
+        nearer = second;
+    }
+
+    /** Passes all later frames to another listener. */
+    public void listener(final ConnectionListener listener)
+    {
+        player = listener;
     }
 
     /** Closes the connection; the session node notices at once. */

@@ -27,6 +27,7 @@ import io.muster.game.worker.WorkerAgent;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GameTypeOffer;
+import io.muster.node.play.LocalPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
@@ -51,6 +52,7 @@ public final class SimulatedGameNode extends SimulatedNode
     /** The games are on the class path, so this directory is never created. */
     private static final SavedJars NO_JARS = new SavedJars(Path.of("simulated-jars"));
 
+    private final LocalPeers local = new LocalPeers();
     private final SimulatedSpoolDisk disk = new SimulatedSpoolDisk();
     private final SimulatedSpoolDisk savesDisk = new SimulatedSpoolDisk();
     private final Set<String> durableTypes = new HashSet<>();
@@ -119,6 +121,14 @@ public final class SimulatedGameNode extends SimulatedNode
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
             saveChannel, new EventSender(nodeId(), settings.eventRingBytes, this::epochMs),
             new Random(nodeId() + epochMs()), new GameFailureReports()), ServiceTools.inline(nodeId(), services));
+        host.workers().forEach((worker) -> worker.join(local));
+    }
+
+    /** Lets this node name a session node as that of its process, to which players then move. */
+    public SimulatedGameNode withFrontNode(final int sessionNodeId)
+    {
+        local.setSessionNodeId(sessionNodeId);
+        return this;
     }
 
     /** Sets the services that the node runs from its next start on. */

@@ -82,6 +82,7 @@ final class PlayerFrameWriter
         return send(to, outputAck.wrapAndApplyHeader(buffer, AT, header)
             .instanceId(seat.instanceId())
             .outputSeq(seat.outputSeq())
+            .ackedTick(0)
             .ackedStateSeq(seat.stateSeq())
             .eventSeq(eventSeq)
             .encodedLength());

@@ -2,6 +2,7 @@ package io.muster.failover.simulation.player;
 
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NearerNodeDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResyncDecoder;
@@ -11,8 +12,11 @@ import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.failover.simulation.game.SentBeforeClosedArrives;
+import io.muster.failover.simulation.node.SimulatedSessionNode;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
 import org.agrona.DirectBuffer;
+
+import java.util.List;
 
 /** Decodes the frames that players receive; also has the frame writer and the clock of all players. */
 final class PlayerFrames
@@ -27,12 +31,17 @@ final class PlayerFrames
     private final OutputDecoder output = new OutputDecoder();
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final SimulationScheduler schedule;
+    private final List<SimulatedSessionNode> nodes;
     private final SentBeforeClosedArrives arrivals;
 
     private long hash;
 
-    PlayerFrames(final SimulationScheduler schedule, final SentBeforeClosedArrives arrivals)
+    PlayerFrames(
+        final SimulationScheduler schedule,
+        final List<SimulatedSessionNode> nodes,
+        final SentBeforeClosedArrives arrivals)
     {
+        this.nodes = nodes;
         this.arrivals = arrivals;
         this.schedule = schedule;
     }
@@ -69,6 +78,11 @@ final class PlayerFrames
                 player.on(seatGranted.wrapAndApplyHeader(frame, 0, header));
             case SeatClosedDecoder.TEMPLATE_ID -> player.on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> player.on(attached.wrapAndApplyHeader(frame, 0, header));
+            case NearerNodeDecoder.TEMPLATE_ID ->
+            {
+                final int nodeId = new NearerNodeDecoder().wrapAndApplyHeader(frame, 0, header).nodeId();
+                nodes.stream().filter((node) -> node.nodeId() == nodeId).forEach(player::moveTo);
+            }
             case ResyncDecoder.TEMPLATE_ID -> player.onResync();
             case OutputDecoder.TEMPLATE_ID -> player.on(output.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID ->

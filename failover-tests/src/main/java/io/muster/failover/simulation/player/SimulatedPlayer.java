@@ -39,6 +39,8 @@ public final class SimulatedPlayer implements ConnectionListener
     private final List<PlayerFacet> facets = new ArrayList<>();
     private PlayerState state = PlayerState.AWAY;
     private SimulatedConnection connection;
+    /** Null unless the player moves to the node of its game. */
+    private SimulatedConnection nearer;
     private int nodeId;
     private byte[] key;
     private long userId;
@@ -69,6 +71,40 @@ public final class SimulatedPlayer implements ConnectionListener
         if (connection != null)
         {
             enter();
+        }
+    }
+
+    /** Resumes on a second connection, and plays on the first until Welcome. */
+    void moveTo(final SimulatedSessionNode node)
+    {
+        if (state == PlayerState.IN && nearer == null)
+        {
+            nearer = new NearerConnection(this, node).connectionOrNull();
+            if (nearer != null && frames.writer().resume(nearer, ledger.eventSeq(), true, key))
+            {
+                connection.copyInputsTo(nearer);
+            }
+            else
+            {
+                dropNearer();
+            }
+        }
+    }
+
+    void onMoved(final SimulatedConnection second, final int nearerNodeId)
+    {
+        connection.close();
+        connection = second;
+        nearer = null;
+        nodeId = nearerNodeId;
+    }
+
+    void dropNearer()
+    {
+        if (nearer != null)
+        {
+            nearer.close();
+            nearer = null;
         }
     }
 
@@ -139,6 +175,7 @@ public final class SimulatedPlayer implements ConnectionListener
 
     private void onDisconnected()
     {
+        dropNearer();
         state = PlayerState.AWAY;
         connection = null;
         sinceNs = frames.nowNs();

@@ -45,7 +45,7 @@ public final class SimulatedPlayers
         this.schedule = schedule;
         this.random = random;
         this.nodes = nodes;
-        frames = new PlayerFrames(schedule, arrivals);
+        frames = new PlayerFrames(schedule, nodes, arrivals);
         for (int i = 0; i < count; i++)
         {
             final int name = i % 10 == 9 ? i - 1 : i; // Some players log in with the name of another.

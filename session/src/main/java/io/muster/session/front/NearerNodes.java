@@ -1,0 +1,50 @@
+package io.muster.session.front;
+
+import io.muster.session.feature.Feature;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.PlayerState;
+import io.muster.session.player.Seat;
+import io.muster.session.player.SessionNodeList;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/** Sends NearerNode once for a seat, when this node has relayed enough of its packets that a move is likely to pay. */
+public final class NearerNodes implements Feature
+{
+    /** A move costs a handshake and a command of the master. A game with few packets, such as a lobby, gains little. */
+    static final int RELAYED_MIN = 10;
+
+    private static final int SINCE_VERSION = 6;
+
+    private final PlayerPublisher publisher;
+    private final SessionNodeList sessionNodes;
+    private final AtomicCounter named;
+    private final boolean isOn;
+
+    public NearerNodes(
+        final PlayerPublisher publisher,
+        final SessionNodeList sessionNodes,
+        final AtomicCounter named,
+        final boolean isOn)
+    {
+        this.publisher = publisher;
+        this.sessionNodes = sessionNodes;
+        this.named = named;
+        this.isOn = isOn;
+    }
+
+    @Override
+    public void sweep(final Player player, final long nowNs)
+    {
+        final Seat seat = player.seat;
+        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && seat.isTaken() &&
+            player.schemaVersion >= SINCE_VERSION && player.state() == PlayerState.LOGGED_IN &&
+            sessionNodes.hasOtherAddress(seat.frontNodeId))
+        {
+            seat.packets = -1;
+            named.incrementRelease();
+            publisher.sessionNodes(player, sessionNodes);
+            publisher.nearerNode(player, seat.frontNodeId);
+        }
+    }
+}
