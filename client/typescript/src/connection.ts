@@ -12,6 +12,9 @@ const CLOCK_SAMPLES = 8;
 /** All players of a stopping node are disconnected at once, so each waits for a random part of this time. */
 const STOP_SPREAD_MS = 1_000;
 
+/** Longer than a session node waits for the master's reply to a Resume. */
+const UNSURE_MS = 30_000;
+
 export interface SessionNode {
     nodeId: number;
     url: string;
@@ -19,6 +22,9 @@ export interface SessionNode {
 
 export interface ConnectionListener {
     onOpen(): void;
+
+    /** Returns the Resume for a second connection. */
+    resumeFrame(): Promise<Uint8Array>;
     onMessage(message: Message): void;
 
     /** The listener calls `reconnect` or `close`. */
@@ -38,6 +44,10 @@ export class Connection {
     readonly #Socket: typeof WebSocket;
     #url: string;
     #socket?: WebSocket;
+    /** The connection to the node that runs the player's instance, until its Welcome. */
+    #nearer?: { socket: WebSocket, timer: ReturnType<typeof setTimeout>, isResumed?: boolean };
+    /** Until this time, the player's own Resume may be the reason for USER_MOVED. */
+    #unsureMs = 0;
     #move?: Message<'MoveToNode'>;
     #timer?: ReturnType<typeof setTimeout>;
     #heartbeats?: ReturnType<typeof setInterval>;
@@ -58,20 +68,8 @@ export class Connection {
     }
 
     connect(): void {
-        let isOpen = false;
-        const onEnd = (): void => this.#listener.onLoss(isOpen ? 'NONE' : 'CONNECTION_FAILED', isOpen ?
-            'The connection was lost' : `Cannot connect to ${this.#url}: the node is down, or its TLS does not match`);
-        this.#socket = Object.assign(new this.#Socket(this.#url), {
-            binaryType: 'arraybuffer',
-            onopen: () => {
-                isOpen = true;
-                this.enter(encode('CheckIn', { sdkVersion: 1 }));
-                this.#listener.onOpen();
-            },
-            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#receive(decode(new Uint8Array(event.data))),
-            onerror: onEnd, // Node.js sends no close event after a failed handshake.
-            onclose: onEnd
-        });
+        this.#socket = Object.assign(new this.#Socket(this.#url), { binaryType: 'arraybuffer' });
+        this.#listen(this.#socket, false);
         this.#expectMessage(WELCOME_MS);
     }
 
@@ -85,7 +83,11 @@ export class Connection {
     /** Sends a message, or drops it if the player is not attached. */
     send<N extends Name>(name: N, values: Values<N>): void {
         if (this.isAttached) {
-            this.enter(encode(name, values));
+            const frame = encode(name, values);
+            this.enter(frame);
+            if (name === 'Input' && this.#nearer?.isResumed) {
+                this.#nearer.socket.send(frame);
+            }
         }
     }
 
@@ -107,16 +109,91 @@ export class Connection {
     close(): void {
         clearTimeout(this.#timer);
         clearInterval(this.#heartbeats);
-        if (this.#socket) {
-            const ignore = (): void => undefined;
-            Object.assign(this.#socket, { onopen: null, onmessage: null, onerror: ignore, onclose: null }).close();
-        }
+        drop(this.#socket);
+        drop(this.#takeNearer());
         this.#socket = undefined;
         this.isAttached = false;
     }
 
+    #listen(socket: WebSocket, isOpen: boolean): void {
+        const onEnd = (): void => isOpen ? this.#onLoss() : this.#listener.onLoss(
+            'CONNECTION_FAILED', `Cannot connect to ${this.#url}: the node is down, or its TLS does not match`);
+        Object.assign(socket, {
+            onopen: () => {
+                isOpen = true;
+                this.enter(encode('CheckIn', { sdkVersion: 1 }));
+                this.#listener.onOpen();
+            },
+            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#receive(decode(new Uint8Array(event.data))),
+            onerror: onEnd, // Node.js sends no close event after a failed handshake.
+            onclose: onEnd
+        });
+    }
+
+    /** While the Welcome of a nearer node is on its way, the first connection is not missed. */
+    #onLoss(): void {
+        if (this.#nearer?.isResumed) {
+            drop(this.#socket);
+            this.#socket = undefined;
+        } else {
+            this.#listener.onLoss('NONE', 'The connection was lost');
+        }
+    }
+
+    /** Resumes on a second connection, and plays on the first until Welcome. A move that fails changes nothing. */
+    #approach({ nodeId }: Message<'NearerNode'>): void {
+        const url = this.nodes.find(it => it.nodeId === nodeId)?.url;
+        if (!url || url === this.#url || this.#nearer) {
+            return;
+        }
+        const giveUp = (): void => {
+            drop(this.#takeNearer());
+            if (!this.#socket) {
+                this.#onLoss();
+            }
+        };
+        const socket: WebSocket = Object.assign(new this.#Socket(url), {
+            binaryType: 'arraybuffer',
+            onopen: async () => {
+                const frame = await this.#listener.resumeFrame();
+                if (this.#nearer?.socket === socket) {
+                    socket.send(frame);
+                    this.#nearer.isResumed = true;
+                    this.#unsureMs = performance.now() + UNSURE_MS;
+                }
+            },
+            onmessage: (event: MessageEvent<ArrayBuffer>) => {
+                const message = decode(new Uint8Array(event.data));
+                if (message?.message === 'Welcome') {
+                    this.#takeNearer();
+                    this.close();
+                    [this.#socket, this.#url, this.#unsureMs, this.#move] = [socket, url, 0, undefined];
+                    this.#listen(socket, true);
+                    this.#receive(message);
+                } else if (message?.message === 'Refused' || message?.message === 'Closing') {
+                    giveUp();
+                }
+            },
+            onerror: giveUp,
+            onclose: giveUp
+        });
+        this.#nearer = { socket, timer: setTimeout(giveUp, WELCOME_MS) };
+    }
+
+    #takeNearer(): WebSocket | undefined {
+        const nearer = this.#nearer;
+        clearTimeout(nearer?.timer);
+        this.#nearer = undefined;
+        return nearer?.socket;
+    }
+
     #receive(message: Message | undefined): void {
+        if (message?.message === 'Closing' && this.isAttached && performance.now() < this.#unsureMs &&
+            (message.code === 'USER_MOVED' || message.code === 'NODE_STOPPING' && this.#nearer?.isResumed)) {
+            return this.#onLoss();
+        }
         switch (message?.message) {
+            case 'NearerNode': this.#approach(message); break;
             case 'SessionNodes': this.#onNodes(message); break;
             case 'MoveToNode': this.#move = message; break;
             case 'Welcome': this.#onWelcome(message); break;
@@ -162,5 +239,12 @@ export class Connection {
         clearTimeout(this.#timer);
         this.#timer = setTimeout(
             () => this.#listener.onLoss('NONE', `${this.#url} has sent nothing for ${withinMs} ms`), withinMs);
+    }
+}
+
+function drop(socket: WebSocket | undefined): void {
+    if (socket) {
+        const ignore = (): void => undefined;
+        Object.assign(socket, { onopen: null, onmessage: null, onerror: ignore, onclose: null }).close();
     }
 }

@@ -112,6 +112,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
         seat.on('output', output => this.#receive(output));
         seat.on('state', state => this.#receive(state));
         seat.on('poll', () => this.#acknowledge());
+        seat.reportTick = () => this.#mirror.reportTick();
     }
 
     get id(): string {
@@ -281,7 +282,8 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
     }
 
     #acknowledge(): void {
-        if (this.#mirror.isAckDue && !this.isSpectator && performance.now() - this.#sentMs >= ACK_MS &&
+        const isDue = this.#seat.takesTicks ? this.#mirror.isBehind : this.#mirror.isAckDue;
+        if (isDue && !this.isSpectator && performance.now() - this.#sentMs >= ACK_MS &&
             this.#seat.inputs.length === 0) {
             this.#sentMs = performance.now();
             this.#seat.add(this.#mirror.input());

@@ -15,6 +15,9 @@ const STALL_MS = 1_000;
 
 export interface SeatLink {
     readonly eventSeq: number;
+
+    /** True if OutputAck may acknowledge the state of a typed game. */
+    readonly takesTicks: boolean;
     send<N extends Name>(name: N, values: Values<N>): void;
 }
 
@@ -41,6 +44,9 @@ export class Seat extends Emitter<{
     /** True from a Leave on, and after the end. */
     isLeaving = false;
 
+    /** Returns the tick that an OutputAck acknowledges, or 0. */
+    reportTick?: () => number;
+
     readonly #link: SeatLink;
     #isNumbered: boolean;
     #outputSeq = 0;
@@ -65,6 +71,10 @@ export class Seat extends Emitter<{
 
     get isSpectator(): boolean {
         return this.index === SPECTATOR_SEAT;
+    }
+
+    get takesTicks(): boolean {
+        return this.#link.takesTicks;
     }
 
     add(payload: Uint8Array, note?: unknown): boolean {
@@ -100,7 +110,8 @@ export class Seat extends Emitter<{
         }
         this.emit('poll');
         if (this.#isAckDue && performance.now() - this.#ackedMs >= ACK_MS) {
-            this.#link.send('OutputAck', { ...this.#acks(), outputSeq: this.#outputSeq });
+            const ackedTick = this.takesTicks ? this.reportTick?.() : 0;
+            this.#link.send('OutputAck', { ...this.#acks(), outputSeq: this.#outputSeq, ackedTick });
         }
     }
 

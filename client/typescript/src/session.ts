@@ -31,6 +31,7 @@ type SessionEvents = { [N in Name]: [Message<N>] } & {
 export class Session extends Emitter<SessionEvents> {
     state: ConnectionState = 'reconnecting';
     userId = '0';
+    takesTicks = false;
     seat?: Seat;
 
     readonly connection: Connection;
@@ -59,6 +60,7 @@ export class Session extends Emitter<SessionEvents> {
         super();
         this.connection = new Connection(urls, Socket, {
             onOpen: () => void this.#enter(),
+            resumeFrame: () => login.frame(this.#eventSeq, 0),
             onMessage: message => this.#receive(message),
             onLoss: (code, sentence) => this.#onLoss(code, sentence)
         });
@@ -231,6 +233,7 @@ export class Session extends Emitter<SessionEvents> {
             this.#forgetUser(new Refusal('USER_UNKNOWN', 'The player was disconnected for longer than the grace time'));
         }
         this.userId = welcome.userId;
+        this.takesTicks = welcome.checksTypes;
         this.#isBanned = false;
         this.login.onWelcome(welcome);
         if (this.#isSeatUnknown) {
@@ -246,10 +249,13 @@ export class Session extends Emitter<SessionEvents> {
         this.#requests.onWelcome(welcome.requestSeq);
         this.#calls.onWelcome();
         this.seat?.onWelcome();
+        const isMove = this.state === 'online';
         this.state = 'online';
         this.#poll();
         this.welcomed.resolve();
-        this.emit('connection', 'online', undefined);
+        if (!isMove) {
+            this.emit('connection', 'online', undefined);
+        }
     }
 
     #take(grant: Message<'SeatGranted' | 'Welcome'>): void {

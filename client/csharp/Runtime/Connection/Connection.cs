@@ -21,12 +21,19 @@ namespace Muster
         /// </summary>
         private const double StopSpreadMs = 1_000;
 
+        /// <summary>Longer than a session node waits for the master's reply to a Resume.</summary>
+        private const double UnsureMs = 30_000;
+
         private readonly Session _session;
         private readonly RemoteCertificateValidationCallback? _validate;
         private readonly Random _random = new(Guid.NewGuid().GetHashCode());
         private readonly Queue<(double RoundTripMs, double OffsetMs)> _clock = new();
         private Uri _url;
         private Transport? _transport;
+        /// <summary>The connection to the node that runs the player's instance, until its Welcome.</summary>
+        private (Transport Transport, Uri Url)? _nearer;
+        /// <summary>When the last move began that has reached no Welcome. Its Resume may cause USER_MOVED.</summary>
+        private double _nearerMs = double.MinValue;
         private MoveToNode? _move;
         private double _connectMs = double.MaxValue;
         private double _receivedMs;
@@ -74,6 +81,10 @@ namespace Muster
             if (IsAttached)
             {
                 Enter(message);
+                if (message is Input)
+                {
+                    _nearer?.Transport.Send(message.Encode());
+                }
             }
         }
 
@@ -82,7 +93,7 @@ namespace Muster
         {
             if (_transport == null || !_transport.Incoming.TryDequeue(out (byte[] Bytes, double Ms) frame))
             {
-                return false;
+                return ReceiveFromNearer();
             }
             _receivedMs = Loop.NowMs;
             Message? message = Message.Decode(frame.Bytes);
@@ -90,6 +101,10 @@ namespace Muster
             {
                 case SessionNodes list: OnNodes(SessionNode.Listed(list, _url)); break;
                 case MoveToNode move: _move = move; break;
+                case NearerNode nearer: Approach(Nodes.Find(node => node.NodeId == nearer.NodeId)?.Url); break;
+                case Closing { Code: RefusalCode.UserMoved } closing when IsAttached && Loop.NowMs < _nearerMs + UnsureMs:
+                    OnLoss(closing.Sentence);
+                    return true;
                 case Welcome welcome:
                     (IsAttached, Failures, _heartbeatMs, _beatMs) = (true, 0, welcome.HeartbeatMs, 0);
                     break;
@@ -110,10 +125,15 @@ namespace Muster
             {
                 Connect();
             }
+            else if (_nearer?.Transport is Transport nearer &&
+                (nearer.Failure != null && nearer.Incoming.IsEmpty || nowMs - _nearerMs > WelcomeMs))
+            {
+                GiveUpNearer();
+            }
             else if (_transport?.Failure != null && _transport.Incoming.IsEmpty)
             {
-                _session.OnLoss(_transport.WasOpened ? RefusalCode.None : CodeOf(_transport.Failure),
-                    $"{_url}: {_transport.Failure.GetBaseException().Message}");
+                OnLoss($"{_url}: {_transport.Failure.GetBaseException().Message}",
+                    _transport.WasOpened ? RefusalCode.None : CodeOf(_transport.Failure));
             }
             else if (_transport != null && nowMs - _receivedMs > silenceMaxMs)
             {
@@ -147,9 +167,62 @@ namespace Muster
         internal void Close()
         {
             _transport?.Dispose();
-            _transport = null;
+            _nearer?.Transport.Dispose();
+            (_transport, _nearer) = (null, null);
             _connectMs = double.MaxValue;
             IsAttached = false;
+        }
+
+        /// <summary>While the Welcome of a nearer node is on its way, the first connection is not missed.</summary>
+        private void OnLoss(string sentence, RefusalCode code = RefusalCode.None)
+        {
+            _transport?.Dispose();
+            _transport = null;
+            if (_nearer?.Transport.WasOpened != true)
+            {
+                _session.OnLoss(code, sentence);
+            }
+        }
+
+        /// <summary>
+        /// Resumes on a second connection, and plays on the first until Welcome. A move that fails changes nothing.
+        /// </summary>
+        private void Approach(Uri? url)
+        {
+            if (url != null && url != _url && _nearer == null && IsAttached)
+            {
+                (_nearer, _nearerMs) = ((Transport.Open(url, _validate), url), Loop.NowMs);
+                _nearer.Value.Transport.Send(_session.Resume().Encode());
+            }
+        }
+
+        /// <summary>Returns true if a message has arrived. A Welcome stays in its queue for the next call.</summary>
+        private bool ReceiveFromNearer()
+        {
+            if (_nearer is not var (nearer, url) || !nearer.Incoming.TryPeek(out (byte[] Bytes, double Ms) frame))
+            {
+                return false;
+            }
+            switch (Message.Decode(frame.Bytes))
+            {
+                case Welcome:
+                    _transport?.Dispose();
+                    (_transport, _url, _nearer, _nearerMs, _move) = (nearer, url, null, double.MinValue, null);
+                    break;
+                case Refused or Closing: GiveUpNearer(); break;
+                default: nearer.Incoming.TryDequeue(out _); break;
+            }
+            return true;
+        }
+
+        private void GiveUpNearer()
+        {
+            _nearer?.Transport.Dispose();
+            _nearer = null;
+            if (_transport == null)
+            {
+                OnLoss("The connection was lost");
+            }
         }
 
         private static RefusalCode CodeOf(Exception? failure) => failure == null ? RefusalCode.ConnectionFailed :

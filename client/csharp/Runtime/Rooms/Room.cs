@@ -48,6 +48,7 @@ namespace Muster
                 _mirror.Mismatched += difference => _ready.Reject(new RefusalException(
                     RefusalCode.TypesMismatch, $"{difference}; generate the types of {game.Name} again"));
                 seat.Polled += Acknowledge;
+                seat.ReportTick = Typed.ReportTick;
             }
             seat.Received += Receive;
             unread.ForEach(Receive);
@@ -213,7 +214,8 @@ namespace Muster
 
         private void Acknowledge()
         {
-            if (Typed.IsAckDue && !IsSpectator && _seat.InputsPending == 0 && Loop.NowMs - _sentMs >= AckMs)
+            bool isDue = _seat.TakesTicks ? Typed.IsBehind : Typed.IsAckDue;
+            if (isDue && !IsSpectator && _seat.InputsPending == 0 && Loop.NowMs - _sentMs >= AckMs)
             {
                 _sentMs = Loop.NowMs;
                 _seat.Add(Typed.Encode(null, 0));

@@ -64,13 +64,15 @@ namespace Muster
         /// <summary>Returns a positive number that leaves room to count on.</summary>
         internal static long RandomId() => (long)(BitConverter.ToUInt64(RandomBytes(8)) >> 12) + 1;
 
+        internal Resume Resume(long eventSeq) => new() { EventSeq = eventSeq, IsReturn = _loginId != null, Key = _key };
+
         /// <summary>Returns the first message of a connection.</summary>
         internal async Task<Message> MessageAsync(Loop loop, long eventSeq, long callId)
         {
             Call = null;
             if (HasKey)
             {
-                return new Resume { EventSeq = eventSeq, IsReturn = _loginId != null, Key = _key };
+                return Resume(eventSeq);
             }
             if (_auth.IsVisitor)
             {

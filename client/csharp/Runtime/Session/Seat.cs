@@ -86,6 +86,12 @@ namespace Muster
             return true;
         }
 
+        /// <summary>True if OutputAck may acknowledge the state of a typed game.</summary>
+        internal bool TakesTicks => _session.TakesTicks;
+
+        /// <summary>Returns the tick that an OutputAck acknowledges, or 0.</summary>
+        internal Func<int>? ReportTick { get; set; }
+
         internal void OnWelcome() => (_sentSeq, _rewoundMs) = (0, double.MinValue);
 
         internal void Poll()
@@ -97,8 +103,13 @@ namespace Muster
             Polled?.Invoke();
             if (_isAckDue && Loop.NowMs - _ackedMs >= AckMs)
             {
-                SendAcknowledging(
-                    new OutputAck { InstanceId = Grant.InstanceId, OutputSeq = _outputSeq, AckedStateSeq = _stateSeq });
+                SendAcknowledging(new OutputAck
+                {
+                    InstanceId = Grant.InstanceId,
+                    OutputSeq = _outputSeq,
+                    AckedStateSeq = _stateSeq,
+                    AckedTick = TakesTicks ? ReportTick?.Invoke() ?? 0 : 0,
+                });
             }
         }
 

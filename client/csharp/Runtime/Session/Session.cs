@@ -151,7 +151,13 @@ namespace Muster
             Loop.Run();
         }
 
+        /// <summary>True if OutputAck may acknowledge the state of a typed game.</summary>
+        internal bool TakesTicks { get; private set; }
+
         internal void OnConnecting() => _ = EnterAsync();
+
+        /// <summary>Returns the first message of a second connection.</summary>
+        internal Resume Resume() => Login.Resume(_eventSeq);
 
         /// <summary>Returns false if a request must wait. One that closes the seat follows the inputs.</summary>
         internal bool Transmit(Message request)
@@ -313,7 +319,7 @@ namespace Muster
                 ForgetUser(new RefusalException(
                     RefusalCode.UserUnknown, "The player was disconnected for longer than the grace time"));
             }
-            (UserId, _isBanned) = (welcome.UserId, false);
+            (UserId, _isBanned, TakesTicks) = (welcome.UserId, false, welcome.ChecksTypes);
             Login.OnWelcome(welcome);
             if (_isSeatUnknown)
             {
@@ -327,7 +333,10 @@ namespace Muster
             _requests.OnWelcome(welcome.RequestSeq);
             Calls.OnWelcome();
             Seat?.OnWelcome();
-            Become(ConnectionState.Online, null);
+            if (State != ConnectionState.Online)
+            {
+                Become(ConnectionState.Online, null);
+            }
             Repeat();
             Welcomed.Resolve(true);
         }

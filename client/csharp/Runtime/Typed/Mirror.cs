@@ -103,6 +103,12 @@ namespace Muster.Typed
             }
         }
 
+        /// <summary>True if the game must learn of this state for certain, and so by an input.</summary>
+        internal bool IsBehind => _hasGap;
+
+        /// <summary>Returns the tick for an acknowledgement without an input, or 0 if the game knows it.</summary>
+        internal int ReportTick() => Tick == _reportedTick ? 0 : _reportedTick = Tick;
+
         /// <summary>Returns the bytes of an input, or for null those of a mere acknowledgement.</summary>
         internal byte[] Encode(IInput<TState>? input, int ticksBehind)
         {

@@ -94,6 +94,18 @@ export class Mirror {
         return this.#hasGap || this.tick !== this.#reportedTick;
     }
 
+    /** True if the game must learn of this state for certain, so that a lost acknowledgement would do harm. */
+    get isBehind(): boolean {
+        return this.#hasGap;
+    }
+
+    /** Returns the tick for an acknowledgement without an input, or 0 if the game knows that tick. */
+    reportTick(): number {
+        const tick = this.tick === this.#reportedTick ? 0 : this.tick;
+        this.#reportedTick = this.tick;
+        return tick;
+    }
+
     /** Returns false if the state is not typed. */
     onState(key: number, payload: Uint8Array): boolean {
         if (key >= SHAPE_KEY && key < FIRST_LARGE_PART_KEY) {

@@ -29,7 +29,7 @@ public final class Client implements AutoCloseable
     private static final long TIMERS_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Players that are checked at a time, at least; and the number of intervals in which all are checked. */
-    private static final int TIMERS_MIN = 1_024;
+    private static final int TIMERS_MIN = 256;
     private static final int TIMERS_STEPS = 4;
 
     private static final int RECEIVE_BYTES = 4 * Connection.FRAME_BYTES_MAX;

@@ -301,7 +301,9 @@ public final class Player
     public long input(final DirectBuffer buffer, final int offset, final int length)
     {
         require(length >= 0 && length <= inputBytesMax, "an input is longer than INPUT_BYTES_MAX or inputBytesMax");
-        return sendNow(play.input(buffer, offset, length));
+        final long inputSeq = play.input(buffer, offset, length);
+        sendPlay(client.nowNs());
+        return inputSeq;
     }
 
     /** Sets a listener for all frames, or null for none. */
@@ -451,7 +453,7 @@ public final class Player
         session.flush();
     }
 
-    void onWelcome(final WelcomeDecoder message)
+    void onWelcome(final WelcomeDecoder message, final boolean isMove)
     {
         if (userId != 0 && userId != message.userId())
         {
@@ -464,7 +466,10 @@ public final class Player
         facets.onWelcome(message.eventSeq());
         userId = message.userId();
         facets.versions.onWelcome(message.checksTypesRaw() == BooleanType.TRUE.value());
-        listener.onWelcome(this, message.resumedRaw() != 0);
+        if (!isMove)
+        {
+            listener.onWelcome(this, message.resumedRaw() != 0);
+        }
         setOutages(Set.of());
         if (isRestored && seat.instanceId() != 0)
         {
@@ -492,13 +497,13 @@ public final class Player
     void onOutput(final OutputDecoder message)
     {
         play.onOutput(message);
-        send(client.nowNs());
+        sendPlay(client.nowNs());
     }
 
     void onState(final StateDecoder message)
     {
         play.onState(message);
-        send(client.nowNs());
+        sendPlay(client.nowNs());
     }
 
     /** Mailbox messages are lost, which may include replies to requests. */
@@ -523,6 +528,16 @@ public final class Player
     boolean hasUser()
     {
         return userId != 0 && session.state() != PlayerState.CLOSED;
+    }
+
+    /** As {@link #send}, without the facets: a packet of play gives them nothing to send. */
+    private void sendPlay(final long nowNs)
+    {
+        if (session.state() == PlayerState.ATTACHED)
+        {
+            pending.sendPending(nowNs);
+            play.send(nowNs);
+        }
     }
 
     /** Sends requests first, since they are rare and have a reply, and then inputs. */

@@ -8,6 +8,7 @@ import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
+import io.muster.client.wire.KnownNodes;
 import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.RefusalCode;
@@ -35,10 +36,13 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private final Player player;
     private final Client client;
     private final ClientSettings settings;
-    private final Connection connection;
     private final GuardedListener listener;
     private final SessionPublisher publisher;
     private final SessionAdapter adapter;
+    private final NodeMove move;
+    private Connection connection;
+    /** True between the Welcome of a nearer node and its handling. */
+    private boolean hasMoved;
     /** The node that the present one has named before it closes the connection, or null. */
     private SessionNode nextNode;
     private long nextDelayNs;
@@ -71,9 +75,15 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.client = client;
         this.settings = settings;
         this.listener = listener;
-        connection = new Connection(this, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN));
-        publisher = new SessionPublisher(player, client, connection);
+        connection = newConnection(this);
+        move = new NodeMove(this, client, settings.connectTimeoutNs + settings.entryTimeoutNs);
+        publisher = new SessionPublisher(player, client, connection, move);
         adapter = new SessionAdapter(player, this, client);
+    }
+
+    Connection newConnection(final ConnectionListener events)
+    {
+        return new Connection(events, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN));
     }
 
     SessionPublisher publisher()
@@ -223,6 +233,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private void close(final RefusalCode codeOfCalls)
     {
         connection.close();
+        move.cancel();
         if (state != PlayerState.IDLE)
         {
             become(PlayerState.CLOSED);
@@ -235,6 +246,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     void flush()
     {
         connection.flush();
+        move.flush();
     }
 
     void poll(final long nowNs)
@@ -244,7 +256,11 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             case WAITING -> awaitPause(nowNs);
             case CONNECTING -> awaitUntil(nowNs, settings.connectTimeoutNs, "no connection in time");
             case ENTERING -> awaitWelcome(nowNs);
-            case ATTACHED -> keepAlive(nowNs);
+            case ATTACHED ->
+            {
+                keepAlive(nowNs);
+                move.poll(nowNs);
+            }
             default ->
             {
                 // There is no timer before a login and after the end.
@@ -275,6 +291,13 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     @Override
     public void onLost(final RefusalCode code, final String sentence)
     {
+        if (move.resumingOrNull() != null && key != null)
+        {
+            connection.close(); // The Welcome of the nearer node is on its way.
+            return;
+        }
+
+        move.cancel();
         // After a reply of any node, the settings for TLS are right, and another node may accept them.
         if ((code == RefusalCode.TLS_MISMATCH || code == RefusalCode.CERTIFICATE_UNTRUSTED) &&
             !client.nodes().isUpdated())
@@ -310,10 +333,56 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         nextDelayNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMs));
     }
 
+    /** The instance of the player runs in the process of another node. */
+    void onNearerNode(final int nodeId)
+    {
+        final SessionNode nearer = client.nodes().byId(nodeId);
+        if (state == PlayerState.ATTACHED && !isLeaving && nearer != null && !KnownNodes.isSame(nearer, node))
+        {
+            move.begin(nearer);
+        }
+    }
+
+    void resumeOn(final Connection second)
+    {
+        publisher.use(second);
+        publisher.resume(player.eventSeq(), true, key);
+        publisher.use(connection);
+    }
+
+    /** Continues on the connection of a nearer node, whose Welcome follows. Returns the earlier connection. */
+    Connection switchTo(final Connection second, final SessionNode nearer)
+    {
+        final Connection first = connection;
+        connection = second;
+        connection.listener(this);
+        publisher.use(connection);
+        node = nearer;
+        nextNode = null;
+        hasMoved = true;
+        return first;
+    }
+
+    void onMoveFailed(final String sentence)
+    {
+        if (!connection.isOpen())
+        {
+            onLost(RefusalCode.NONE, sentence);
+        }
+    }
+
+    /** True if the Welcome that has arrived ends a move, of which the application learns nothing. */
+    boolean hasMoved()
+    {
+        return hasMoved;
+    }
+
     /** Returns true if the message is valid. */
     boolean onWelcome(final byte[] key, final int heartbeatMs, final long newLoginId)
     {
-        if (state != PlayerState.ENTERING || heartbeatMs < 1 || key.length < 1 || key.length > KEY_BYTES_MAX)
+        final boolean isExpected = state == PlayerState.ENTERING || hasMoved;
+        hasMoved = false;
+        if (!isExpected || heartbeatMs < 1 || key.length < 1 || key.length > KEY_BYTES_MAX)
         {
             onLost(RefusalCode.FRAME_MALFORMED, "the session node sent an unexpected or invalid Welcome with a" +
                 " heartbeat of " + heartbeatMs + " ms and a key of " + key.length + " bytes");
@@ -402,6 +471,10 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             {
                 onLost(code, sentence);
             }
+        }
+        else if (code == RefusalCode.USER_MOVED && move.mayHaveMoved() && state == PlayerState.ATTACHED)
+        {
+            onLost(RefusalCode.NONE, sentence);
         }
         else if (isFinal(code))
         {

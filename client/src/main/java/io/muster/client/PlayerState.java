@@ -30,7 +30,7 @@ public enum PlayerState
             case WAITING -> true;
             case CONNECTING -> this == WAITING;
             case ENTERING -> this == CONNECTING || this == ENTERING;
-            case ATTACHED -> this == ENTERING;
+            case ATTACHED -> this == ENTERING || this == ATTACHED;
             case CLOSED -> this != IDLE;
         };
     }

@@ -40,6 +40,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageReportedDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.NameChangedDecoder;
+import io.muster.codecs.NearerNodeDecoder;
 import io.muster.codecs.NoticesReadDecoder;
 import io.muster.codecs.OutagesDecoder;
 import io.muster.codecs.OutputDecoder;
@@ -92,6 +93,7 @@ final class SessionAdapter
     private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
     private final SessionNodesDecoder sessionNodes = new SessionNodesDecoder();
     private final MoveToNodeDecoder moveToNode = new MoveToNodeDecoder();
+    private final NearerNodeDecoder nearerNode = new NearerNodeDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
     private final ClosingDecoder closing = new ClosingDecoder();
@@ -182,6 +184,8 @@ final class SessionAdapter
             case StateDecoder.TEMPLATE_ID -> player.onState(state.wrapAndApplyHeader(frame, 0, header));
             case OutagesDecoder.TEMPLATE_ID -> on(outages.wrapAndApplyHeader(frame, 0, header));
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
+            case NearerNodeDecoder.TEMPLATE_ID ->
+                session.onNearerNode(nearerNode.wrapAndApplyHeader(frame, 0, header).nodeId());
             case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> player.onAttached(attached.wrapAndApplyHeader(frame, 0, header));
             case TicketStatusDecoder.TEMPLATE_ID ->
@@ -311,9 +315,10 @@ final class SessionAdapter
     {
         final byte[] key = new byte[message.keyLength()];
         message.getKey(key, 0, key.length);
+        final boolean isMove = session.hasMoved();
         if (session.onWelcome(key, message.heartbeatMs(), message.loginId()))
         {
-            player.onWelcome(message);
+            player.onWelcome(message, isMove);
         }
     }
 

@@ -39,15 +39,23 @@ final class SessionPublisher
 
     private final Player player;
     private final Client client;
-    private final Connection connection;
+    private final NodeMove move;
+    private Connection connection;
     private long sentNs;
     private FrameListener frameListener;
 
-    SessionPublisher(final Player player, final Client client, final Connection connection)
+    SessionPublisher(final Player player, final Client client, final Connection connection, final NodeMove move)
     {
         this.player = player;
         this.client = client;
         this.connection = connection;
+        this.move = move;
+    }
+
+    /** Sends all later messages on another connection. */
+    void use(final Connection newConnection)
+    {
+        connection = newConnection;
     }
 
     void frameListener(final FrameListener tap)
@@ -171,6 +179,12 @@ final class SessionPublisher
             .ackedStateSeq(seat.stateSeq())
             .eventSeq(player.eventSeq())
             .putPayload(inputs.buffer(), inputs.offset(inputSeq), length);
+        final Connection second = move.resumingOrNull();
+        final int copyAt = second == null ? -1 : second.claim(input.limit() - at);
+        if (copyAt >= 0)
+        {
+            second.buffer().putBytes(copyAt, connection.buffer(), at, input.limit() - at);
+        }
         return sent(InputEncoder.TEMPLATE_ID, inputSeq);
     }
 
@@ -184,6 +198,7 @@ final class SessionPublisher
         outputAck.wrapAndApplyHeader(connection.buffer(), at, header)
             .instanceId(seat.instanceId())
             .outputSeq(seat.outputSeq())
+            .ackedTick(0)
             .ackedStateSeq(seat.stateSeq())
             .eventSeq(player.eventSeq());
         return sent(OutputAckEncoder.TEMPLATE_ID, seat.outputSeq());

@@ -194,6 +194,11 @@ public final class PlayerSimulation implements AutoCloseable
         client.await(1);
     }
 
+    boolean gapsSpanReconnects()
+    {
+        return settings.gapsSpanReconnects;
+    }
+
     /** Reports that a process was killed now. Waits that overlap the next 15 seconds count for {@code controlGapMs}. */
     public void onProcessKilled(final long nowNs)
     {

@@ -72,6 +72,9 @@ public final class PlayerSimulationSettings
     /** True if all world nodes may be away, so that NO_WORLD_NODE is no error. */
     public boolean mayLackWorldNodes;
 
+    /** True if a gap of play goes on while its player reconnects, as after the loss of a front node. */
+    public boolean gapsSpanReconnects;
+
     /** Time after which a player that gets no reply and no output reports an error. */
     public long timeoutNs = TimeUnit.SECONDS.toNanos(60);
 

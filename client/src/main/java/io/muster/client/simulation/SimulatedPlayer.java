@@ -200,7 +200,10 @@ final class SimulatedPlayer implements PlayerListener
     public void onDisconnected(final Player player, final RefusalCode code, final String sentence)
     {
         timers.onLoginStarted(simulation.nowNs());
-        timers.onOutputsEnded(simulation.nowNs(), false);
+        if (!simulation.gapsSpanReconnects())
+        {
+            timers.onOutputsEnded(simulation.nowNs(), false);
+        }
         if (!ExpectedRefusals.atDisconnect(code))
         {
             ledger.addRefusal("was disconnected", code, sentence);

@@ -40,12 +40,12 @@ public final class Connection implements AutoCloseable
     private static final int TLS_ALERT = 0x1503;
     private static final int MESSAGE_HEADER_BYTES = 8;
 
-    private final ConnectionListener listener;
     private final ByteBuffer receiveBytes;
     private final UnsafeBuffer receiveBuffer;
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final ByteBuffer sendBytes;
     private final UnsafeBuffer sendBuffer;
+    private ConnectionListener listener;
     private byte[] incomplete = new byte[0];
     private int incompleteLength;
     private int sendHead;
@@ -74,6 +74,12 @@ public final class Connection implements AutoCloseable
         receiveBuffer = new UnsafeBuffer(receiveBytes);
         sendBytes = ByteBuffer.allocateDirect(sendBytesMax);
         sendBuffer = new UnsafeBuffer(sendBytes);
+    }
+
+    /** Passes all later events and frames to another listener. */
+    public void listener(final ConnectionListener newListener)
+    {
+        listener = newListener;
     }
 
     /** Makes later connections use TLS with a context, or no TLS for null. */

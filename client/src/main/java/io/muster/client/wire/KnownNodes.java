@@ -79,7 +79,8 @@ public final class KnownNodes
         return all;
     }
 
-    private static boolean isSame(final SessionNode one, final SessionNode other)
+    /** True if two nodes have the same address. */
+    public static boolean isSame(final SessionNode one, final SessionNode other)
     {
         return one.host().equals(other.host()) && one.tcpPort() == other.tcpPort() && path(one).equals(path(other));
     }

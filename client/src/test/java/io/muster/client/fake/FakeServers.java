@@ -368,7 +368,8 @@ public final class FakeServers implements AutoCloseable
 
     private void input(final FakeUser user, final InputDecoder message)
     {
-        final boolean isHere = user.instance != null && user.instance.instanceId == message.instanceId();
+        final boolean isHere =
+            user != null && user.instance != null && user.instance.instanceId == message.instanceId();
         if (!isHere || message.inputSeq() <= user.inputSeq)
         {
             return;

@@ -1,0 +1,133 @@
+package io.muster.client;
+
+import io.muster.client.wire.Connection;
+import io.muster.client.wire.ConnectionListener;
+import io.muster.codecs.ClosingDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedDecoder;
+import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.frame.FrameSchema;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The move of a player to the node that runs its instance. The player resumes on a second connection, and plays on the
+ * first until Welcome arrives. A move that fails changes nothing.
+ */
+final class NodeMove implements ConnectionListener
+{
+    /** Longer than a session node waits for the master's reply to a Resume. */
+    private static final long UNSURE_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private final PlayerSession session;
+    private final Client client;
+    private final long timeoutNs;
+
+    /** Null until the first move. */
+    private Connection second;
+    /** Null unless a move is under way. */
+    private SessionNode target;
+    private boolean isResumed;
+    private boolean isUnsure;
+    private long beginNs;
+
+    NodeMove(final PlayerSession session, final Client client, final long timeoutNs)
+    {
+        this.session = session;
+        this.client = client;
+        this.timeoutNs = timeoutNs;
+    }
+
+    /** Begins a move, unless one is under way. */
+    void begin(final SessionNode node)
+    {
+        if (target == null)
+        {
+            second = second == null ? session.newConnection(this) : second;
+            target = node;
+            beginNs = client.nowNs();
+            poll(beginNs);
+        }
+    }
+
+    /** Returns the connection on which Resume waits for its reply, or null. */
+    Connection resumingOrNull()
+    {
+        return isResumed ? second : null;
+    }
+
+    /** True if this player's own Resume may be the reason for USER_MOVED. */
+    boolean mayHaveMoved()
+    {
+        return isUnsure && client.nowNs() - beginNs < UNSURE_NS;
+    }
+
+    void poll(final long nowNs)
+    {
+        if (target != null && nowNs - beginNs >= timeoutNs)
+        {
+            onLost(RefusalCode.NONE, "the nearer node did not reply in time");
+        }
+        final InetSocketAddress address =
+            target == null || second.isOpen() ? null : client.addresses().poll(target, nowNs);
+        if (address != null)
+        {
+            second.secure(client.tlsFor(target));
+            second.webSocket(target.url());
+            second.open(address, client.selector());
+        }
+    }
+
+    void flush()
+    {
+        if (isResumed)
+        {
+            second.flush();
+        }
+    }
+
+    void cancel()
+    {
+        CloseHelper.close(second);
+        target = null;
+        isResumed = false;
+    }
+
+    @Override
+    public void onConnected()
+    {
+        isResumed = true;
+        isUnsure = true;
+        session.resumeOn(second);
+    }
+
+    @Override
+    public void onFrame(final DirectBuffer frame)
+    {
+        final int templateId = frame.capacity() < MessageHeaderDecoder.ENCODED_LENGTH ?
+            ClosingDecoder.TEMPLATE_ID : FrameSchema.templateId(frame, 0);
+        if (templateId == WelcomeDecoder.TEMPLATE_ID)
+        {
+            second = session.switchTo(second, target);
+            second.listener(this);
+            isUnsure = false;
+            cancel();
+            session.onFrame(frame);
+        }
+        else if (templateId == RefusedDecoder.TEMPLATE_ID || templateId == ClosingDecoder.TEMPLATE_ID)
+        {
+            onLost(RefusalCode.NONE, "the nearer node refused the player");
+        }
+    }
+
+    @Override
+    public void onLost(final RefusalCode code, final String sentence)
+    {
+        cancel();
+        session.onMoveFailed(sentence);
+    }
+}
