@@ -3,6 +3,7 @@ package io.muster.console;
 import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.ForegroundProcess;
+import io.muster.console.local.FrontProcess;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.NodeProgram;
@@ -32,25 +33,33 @@ import java.util.stream.Stream;
     footer = {
         "  ./muster node master --config master-0.conf",
         "  ./muster node session --config session.conf --set session.tcpPort=7000",
+        "  ./muster node front --config front.conf  a session node and a game node in one process",
         "  ./muster node game --print-settings      every setting with its default, range and purpose",
         "  ./muster node master --config master-0.conf --jvm -Xmx4g --jvm -XX:+UseZGC"
     })
 public final class NodeCommand implements MusterCommand
 {
     /** The kinds of nodes, as written on the command line. */
-    static final class KindWords implements Iterable<String>, ITypeConverter<ProcessKind>
+    static final class KindWords implements Iterable<String>, ITypeConverter<String>
     {
+        private static final List<String> WORDS =
+            Stream.concat(Stream.of(ProcessKind.values()).map(ProcessKind::word), Stream.of(FrontProcess.WORD))
+                .toList();
+
         @Override
         public Iterator<String> iterator()
         {
-            return Stream.of(ProcessKind.values()).map(ProcessKind::word).iterator();
+            return WORDS.iterator();
         }
 
         @Override
-        public ProcessKind convert(final String word)
+        public String convert(final String word)
         {
-            return ProcessKind.ofWord(word).orElseThrow(() -> new TypeConversionException(
-                "expected one of [" + String.join(", ", this) + "] but was '" + word + "'"));
+            if (!WORDS.contains(word))
+            {
+                throw new TypeConversionException("expected one of " + WORDS + " but was '" + word + "'");
+            }
+            return word;
         }
     }
 
@@ -60,7 +69,7 @@ public final class NodeCommand implements MusterCommand
         completionCandidates = KindWords.class,
         converter = KindWords.class,
         description = "${COMPLETION-CANDIDATES}")
-    private ProcessKind kind;
+    private String kind;
 
     @Option(names = "--config", paramLabel = "FILE", description = "settings of the node, in HOCON")
     private Path config;
@@ -108,12 +117,12 @@ public final class NodeCommand implements MusterCommand
      */
     private List<String> flags()
     {
-        if (kind != ProcessKind.MASTER || !jvmFlags.isEmpty() || ManagementFactory.getRuntimeMXBean()
+        if (!kind.equals(ProcessKind.MASTER.word()) || !jvmFlags.isEmpty() || ManagementFactory.getRuntimeMXBean()
             .getInputArguments().stream().anyMatch((it) -> it.startsWith("-XX:MaxDirectMemorySize")))
         {
             return jvmFlags;
         }
-        final String flag = NodeProgram.memoryFlag(kind.word());
+        final String flag = NodeProgram.memoryFlag(kind);
         return SystemUtil.parseSize(flag, flag.split("=")[1]) > Runtime.getRuntime().maxMemory() ?
             List.of(flag) : jvmFlags;
     }

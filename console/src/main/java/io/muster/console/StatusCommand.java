@@ -163,7 +163,7 @@ public final class StatusCommand implements MusterCommand
             final ObjectNode entry = nodes.addObject().put("name", node.name())
                 .put("alive", isHere ? node.isAlive() : status.isPresent());
             file.filter((known) -> isHere)
-                .ifPresent((known) -> entry.put("restarts", known.node(node.name()).restarts()));
+                .ifPresent((known) -> entry.put("restarts", known.node(node.spec().processName()).restarts()));
             node.process().ifPresent((process) -> entry.put("pid", process.pid()));
             status.ifPresent((reported) -> entry.set("status", reported.values()));
         }

@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
     footer = {
         "  ./muster up                         data in ./data, logs in ./logs, ports from 20000",
         "  ./muster up --games my-game/target/my-game.jar       with your own game",
+        "  ./muster up --front                 with front nodes",
         "  ./muster up --set game.workers=2 --set master.snapshotInterval=1m",
         "  ./muster up --first-port 30000 --data /tmp/other --logs /tmp/other-logs"
     })
@@ -74,6 +75,9 @@ public final class UpCommand implements MusterCommand
         description = "a setting of every node that has it, until `muster down`; may be repeated")
     private Map<String, String> settings = new LinkedHashMap<>();
 
+    @Option(names = "--front", description = "run each session node in one process with a game node, which costs less")
+    private boolean hasFronts;
+
     @Option(names = "--no-restart", description = "do not restart nodes that stop")
     private boolean isUnsupervised;
 
@@ -85,7 +89,7 @@ public final class UpCommand implements MusterCommand
         out.println("Starting " + ClusterPlan.describeAllKinds() + " ...");
         out.flush();
         final LocalCluster cluster =
-            BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting(), settings);
+            BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting(), settings, hasFronts);
         final Map<String, List<String>> admin = LocalAdminApi.command(dataOption.data);
         if (isUnsupervised)
         {

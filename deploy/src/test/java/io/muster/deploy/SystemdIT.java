@@ -35,7 +35,7 @@ class SystemdIT
 
     @ParameterizedTest
     @MethodSource("units")
-    @ValueSource(strings = { "backup", "server" })
+    @ValueSource(strings = { "backup", "server", "front@" })
     void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
     {
         Execution.assumeInstalled("systemd-analyze");
@@ -88,6 +88,24 @@ class SystemdIT
         final Path state = Path.of("/var/lib", words(unit, "StateDirectory").get(0));
         process.mountedPaths().stream().filter((path) -> !path.startsWith(state))
             .forEach((path) -> assertTrue(Files.exists(folder.resolve(path.getFileName())), "no secret " + path));
+    }
+
+    @Test
+    void shouldGiveAFrontNodeTheIdsPortsAndFilesOfBothNodes() throws IOException
+    {
+        final Map<String, String> number = Map.of("MUSTER_NUMBER", "1");
+        final String unit = Archive.text("systemd/muster-front@.service");
+        final PackagedProcess front = PackagedProcess.of(number, words(unit, "ExecStart").subList(1, 2));
+        final Map<String, String> game = PackagedProcess.of(number, List.of("game")).settings();
+
+        assertTrue(front.settings().entrySet()
+            .containsAll(PackagedProcess.of(number, List.of("session")).settings().entrySet().stream()
+                .filter((setting) -> !setting.getKey().equals("node.aeronDir")).toList()));
+        Map.of("front.gameId", "node.id", "front.gameStatusPort", "node.statusPort", "front.gameCaptureDir",
+            "capture.dir", "game.spoolDir", "game.spoolDir")
+            .forEach((name, ofGame) -> assertEquals(game.get(ofGame), front.settings().get(name), name));
+        front.checkStopHook(words(unit, "ExecStop"), "-" + INSTALLED + "muster",
+            Long.parseLong(words(unit, "TimeoutStopSec").get(0)));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sends requests to a host agent. */
 public final class HostClient
@@ -52,13 +53,20 @@ public final class HostClient
      */
     public JsonNode process(final String name)
     {
+        return find(name).orElseThrow(() ->
+            new CodedException(ErrorCode.HOST_REFUSED, "the host agent at " + address + " has no process " + name));
+    }
+
+    /** As {@link #process}, but empty if the agent has no such process. */
+    public Optional<JsonNode> find(final String name)
+    {
         try
         {
             for (final JsonNode process : JSON.readTree(send("/processes", null)))
             {
                 if (process.path("name").asText().equals(name))
                 {
-                    return process;
+                    return Optional.of(process);
                 }
             }
         }
@@ -66,7 +74,7 @@ public final class HostClient
         {
             throw new CodedException(ErrorCode.HOST_REFUSED, "the host agent at " + address + " sent an invalid reply");
         }
-        throw new CodedException(ErrorCode.HOST_REFUSED, "the host agent at " + address + " has no process " + name);
+        return Optional.empty();
     }
 
     private String send(final String path, final byte[] bodyOrNull)

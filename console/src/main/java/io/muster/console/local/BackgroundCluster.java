@@ -47,13 +47,24 @@ public final class BackgroundCluster
     public static LocalCluster start(
         final Path data, final Path logs, final int firstPort, final String games, final Map<String, String> settings)
     {
+        return start(data, logs, firstPort, games, settings, false);
+    }
+
+    /** As the other method. @param hasFronts true to run session nodes and game nodes in front processes. */
+    public static LocalCluster start(
+        final Path data,
+        final Path logs,
+        final int firstPort,
+        final String games,
+        final Map<String, String> settings,
+        final boolean hasFronts)
+    {
         refuseSecond(data);
         if (Files.exists(ServerPlan.lockFile(data)))
         {
             throw ErrorCode.SERVER_DATA_FOREIGN.exception(data + " has the data of ./muster serve or ./muster dev");
         }
-        final ClusterPlan plan =
-            new ClusterPlan(data, logs, PortBlock.at(firstPort)).withAllKinds().capturing().games(games);
+        final ClusterPlan plan = planOf(data, logs, firstPort, hasFronts).capturing().games(games);
         IntStream.concat(plan.nodes().stream().flatMapToInt(NodeSpec::ports), IntStream.of(plan.hostPort()))
             .filter((port) -> !PortBlock.isFree(port)).findFirst()
             .ifPresent((port) ->
@@ -87,14 +98,13 @@ public final class BackgroundCluster
     {
         final Map<String, List<String>> commands = new TreeMap<>(others);
         final Map<String, List<String>> ofBuilds = new TreeMap<>();
-        for (final LocalNode node : cluster.nodes())
+        for (final LocalNode node : cluster.processes())
         {
-            commands.put(node.name(), node.command(node.backgroundFlags()));
-            final ProcessKind kind = node.spec().kind();
+            commands.put(node.spec().processName(), node.command(node.backgroundFlags()));
             final List<String> ofBuild = new ArrayList<>(List.of(
-                "{build}/muster", "node", kind.word(), "--config", node.spec().config().toString()));
+                "{build}/muster", "node", node.spec().program(), "--config", node.spec().config().toString()));
             node.backgroundFlags().forEach((flag) -> ofBuild.addAll(List.of("--jvm", flag)));
-            ofBuilds.put(node.name(), ofBuild);
+            ofBuilds.put(node.spec().processName(), ofBuild);
         }
         try
         {
@@ -209,8 +219,8 @@ public final class BackgroundCluster
 
     private static ClusterFile fileOf(final LocalCluster cluster, final Path logs, final int firstPort)
     {
-        return new ClusterFile(logs.toAbsolutePath().toString(), firstPort, null, cluster.nodes().stream()
-            .map((node) -> ProcessEntry.of(node.name(), node.process().orElseThrow())).toList());
+        return new ClusterFile(logs.toAbsolutePath().toString(), firstPort, null, cluster.processes().stream()
+            .map((node) -> ProcessEntry.of(node.spec().processName(), node.process().orElseThrow())).toList());
     }
 
     private static ProcessHandle process(final Path data, final String node)
@@ -229,7 +239,7 @@ public final class BackgroundCluster
             }
             final ClusterPlan plan = planOf(data, file);
             return new LocalCluster(plan, false, plan.nodes().stream()
-                .map((spec) -> new LocalNode(spec, () -> process(data, spec.name())))
+                .map((spec) -> new LocalNode(spec, () -> process(data, spec.processName())))
                 .toList());
         });
     }
@@ -237,7 +247,13 @@ public final class BackgroundCluster
     /** A cluster that an earlier build started may lack some kinds of nodes. */
     private static ClusterPlan planOf(final Path data, final ClusterFile file)
     {
-        return new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort())).withAllKinds()
-            .only(file.nodes().stream().map(ProcessEntry::name).toList());
+        final List<String> names = file.nodes().stream().map(ProcessEntry::name).toList();
+        return planOf(data, Path.of(file.logs()), file.firstPort(), names.contains(FrontProcess.nameOf(1))).only(names);
+    }
+
+    private static ClusterPlan planOf(final Path data, final Path logs, final int firstPort, final boolean hasFronts)
+    {
+        final ClusterPlan plan = new ClusterPlan(data, logs, PortBlock.at(firstPort)).withAllKinds();
+        return hasFronts ? plan.withFronts() : plan;
     }
 }

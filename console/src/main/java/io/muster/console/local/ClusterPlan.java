@@ -62,6 +62,7 @@ public final class ClusterPlan
     private final List<NodeSpec> nodes = new ArrayList<>();
     private final Map<ProcessKind, Map<String, String>> settings = new EnumMap<>(ProcessKind.class);
     private boolean isCapturing;
+    private List<String> frontFlags = List.of();
 
     /**
      * Plans the nodes of the kinds that are {@link ProcessKind#isRequired required} for play.
@@ -225,10 +226,39 @@ public final class ClusterPlan
         return this;
     }
 
-    /** Removes all nodes but those with one of the names. */
+    /** Lets each session node and the game node with the same number run in a {@link FrontProcess}. */
+    public ClusterPlan withFronts()
+    {
+        final List<NodeSpec> sessions = nodes(ProcessKind.SESSION);
+        nodes.replaceAll((spec) -> FrontProcess.runs(spec.kind()) ? inFront(spec, sessions.get(spec.number() - 1)) :
+            spec);
+        return this;
+    }
+
+    /** Gives front processes the optimizing compiler, as in production. It makes their first minutes more costly. */
+    public ClusterPlan optimizingFronts()
+    {
+        frontFlags = List.of("-XX:TieredStopAtLevel=4");
+        return this;
+    }
+
+    /** Returns the JVM flags that follow those of a node's kind. */
+    List<String> furtherFlags(final NodeSpec spec)
+    {
+        return spec.isOfFront() ? frontFlags : List.of();
+    }
+
+    private NodeSpec inFront(final NodeSpec spec, final NodeSpec session)
+    {
+        final String name = FrontProcess.nameOf(spec.number());
+        return new NodeSpec(spec.kind(), spec.number(), spec.nodeId(), session.host(), spec.firstPort(),
+            spec.config().resolveSibling(name + ".conf"), logs.resolve(name + ".log"), session.aeron());
+    }
+
+    /** Removes all nodes but those of the processes with the names. */
     ClusterPlan only(final Collection<String> names)
     {
-        nodes.removeIf((spec) -> !names.contains(spec.name()));
+        nodes.removeIf((spec) -> !names.contains(spec.processName()));
         return this;
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,7 +54,8 @@ final class GivenSettings
             return;
         }
         final NodeConfigWriter writer = new NodeConfigWriter(plan);
-        values.keySet().stream().filter(writer::isFixed).findFirst().ifPresent((name) ->
+        final Predicate<String> isFixed = (name) -> writer.isFixed(name) || name.startsWith(FrontProcess.WORD + ".");
+        values.keySet().stream().filter(isFixed).findFirst().ifPresent((name) ->
         {
             throw ErrorCode.OPTION_INVALID.exception("--set cannot change " + name + ": up chooses the ids, " +
                 "addresses and files of the nodes; see --first-port, --data and --logs");
@@ -99,7 +101,7 @@ final class GivenSettings
     }
 
     /** Runs the programs side by side, and returns the output of each. */
-    private static Map<ProcessKind, String> printSettings(
+    private Map<ProcessKind, String> printSettings(
         final List<ProcessKind> kinds, final Function<ProcessKind, List<String>> arguments)
     {
         final Map<ProcessKind, Process> processes = new EnumMap<>(ProcessKind.class);
@@ -107,7 +109,8 @@ final class GivenSettings
         {
             for (final ProcessKind kind : kinds)
             {
-                final List<String> command = JvmCommandLine.node(kind, kind.jvmFlags());
+                final NodeSpec node = plan.nodes(kind).get(0);
+                final List<String> command = JvmCommandLine.node(node.program(), node.jvmFlags());
                 command.addAll(arguments.apply(kind));
                 command.add("--print-settings");
                 processes.put(kind, new ProcessBuilder(command).redirectErrorStream(true).start());

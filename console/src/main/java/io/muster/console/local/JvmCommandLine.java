@@ -45,7 +45,13 @@ public final class JvmCommandLine
     /** Returns a command line for a node, with only the libraries that it needs. Arguments are to be appended. */
     public static List<String> node(final ProcessKind kind, final List<String> flags)
     {
-        return command(program(kind), flags);
+        return node(kind.word(), flags);
+    }
+
+    /** As the other method. @param word of a {@link ProcessKind}, or of a {@link FrontProcess}. */
+    public static List<String> node(final String word, final List<String> flags)
+    {
+        return command(program(word), flags);
     }
 
     /** Returns a program with the class path of this process. */
@@ -57,10 +63,13 @@ public final class JvmCommandLine
     /** Returns the program of a node, with only the libraries that it needs. */
     public static ClassCache.Program program(final ProcessKind kind)
     {
-        final NodeProgram node = NodeProgram.of(kind.word());
+        return program(kind.word());
+    }
 
-        return new ClassCache.Program(
-            kind.word(), node.mainClass(), node.select(System.getProperty("java.class.path")));
+    private static ClassCache.Program program(final String word)
+    {
+        final NodeProgram node = NodeProgram.of(word);
+        return new ClassCache.Program(word, node.mainClass(), node.select(System.getProperty("java.class.path")));
     }
 
     /** Returns the beginning of a command line: {@code java} and its flags, without a class path. */

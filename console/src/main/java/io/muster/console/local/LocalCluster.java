@@ -51,7 +51,7 @@ public final class LocalCluster implements AutoCloseable
      */
     public LocalCluster(final ClusterPlan plan, final boolean endsWithParent)
     {
-        this(plan, endsWithParent, plan.nodes().stream().map((spec) -> new LocalNode(spec, plan.placement())).toList());
+        this(plan, endsWithParent, LocalNode.allOf(plan));
     }
 
     LocalCluster(final ClusterPlan plan, final boolean endsWithParent, final List<LocalNode> nodes)
@@ -104,7 +104,7 @@ public final class LocalCluster implements AutoCloseable
         Runtime.getRuntime().addShutdownHook(hook);
         try
         {
-            nodes.forEach((node) -> node.start(endsWithParent));
+            processes().forEach((node) -> node.start(endsWithParent));
             onStarted.run();
             final ProgressDeadline deadline = deadline(READY_NS);
             awaitAll(deadline, LocalNode::isReady, onStarted);
@@ -172,6 +172,13 @@ public final class LocalCluster implements AutoCloseable
     public List<LocalNode> nodes()
     {
         return nodes;
+    }
+
+    /** Returns one node of each process. */
+    public List<LocalNode> processes()
+    {
+        return nodes.stream().filter((node) -> !node.spec().isOfFront() || node.spec().kind() == ProcessKind.SESSION)
+            .toList();
     }
 
     public List<LocalNode> nodes(final ProcessKind kind)

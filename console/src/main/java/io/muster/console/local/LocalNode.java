@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -31,11 +33,32 @@ public final class LocalNode
     private final ClusterPlan.NodePlacement placement;
     private final boolean isElsewhere;
     private Supplier<ProcessHandle> latest;
-    /** The threads that record a report read it too. */
-    private volatile ProcessHandle process;
-    /** Referenced so that the pipe to the node stays open while this process runs. */
-    private Process parentPipe;
-    private long logBegin;
+    private Run run = new Run();
+    private List<String> furtherFlags = List.of();
+
+    /** The current process, which the two nodes of a front process share. */
+    private static final class Run
+    {
+        /** The threads that record a report read it too. */
+        volatile ProcessHandle process;
+        /** Referenced so that the pipe to the node stays open while this process runs. */
+        Process parentPipe;
+        long logBegin;
+    }
+
+    /** Returns the nodes of a plan, without processes. */
+    static List<LocalNode> allOf(final ClusterPlan plan)
+    {
+        final Map<String, Run> runs = new HashMap<>();
+        final List<LocalNode> nodes =
+            plan.nodes().stream().map((spec) -> new LocalNode(spec, plan.placement())).toList();
+        for (final LocalNode node : nodes)
+        {
+            node.run = runs.computeIfAbsent(node.spec.processName(), (name) -> new Run());
+            node.furtherFlags = plan.furtherFlags(node.spec);
+        }
+        return nodes;
+    }
 
     LocalNode(final NodeSpec spec, final ClusterPlan.NodePlacement placement)
     {
@@ -60,7 +83,7 @@ public final class LocalNode
     {
         this(spec, ClusterPlan.NodePlacement.LOOPBACK);
         this.latest = latest;
-        process = latest.get();
+        run.process = latest.get();
     }
 
     public NodeSpec spec()
@@ -80,7 +103,7 @@ public final class LocalNode
         if (latest != null && !isRunning())
         {
             final ProcessHandle restarted = latest.get();
-            process = restarted == null ? process : restarted;
+            run.process = restarted == null ? run.process : restarted;
         }
         return isElsewhere || isRunning();
     }
@@ -93,20 +116,20 @@ public final class LocalNode
 
     private boolean isRunning()
     {
-        return process != null && ProcessFiles.isRunning(process);
+        return run.process != null && ProcessFiles.isRunning(run.process);
     }
 
     /** Returns the process, if it was ever started. */
     public Optional<ProcessHandle> process()
     {
-        return Optional.ofNullable(process);
+        return Optional.ofNullable(run.process);
     }
 
     /** Returns the exit status, if this process has started the node and the node has ended. */
     public OptionalInt exitStatus()
     {
-        return parentPipe == null || parentPipe.isAlive() ?
-            OptionalInt.empty() : OptionalInt.of(parentPipe.exitValue());
+        return run.parentPipe == null || run.parentPipe.isAlive() ?
+            OptionalInt.empty() : OptionalInt.of(run.parentPipe.exitValue());
     }
 
     /**
@@ -116,7 +139,7 @@ public final class LocalNode
      */
     void start(final boolean endsWithParent)
     {
-        final List<String> command = command(endsWithParent ? spec.kind().jvmFlags() : backgroundFlags());
+        final List<String> command = command(endsWithParent ? spec.jvmFlags() : backgroundFlags());
         if (endsWithParent)
         {
             command.add("--stop-with-parent");
@@ -124,13 +147,13 @@ public final class LocalNode
         try
         {
             Files.createDirectories(spec.log().getParent());
-            logBegin = Files.exists(spec.log()) ? Files.size(spec.log()) : 0;
-            parentPipe = new ProcessBuilder(command)
+            run.logBegin = Files.exists(spec.log()) ? Files.size(spec.log()) : 0;
+            run.parentPipe = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectInput(endsWithParent ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(devNull()))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()))
                 .start();
-            process = parentPipe.toHandle();
+            run.process = run.parentPipe.toHandle();
         }
         catch (final IOException ex)
         {
@@ -141,14 +164,15 @@ public final class LocalNode
     /** Returns the flags of a JVM that outlives this process. Its log is read much later, so its lines have times. */
     List<String> backgroundFlags()
     {
-        return Stream.concat(spec.kind().jvmFlags().stream(), Stream.of(NodeLog.TIMES_FLAG)).toList();
+        return Stream.concat(spec.jvmFlags().stream(), Stream.of(NodeLog.TIMES_FLAG)).toList();
     }
 
     /** Returns the command that starts the process. */
     List<String> command(final List<String> jvmFlags)
     {
         final List<String> command = new ArrayList<>(placement.prefix(name()));
-        command.addAll(JvmCommandLine.node(spec.kind(), jvmFlags));
+        command.addAll(JvmCommandLine.node(
+            spec.program(), Stream.concat(jvmFlags.stream(), furtherFlags.stream()).toList()));
         command.addAll(List.of("--config", spec.config().toString()));
         return command;
     }
@@ -211,7 +235,7 @@ public final class LocalNode
     /** Returns the offset in the log, in bytes, at which the output of the current process begins. */
     public long logBegin()
     {
-        return logBegin;
+        return run.logBegin;
     }
 
     /** Returns the log output of the current process. */
@@ -220,7 +244,7 @@ public final class LocalNode
         try
         {
             final byte[] bytes = Files.readAllBytes(spec.log());
-            final int begin = (int)Math.min(logBegin, bytes.length);
+            final int begin = (int)Math.min(run.logBegin, bytes.length);
             return new String(bytes, begin, bytes.length - begin, StandardCharsets.UTF_8);
         }
         catch (final IOException ex)
@@ -234,7 +258,7 @@ public final class LocalNode
     {
         if (isAlive())
         {
-            process.destroyForcibly();
+            run.process.destroyForcibly();
             awaitEnd(KILL_MS);
         }
     }
@@ -244,7 +268,7 @@ public final class LocalNode
     {
         if (isAlive())
         {
-            process.destroy();
+            run.process.destroy();
         }
     }
 

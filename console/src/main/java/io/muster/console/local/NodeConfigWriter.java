@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -117,17 +118,26 @@ final class NodeConfigWriter
 
     private String text(final NodeSpec spec)
     {
+        final Function<ProcessKind, Map<String, String>> ofKind =
+            (kind) -> allLines(plan.nodes(kind).get(spec.number() - 1));
+        final Map<String, String> lines = !spec.isOfFront() ? allLines(spec) :
+            FrontProcess.settings(ofKind.apply(ProcessKind.SESSION), ofKind.apply(ProcessKind.GAME));
+        return "# " + spec.processName() + ". To describe the settings: ./muster node " + spec.program() +
+            " --config " + spec.config().getFileName() + " --print-settings\n" +
+            lines.entrySet().stream()
+                .map((line) -> line.getKey() + " = " + line.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private Map<String, String> allLines(final NodeSpec spec)
+    {
         final Map<String, String> lines = lines(spec);
         if (spec.kind() == ProcessKind.MASTER && !hasLog())
         {
             lines.putAll(NewClusterLimits.VALUES);
         }
         lines.putAll(plan.settings(spec.kind()));
-        return "# " + spec.name() + ". To describe the settings: ./muster node " + spec.kind().word() +
-            " --config " + spec.config().getFileName() + " --print-settings\n" +
-            lines.entrySet().stream()
-                .map((line) -> line.getKey() + " = " + line.getValue() + "\n")
-                .collect(Collectors.joining());
+        return lines;
     }
 
     /** A log has its own limits. Other limits in the file could keep the build that wrote the log from starting. */

@@ -3,6 +3,7 @@ package io.muster.console.local;
 import io.muster.node.machine.Endpoint;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -40,6 +41,29 @@ public record NodeSpec(
     public String name()
     {
         return kind.word() + "-" + number;
+    }
+
+    /** Returns the name of the node's process, which a node shares with another in a {@link FrontProcess}. */
+    public String processName()
+    {
+        return isOfFront() ? FrontProcess.nameOf(number) : name();
+    }
+
+    /** True if the node has the settings file of a {@link FrontProcess}. */
+    public boolean isOfFront()
+    {
+        return config != null && config.endsWith(FrontProcess.nameOf(number) + ".conf");
+    }
+
+    /** Returns the word by which {@code muster node} starts the process. */
+    String program()
+    {
+        return isOfFront() ? FrontProcess.WORD : kind.word();
+    }
+
+    List<String> jvmFlags()
+    {
+        return isOfFront() ? FrontProcess.jvmFlags() : kind.jvmFlags();
     }
 
     /** Returns every port that the node binds. */

@@ -53,7 +53,8 @@ public final class LeaveCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--self", required = true, description = "the node of --config, on this machine")
+    @Option(names = "--self", required = true, description =
+        "the node of --config on this machine, or both of a front node")
     private boolean isSelf;
 
     @Mixin
@@ -97,22 +98,37 @@ public final class LeaveCommand implements MusterCommand
         });
         if (memberId.isEmpty())
         {
-            final int statusPort = settings.count("node.statusPort", 0, 0, 65_535, "the port of its status page");
-            final Optional<JsonNode> status =
-                statusPort == 0 ? Optional.empty() : cluster.statusAt(statusHostOf(settings), statusPort);
-            final boolean savesGames = status.filter((it) -> it.path("stop_saves_all").asBoolean()).isPresent();
-            if (status.filter((it) -> it.path(NodeStatus.INSTANCES).asLong() == 0).isEmpty())
+            final int gameId = settings.count("front.gameId", 0, 0, Integer.MAX_VALUE, "the id of its game node");
+            if (gameId != 0)
             {
-                GameForecast.print(() -> GameForecast.ofLeaving(cluster, nodeId, status), out::println);
-                out.flush();
+                drain(node, gameId, statusOf(cluster, settings, "front.gameStatusPort"), cluster);
             }
-            options.notice().whileRunning(node::obstacle, () -> node.drain(nodeId, savesGames));
+            drain(node, nodeId, statusOf(cluster, settings, "node.statusPort"), cluster);
         }
         else
         {
             options.notice().whileRunning(node::obstacle, () -> node.handOver(Integer.parseInt(memberId)));
         }
         return 0;
+    }
+
+    private void drain(
+        final LeavingNode node, final int nodeId, final Optional<JsonNode> status, final LocalCluster cluster)
+    {
+        final PrintWriter out = spec.commandLine().getOut();
+        final boolean savesGames = status.filter((it) -> it.path("stop_saves_all").asBoolean()).isPresent();
+        if (status.filter((it) -> it.path(NodeStatus.INSTANCES).asLong() == 0).isEmpty())
+        {
+            GameForecast.print(() -> GameForecast.ofLeaving(cluster, nodeId, status), out::println);
+            out.flush();
+        }
+        options.notice().whileRunning(node::obstacle, () -> node.drain(nodeId, savesGames));
+    }
+
+    private static Optional<JsonNode> statusOf(final LocalCluster cluster, final Settings settings, final String port)
+    {
+        final int statusPort = settings.count(port, 0, 0, 65_535, "the port of a status page");
+        return statusPort == 0 ? Optional.empty() : cluster.statusAt(statusHostOf(settings), statusPort);
     }
 
     /** A page that listens on every address is reached on loopback. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.codecs.OperationKind;
 import io.muster.console.host.HostClient;
 import io.muster.console.host.HostRequest;
+import io.muster.console.local.FrontProcess;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -16,6 +17,7 @@ import io.muster.node.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -27,6 +29,7 @@ public final class HostedNodes implements NodeControl
 
     private final LocalCluster cluster;
     private final Map<String, HostClient> agents = new HashMap<>();
+    private final Map<String, Boolean> ofFront = new ConcurrentHashMap<>();
     private final String by;
     private final String reason;
 
@@ -73,7 +76,21 @@ public final class HostedNodes implements NodeControl
 
     private JsonNode process(final LocalNode node)
     {
-        return agents.get(node.name()).process(node.name());
+        return agents.get(node.name()).process(processName(node));
+    }
+
+    private String processName(final LocalNode node)
+    {
+        return isOfFront(node) ? FrontProcess.nameOf(node.spec().number()) : node.name();
+    }
+
+    /** The agent of a front process has no process with the name of either node. */
+    @Override
+    public boolean isOfFront(final LocalNode node)
+    {
+        final HostClient agent = agents.get(node.name());
+        return FrontProcess.runs(node.spec().kind()) && ofFront.computeIfAbsent(node.name(), (name) ->
+            agent.find(FrontProcess.nameOf(node.spec().number())).isPresent() && agent.find(name).isEmpty());
     }
 
     /** The agent reports an age, so the clocks of the two machines may differ. */
@@ -108,7 +125,7 @@ public final class HostedNodes implements NodeControl
 
     private void send(final String action, final LocalNode node, final String build)
     {
-        agents.get(node.name()).send(new HostRequest(action, node.name(), build, by, reason));
+        agents.get(node.name()).send(new HostRequest(action, processName(node), build, by, reason));
     }
 
     private static void await(final LocalNode node, final BooleanSupplier condition)

@@ -13,9 +13,11 @@ import io.muster.node.error.ErrorCode;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Starts, stops or restarts one node at an operator's request. */
 public final class NodeChange
@@ -76,7 +78,8 @@ public final class NodeChange
         final boolean isRestart = kind == OperationKind.RESTART;
         final NodeOperation stop = NodeOperation.stop(kind, control, node, drain, build);
         options.forecast(() ->
-            GameForecast.of(control.cluster(), options.change(isRestart ? "restart" : "stop", node.name(), null)
+            GameForecast.of(control.cluster(), options.change(
+                isRestart ? "restart" : "stop", control.nodesOfProcess(node).get(0).name(), null)
                 .put("graceMs", drain == null ? 0 : drain.deadline().toMillis())));
         if (!options.confirm((isRestart ? "Restart " : "Stop ") + node + "? " + consequence()))
         {
@@ -111,12 +114,19 @@ public final class NodeChange
 
     private String consequence()
     {
-        final ProcessKind kind = node.spec().kind();
+        final List<LocalNode> nodes = control.nodesOfProcess(node);
+        return nodes.stream().map((each) -> (nodes.size() == 1 ? "" : each + " is in this process. ") + effectOn(each))
+            .collect(Collectors.joining(" "));
+    }
+
+    private String effectOn(final LocalNode stopping)
+    {
+        final ProcessKind kind = stopping.spec().kind();
         if (kind == ProcessKind.MASTER)
         {
             return "Until it is back, the loss of another master stops logins and joins.";
         }
-        final Optional<NodeStatus> status = control.cluster().status(node);
+        final Optional<NodeStatus> status = control.cluster().status(stopping);
         return STATUS_VALUE.matcher(kind.drainTexts().stopEffect())
             .replaceAll((name) -> status.map((values) -> values.number(name.group(1))).orElse(0L).toString());
     }

@@ -2,14 +2,31 @@ package io.muster.console.operate.node;
 
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Starts and stops the processes of a cluster. */
 public interface NodeControl
 {
     /** Returns the cluster with its present processes. */
     LocalCluster cluster();
+
+    /** Returns the nodes that stop with the process of a node: both of a front process, its game node first. */
+    default List<LocalNode> nodesOfProcess(final LocalNode node)
+    {
+        return isOfFront(node) ? Stream.of(ProcessKind.GAME, ProcessKind.SESSION)
+            .flatMap((kind) -> cluster().nodes(kind).stream())
+            .filter((other) -> other.spec().number() == node.spec().number()).toList() : List.of(node);
+    }
+
+    /** True if a node runs in a front process. */
+    default boolean isOfFront(final LocalNode node)
+    {
+        return node.spec().isOfFront();
+    }
 
     /** Stops a node, and waits until its process has ended. */
     void stop(LocalNode node);

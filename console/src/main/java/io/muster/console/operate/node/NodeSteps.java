@@ -55,6 +55,11 @@ final class NodeSteps
      */
     void awaitSafe(final LocalNode node, final Set<String> changing)
     {
+        control.nodesOfProcess(node).forEach((each) -> awaitOthers(each, changing));
+    }
+
+    private void awaitOthers(final LocalNode node, final Set<String> changing)
+    {
         final boolean isMaster = node.spec().kind() == ProcessKind.MASTER;
         await("wait until " + node + " can stop", isMaster ? ErrorCode.QUORUM_NEEDED : ErrorCode.NODES_NEEDED, () ->
         {
@@ -65,13 +70,19 @@ final class NodeSteps
             }
             final List<LocalNode> others = cluster.nodes(node.spec().kind()).stream()
                 .filter((other) -> !other.name().equals(node.name())).toList();
-            final List<String> problems = others.stream().map((other) -> changing.contains(targetOf(other)) ?
+            final List<String> problems = others.stream().map((other) -> isChanging(other, changing) ?
                 "another operation changes " + other : problemOf(cluster, other)).filter(Objects::nonNull).toList();
             final int needed = isMaster ? cluster.nodes(ProcessKind.MASTER).size() / 2 + 1 : Math.min(1, others.size());
             return others.size() - problems.size() >= needed ? null :
                 (problems.isEmpty() ? "there are too few other masters" : problems.get(0)) +
                 ", so " + node + " must run";
         });
+    }
+
+    private boolean isChanging(final LocalNode node, final Set<String> changing)
+    {
+        return !changing.isEmpty() &&
+            control.nodesOfProcess(node).stream().map(NodeSteps::targetOf).anyMatch(changing::contains);
     }
 
     /** Returns the name of a node in the operations of the log, which knows only its id. */
@@ -115,9 +126,10 @@ final class NodeSteps
         {
             if (!drain.deadline().isZero() && !control.cluster().isBeforeLevelOf(node))
             {
-                new DrainStep(new OperationClient(control.cluster()), progress).by(operation.text("by"))
-                    .savingGames(control.cluster().savesAllGames(node))
-                    .run(OperationTarget.of(node), drain, operation.toString(), operation.id());
+                control.nodesOfProcess(node).forEach((each) ->
+                    new DrainStep(new OperationClient(control.cluster()), progress).by(operation.text("by"))
+                        .savingGames(control.cluster().savesAllGames(each))
+                        .run(OperationTarget.of(each), drain, operation.toString(), operation.id()));
             }
             return;
         }
@@ -176,14 +188,15 @@ final class NodeSteps
     {
         progress.phase("restart " + node);
         control.restart(node, build);
-        awaitReady(node);
+        control.nodesOfProcess(node).forEach(this::awaitReady);
         // Only then have the masters counted the saved games that do not resume.
         Await.within(RESUME_MS, () -> savedGames(node) == 0);
     }
 
     /** Returns the number of instances that wait for a game node which has stopped; 0 if no master replies. */
-    long savedGames(final LocalNode node)
+    long savedGames(final LocalNode stopped)
     {
+        final LocalNode node = control.nodesOfProcess(stopped).get(0);
         final LocalCluster cluster = control.cluster();
         try
         {

@@ -90,7 +90,7 @@ public final class Roll implements OperationSteps
         steps.awaitSafe(node, Set.of());
         steps.release(node, operation, DrainOptions.beforeStop(plan.grace()));
         steps.restart(node, plan.build());
-        restarted.add(node.name());
+        control.nodesOfProcess(node).forEach((each) -> restarted.add(each.name()));
         out.accept(String.format(Locale.ROOT, "%-10s ready after %.1f s%s", node, (System.nanoTime() - beginNs) /
             NS_PER_S, plan.build() == null ? "" : " with build " + plan.build()));
         if (!plan.settle().isZero())

@@ -165,6 +165,7 @@ public final class RollCommand implements MusterCommand
     private void forecast(final RollPlan plan)
     {
         final String left = plan.nodes(control.cluster()).stream()
+            .flatMap((node) -> control.nodesOfProcess(node).stream()).distinct()
             .filter((node) -> node.spec().kind() == ProcessKind.GAME)
             .filter((node) -> resumedId == null || !plan.isDone(control, node))
             .map(LocalNode::name).collect(Collectors.joining(","));
