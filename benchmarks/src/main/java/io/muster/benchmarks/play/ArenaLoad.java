@@ -26,6 +26,8 @@ final class ArenaLoad
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long ROUND_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long WARM_UP_NS_MAX = TimeUnit.SECONDS.toNanos(120);
+    private static final double COMPILER_CORES_MAX = 0.02;
 
     private final ArenaClient client;
     private final ProgressLine progress;
@@ -43,22 +45,29 @@ final class ArenaLoad
     }
 
     /** @param servers the processes whose processor time is measured. */
-    PlayMeasurement run(final int warmUpSeconds, final int seconds, final List<ProcessHandle> servers)
+    PlayMeasurement run(final PlayOptions options, final List<ProcessHandle> servers)
         throws IOException
     {
-        final long warmUpNs = TimeUnit.SECONDS.toNanos(warmUpSeconds);
+        final long warmUpNs = TimeUnit.SECONDS.toNanos(options.warmUpSeconds());
         final long rampNs = Math.min(ROUND_NS, warmUpNs / 2);
         openRooms(rampNs);
         play("warming up, seconds", warmUpNs - rampNs);
 
+        if (options.isUntilCompiled())
+        {
+            playUntilCompiled(servers);
+        }
+        final double warmUpSeconds = (System.nanoTime() - startNs) / 1e9;
         counts.endWarmUp();
         final Map<ProcessHandle, Double> cores = new HashMap<>();
         servers.forEach((server) -> cores.put(server, processorNs(server)));
         cores.put(ProcessHandle.current(), processorNs(ProcessHandle.current()));
+        final long compiledNs = compilerNs(servers);
         final long beginNs = System.nanoTime();
-        play("measuring, seconds", TimeUnit.SECONDS.toNanos(seconds));
+        play("measuring, seconds", TimeUnit.SECONDS.toNanos(options.seconds()));
         final long elapsedNs = System.nanoTime() - beginNs;
         cores.replaceAll((process, beforeNs) -> (processorNs(process) - beforeNs) / elapsedNs);
+        final double compilerCores = Math.max(0, compilerNs(servers) - compiledNs) / (double)elapsedNs;
         if (counts.inputs == 0)
         {
             throw new CodedException(ErrorCode.LOAD_ENDED, "the server applied no input; try a longer --warm-up");
@@ -67,7 +76,8 @@ final class ArenaLoad
         final double bytesPerOutput = counts.outputBytes / (double)counts.outputs;
 
         drain();
-        return new PlayMeasurement(cores, packetsPerSecond, bytesPerOutput, counts.latencyNs, counts.inputsLost);
+        return new PlayMeasurement(
+            cores, packetsPerSecond, bytesPerOutput, counts.latencyNs, counts.inputsLost, warmUpSeconds, compilerCores);
     }
 
     /**
@@ -89,6 +99,24 @@ final class ArenaLoad
             }
             client.openRoom(room, members);
         }
+    }
+
+    /** Plays whole rounds, so that the code for their ends runs too. */
+    private void playUntilCompiled(final List<ProcessHandle> servers) throws IOException
+    {
+        long earlierNs = 0;
+        long compiledNs = compilerNs(servers);
+        while (compiledNs - earlierNs > COMPILER_CORES_MAX * ROUND_NS && System.nanoTime() - startNs < WARM_UP_NS_MAX)
+        {
+            play("warming up while the server's compiler is busy, seconds", ROUND_NS);
+            earlierNs = compiledNs;
+            compiledNs = compilerNs(servers);
+        }
+    }
+
+    private static long compilerNs(final List<ProcessHandle> servers)
+    {
+        return servers.stream().mapToLong(CompilerTime::nanosOf).sum();
     }
 
     private void play(final String step, final long durationNs) throws IOException

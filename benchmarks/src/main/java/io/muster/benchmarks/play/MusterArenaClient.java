@@ -18,6 +18,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 
 /**
  * Connects players to Muster with the Java SDK. The first player of a room creates each round, and the others join it
@@ -33,13 +34,15 @@ final class MusterArenaClient implements ArenaClient
     private final String game;
     private int disconnects;
 
-    MusterArenaClient(final LocalCluster cluster, final boolean isTyped)
+    MusterArenaClient(final LocalCluster cluster, final boolean isTyped, final SSLContext tlsOrNull)
     {
         this.isTyped = isTyped;
         game = isTyped ? "typed-arena" : "arena";
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = cluster.nodes(ProcessKind.SESSION).stream()
-            .map((node) -> SessionNode.of("ws://" + node.spec().host() + ":" + node.spec().webSocketPort())).toList();
+            .map((node) -> SessionNode.of((tlsOrNull == null ? "ws://" : "wss://") + node.spec()
+                .host() + ":" + node.spec().webSocketPort())).toList();
+        settings.tls = tlsOrNull;
         settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
         client = new Client(settings);
     }

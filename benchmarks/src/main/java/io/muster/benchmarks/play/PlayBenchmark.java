@@ -4,6 +4,7 @@ import io.muster.benchmarks.idle.TemporaryServer;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.FileTrees;
+import io.muster.console.local.FrontProcess;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
@@ -12,11 +13,14 @@ import io.muster.node.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Starts a server, plays on it, adds the result to the report, and stops the server. */
 final class PlayBenchmark
@@ -24,31 +28,30 @@ final class PlayBenchmark
     private static final int START_TIMEOUT_S = 60;
 
     private final int players;
-    private final int warmUpSeconds;
-    private final int seconds;
+    private final PlayOptions options;
     private final PlayReport report;
     private final ProgressLine progress = new ProgressLine();
 
-    PlayBenchmark(final int players, final int warmUpSeconds, final int seconds)
+    PlayBenchmark(final int players, final PlayOptions options)
     {
         this.players = players;
-        this.warmUpSeconds = warmUpSeconds;
-        this.seconds = seconds;
-        report = new PlayReport(players, warmUpSeconds, seconds);
+        this.options = options;
+        report = new PlayReport(players, options);
     }
 
     PlayReport run(final List<PlayServer> servers, final ColyseusServer colyseus)
     {
-        try
+        try (BenchCertificate tls = options.hasTls() ? new BenchCertificate() : null)
         {
             for (final PlayServer server : servers.stream().distinct().toList())
             {
                 progress.printLine("Starting " + server + " for " + players + " players ...");
                 switch (server)
                 {
-                    case MUSTER, STANDBY, TYPED -> runMuster(server);
+                    case MUSTER, STANDBY, TYPED -> runMuster(server, null);
+                    case FRONT -> runMuster(server, tls);
                     case COLYSEUS -> runColyseus(colyseus);
-                    case SERVE -> runServe();
+                    case SERVE -> runServe(tls);
                     case FLOOR -> runReference(server, FloorServer.command(), FloorServer::reserve);
                     default -> runLoop(server);
                 }
@@ -65,37 +68,52 @@ final class PlayBenchmark
         }
     }
 
-    private void runMuster(final PlayServer server) throws IOException
+    private void runMuster(final PlayServer server, final BenchCertificate tlsOrNull) throws IOException
     {
+        final boolean isFront = server == PlayServer.FRONT;
+        final boolean hasStandbys = server == PlayServer.STANDBY || isFront && options.hasStandbys();
         final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing()
-            .with(ProcessKind.GAME, "game.standbys", String.valueOf(server == PlayServer.STANDBY));
-        try (LocalCluster cluster = new LocalCluster(plan, true);
-            MusterArenaClient client = new MusterArenaClient(cluster, server == PlayServer.TYPED))
+            .with(ProcessKind.GAME, "game.standbys", String.valueOf(hasStandbys));
+        settingsOf(tlsOrNull).forEach((name, value) -> plan.with(ProcessKind.SESSION, name, '"' + value + '"'));
+        try (LocalCluster cluster = new LocalCluster(isFront ? plan.withFronts().optimizingFronts() : plan, true);
+            MusterArenaClient client = newClient(cluster, server == PlayServer.TYPED, tlsOrNull))
         {
             cluster.start();
             final PlayMeasurement run = play(client, processes(cluster, ProcessKind.values()));
             report.add(server, run, run.coresOf(processes(cluster, ProcessKind.SESSION, ProcessKind.GAME)));
-            for (final ProcessKind kind : ProcessKind.values())
-            {
-                report.addNodes(server, kind, run, run.coresOf(processes(cluster, kind)));
-            }
-            report.require(server != PlayServer.STANDBY || sum(cluster, "standbys") > 0, "no instance had a standby");
+            Stream.of(ProcessKind.values()).filter((kind) -> !isFront || !FrontProcess.runs(kind))
+                .forEach((kind) -> report.addNodes(server, kind, run, run.coresOf(processes(cluster, kind))));
+            report.require(!hasStandbys || sum(cluster, "standbys") > 0, "no instance had a standby");
             addChecks(client, cluster);
         }
     }
 
-    private void runServe() throws IOException
+    /** All players have one address. */
+    private void runServe(final BenchCertificate tlsOrNull) throws IOException
     {
+        final List<String> settings = new ArrayList<>(List.of("session.addressConnectionsMax=10000"));
+        settingsOf(tlsOrNull).forEach((name, value) -> settings.add(name + "=" + value));
         try (TemporaryServer server = new TemporaryServer())
         {
-            final List<ProcessHandle> measured = List.of(ProcessHandle.of(server.start(List.of())).orElseThrow());
-            try (MusterArenaClient client = new MusterArenaClient(server.cluster(), false))
+            final List<ProcessHandle> measured = List.of(ProcessHandle.of(server.start(settings)).orElseThrow());
+            try (MusterArenaClient client = newClient(server.cluster(), false, tlsOrNull))
             {
                 final PlayMeasurement run = play(client, measured);
                 report.add(PlayServer.SERVE, run, run.coresOf(measured));
                 addChecks(client, server.cluster());
             }
         }
+    }
+
+    private static Map<String, String> settingsOf(final BenchCertificate tlsOrNull)
+    {
+        return tlsOrNull == null ? Map.of() : tlsOrNull.settings();
+    }
+
+    private static MusterArenaClient newClient(
+        final LocalCluster cluster, final boolean isTyped, final BenchCertificate tlsOrNull) throws IOException
+    {
+        return new MusterArenaClient(cluster, isTyped, tlsOrNull == null ? null : tlsOrNull.trust());
     }
 
     private void addChecks(final MusterArenaClient client, final LocalCluster cluster)
@@ -121,7 +139,7 @@ final class PlayBenchmark
     private static List<ProcessHandle> processes(final LocalCluster cluster, final ProcessKind... kinds)
     {
         return Arrays.stream(kinds).flatMap((kind) -> cluster.nodes(kind).stream())
-            .map((node) -> node.process().orElseThrow()).toList();
+            .map((node) -> node.process().orElseThrow()).distinct().toList();
     }
 
     private static long sum(final LocalCluster cluster, final String counter)
@@ -173,6 +191,6 @@ final class PlayBenchmark
 
     private PlayMeasurement play(final ArenaClient client, final List<ProcessHandle> servers) throws IOException
     {
-        return new ArenaLoad(client, players, progress).run(warmUpSeconds, seconds, servers);
+        return new ArenaLoad(client, players, progress).run(options, servers);
     }
 }

@@ -3,6 +3,8 @@ package io.muster.benchmarks.play;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.OpenFileLimit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +28,7 @@ import java.util.List;
     },
     footer = {
         "  ./muster bench play --json play.json",
+        "  ./muster bench play --servers front,serve,colyseus",
         "  ./muster bench play --servers muster,floor --players 1000",
         "  ./muster bench play --servers typed,colyseus --entities 1000,10000"
     })
@@ -39,7 +42,8 @@ public final class PlayCommand implements MusterCommand
     @OptionRange(min = 1, max = 3_600, unit = "s")
     private int seconds;
 
-    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20", description = "play before each measurement")
+    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20",
+        description = "play before each measurement; without this option also while a server compiles, up to 120 s")
     @OptionRange(min = 1, max = 600, unit = "s")
     private int warmUpSeconds;
 
@@ -49,8 +53,9 @@ public final class PlayCommand implements MusterCommand
         split = ",",
         defaultValue = "muster,colyseus,floor",
         description = "the servers that run, in this order; standby is muster with a standby for each instance, " +
-            "typed is muster with the typed arena, and serve is one process. loop is a bare server that wakes only " +
-            "for ticks; checked, numbered, kept, captured, selected and handed each add a duty to it")
+            "typed is muster with the typed arena, front has two front nodes, and serve is one process. " +
+            "loop is a bare server that wakes only for ticks; checked, numbered, kept, captured, selected and " +
+            "handed each add a duty to it")
     private List<PlayServer> servers;
 
     @Option(
@@ -60,6 +65,16 @@ public final class PlayCommand implements MusterCommand
         description = "measure instead a tick of one room with " + Herd.SEATS + " seats and so many entities, on " +
             "typed and colyseus (" + Herd.SEATS + " to " + Herd.MOBS_MAX + ")")
     private List<Integer> entities;
+
+    @Option(names = "--standbys", description = "on front, each instance has a standby")
+    private boolean hasStandbys;
+
+    @Option(names = "--tls", description = "front and serve encrypt; the other servers do not")
+    private boolean hasTls;
+
+    @Option(names = "--capacity",
+        description = "also find the most players of each server with a p99 of at most 80 ms; takes many runs")
+    private boolean isCapacity;
 
     @Option(names = "--node", paramLabel = "FILE", defaultValue = "node", description = "Node.js, 22 or later")
     private Path node;
@@ -93,10 +108,38 @@ public final class PlayCommand implements MusterCommand
             return 0;
         }
         OpenFileLimit.ofThisProcess().require(players);
-        final PlayReport report = new PlayBenchmark(players, warmUpSeconds, seconds).run(servers, colyseus);
+        final boolean isUntilCompiled = !spec.commandLine().getParseResult().hasMatchedOption("--warm-up");
+        final PlayOptions options = new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls);
+        final PlayReport report = new PlayBenchmark(players, options).run(servers, colyseus);
+        for (final PlayServer server : isCapacity ? servers.stream().distinct().toList() : List.<PlayServer>of())
+        {
+            report.addCapacity(server, CapacitySearch.find(
+                2 * players, (count) -> carries(new PlayBenchmark(count, options), server, colyseus)));
+        }
         report.print(System.out);
         json.write(report.json());
         return 0;
+    }
+
+    /** A server that loses players under its load has not carried them. */
+    private static boolean carries(
+        final PlayBenchmark benchmark, final PlayServer server, final ColyseusServer colyseus)
+    {
+        try
+        {
+            final PlayReport report = benchmark.run(List.of(server), colyseus);
+            report.print(System.out);
+            return report.isWithin(server, CapacitySearch.P99_MS_MAX);
+        }
+        catch (final CodedException ex)
+        {
+            if (ex.error() != ErrorCode.LOAD_ENDED)
+            {
+                throw ex;
+            }
+            System.out.println(ex.getMessage());
+            return false;
+        }
     }
 
     /** @throws ParameterException if the options do not fit {@code --entities}. */

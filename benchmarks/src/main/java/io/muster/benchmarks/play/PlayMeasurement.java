@@ -10,13 +10,16 @@ import java.util.Map;
  *
  * @param cores            processor time divided by elapsed time, for the servers and for this process.
  * @param packetsPerSecond inputs that an output has shown, and outputs that a player has received.
+ * @param compilerCores    the part of the servers' time that their optimizing compilers took.
  */
 record PlayMeasurement(
     Map<ProcessHandle, Double> cores,
     double packetsPerSecond,
     double bytesPerOutput,
     Histogram latencyNs,
-    long inputsLost)
+    long inputsLost,
+    double warmUpSeconds,
+    double compilerCores)
 {
     double coresOf(final List<ProcessHandle> processes)
     {

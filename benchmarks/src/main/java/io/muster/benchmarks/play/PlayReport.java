@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The result of {@code muster bench play}, as a table and as JSON. A server that did not run has no keys. */
 final class PlayReport
@@ -20,10 +21,11 @@ final class PlayReport
     private final List<String> rows = new ArrayList<>();
     private final int plannedPerSecond;
 
-    PlayReport(final int players, final int warmUpSeconds, final int seconds)
+    PlayReport(final int players, final PlayOptions options)
     {
         plannedPerSecond = 2 * ArenaLoad.RATE * players;
-        json.put("players", players).put("warmUpSeconds", warmUpSeconds).put("seconds", seconds)
+        json.put("players", players).put("warmUpSeconds", options.warmUpSeconds()).put("seconds", options.seconds())
+            .put("hasStandbys", options.hasStandbys()).put("hasTls", options.hasTls())
             .put("processors", Runtime.getRuntime().availableProcessors()).put("valid", true).putArray("notes");
     }
 
@@ -38,20 +40,52 @@ final class PlayReport
             put(server.key("p99Ms"), run.latencyMs(99)),
             put(server.key("bytesPerOutput"), run.bytesPerOutput()),
             put(server.key("playerCores"), run.cores().get(ProcessHandle.current()))));
+        put(server.key("warmedUpSeconds"), run.warmUpSeconds());
+        put(server.key("compilerCores"), run.compilerCores());
         json.put(server.key("inputsLost"), run.inputsLost());
         require(run.inputsLost() == 0, server + " lost " + run.inputsLost() + " inputs");
         require(run.packetsPerSecond() >= PACKET_SHARE_MIN * plannedPerSecond,
             server + " carried " + Math.round(run.packetsPerSecond()) + " of " + plannedPerSecond + " packets/s");
-        putRatio("ratioToColyseus", PlayServer.COLYSEUS);
-        putRatio("ratioToFloor", PlayServer.FLOOR);
-        if (json.has(PlayServer.SERVE.key(COST)) && json.has(PlayServer.COLYSEUS.key(COST)))
+        Stream.of(PlayServer.MUSTER, PlayServer.FRONT, PlayServer.SERVE).forEach(this::compareWithColyseus);
+        if (has(PlayServer.MUSTER) && has(PlayServer.FLOOR))
         {
-            put("serveRatioToColyseus", number(PlayServer.SERVE.key(COST)) / number(PlayServer.COLYSEUS.key(COST)));
-            put("serveP99RatioToColyseus", number("serveP99Ms") / number("colyseusP99Ms"));
+            put("ratioToFloor", number(COST) / number(PlayServer.FLOOR.key(COST)));
         }
         if (json.has(COST) && json.has(PlayServer.TYPED.key(COST)))
         {
             put("typedRatio", number(PlayServer.TYPED.key(COST)) / number(COST));
+        }
+    }
+
+    private void compareWithColyseus(final PlayServer server)
+    {
+        if (has(server) && has(PlayServer.COLYSEUS))
+        {
+            put(server.key("ratioToColyseus"), number(server.key(COST)) / number("colyseusUsPerPacket"));
+            put(server.key("p50AboveColyseusMs"), number(server.key("p50Ms")) - number("colyseusP50Ms"));
+            put(server.key("p99RatioToColyseus"), number(server.key("p99Ms")) / number("colyseusP99Ms"));
+        }
+    }
+
+    private boolean has(final PlayServer server)
+    {
+        return json.path(server.key(COST)).asDouble() > 0;
+    }
+
+    /** True if the run of a server is valid, and its p99 within a limit. */
+    boolean isWithin(final PlayServer server, final double p99MsMax)
+    {
+        return has(server) && json.get("valid").asBoolean() && number(server.key("p99Ms")) <= p99MsMax;
+    }
+
+    void addCapacity(final PlayServer server, final int players)
+    {
+        json.put(server.key("capacity"), players);
+        note(String.format(Locale.ROOT, "%s carries %,d players with a p99 of at most %.0f ms.",
+            server, players, CapacitySearch.P99_MS_MAX));
+        if (json.has("serveCapacity") && json.path("colyseusCapacity").asInt() > 0)
+        {
+            put("capacityRatio", number("serveCapacity") / number("colyseusCapacity"));
         }
     }
 
@@ -99,8 +133,10 @@ final class PlayReport
         {
             out.println("The row of muster is the sum of its session nodes and game nodes.");
         }
-        printRatio(out, "ratioToColyseus", "Colyseus");
-        printRatio(out, "ratioToFloor", "the floor");
+        printRatio(out, "ratioToColyseus", "", "Colyseus");
+        printRatio(out, "ratioToFloor", "", "the floor");
+        printRatio(out, "frontRatioToColyseus", " on front nodes", "Colyseus");
+        printRatio(out, "serveRatioToColyseus", " on serve", "Colyseus");
         if (json.has("typedRatio"))
         {
             out.printf(Locale.ROOT, "A packet of the typed arena costs %.2f times as much.%n", number("typedRatio"));
@@ -113,20 +149,11 @@ final class PlayReport
         json.get("notes").forEach((note) -> out.println(note.asText()));
     }
 
-    private void printRatio(final PrintStream out, final String key, final String name)
+    private void printRatio(final PrintStream out, final String key, final String where, final String name)
     {
         if (json.has(key))
         {
-            out.printf(Locale.ROOT, "A packet costs %.2f times as much as on %s.%n", json.get(key).asDouble(), name);
-        }
-    }
-
-    private void putRatio(final String key, final PlayServer reference)
-    {
-        final double referenceUs = json.path(reference.key(COST)).asDouble();
-        if (json.has(COST) && referenceUs > 0)
-        {
-            put(key, json.get(COST).asDouble() / referenceUs);
+            out.printf(Locale.ROOT, "A packet%s costs %.2f times as much as on %s.%n", where, number(key), name);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Locale;
  */
 enum PlayServer
 {
-    MUSTER, STANDBY, TYPED, SERVE, COLYSEUS, FLOOR, LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
+    MUSTER, STANDBY, TYPED, FRONT, SERVE, COLYSEUS, FLOOR, LOOP, CHECKED, NUMBERED, KEPT, CAPTURED, SELECTED, HANDED;
 
     /** True if this loop does what another loop has added. */
     boolean has(final PlayServer duty)

@@ -1,0 +1,12 @@
+package io.muster.benchmarks.play;
+
+/**
+ * The load and the conditions of {@code bench play}.
+ *
+ * @param isUntilCompiled true if the warm-up goes on while the optimizing compiler of a server is busy.
+ * @param hasStandbys     true if each instance on front nodes has a standby.
+ * @param hasTls          true if front nodes and {@code serve} encrypt.
+ */
+record PlayOptions(int warmUpSeconds, boolean isUntilCompiled, int seconds, boolean hasStandbys, boolean hasTls)
+{
+}
