@@ -15,11 +15,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -89,6 +91,9 @@ public final class DrillCommand implements MusterCommand
         description = "a setting of the masters, such as master.fileSyncLevel=0; may be repeated")
     private Map<String, String> overrides = Map.of();
 
+    @Option(names = "--front", description = "with front nodes; only for faults that need no namespaces or mounts")
+    private boolean hasFronts;
+
     @Mixin
     private JsonFileOption json;
 
@@ -112,7 +117,7 @@ public final class DrillCommand implements MusterCommand
         }
         report.check();
         final DrillSettings settings = new DrillSettings(
-            faults(), isAll, (int)Math.ceil(SECONDS_PER_MINUTE * minutes), injections, players, overrides);
+            faults(), isAll, (int)Math.ceil(SECONDS_PER_MINUTE * minutes), injections, players, hasFronts, overrides);
         final DrillSandbox machine = new DrillSandbox();
         return machine.isNeeded(settings.faults()) ?
             machine.rerunInside(spec.root().commandLine().getParseResult().originalArgs()) :
@@ -157,6 +162,18 @@ public final class DrillCommand implements MusterCommand
             throw new ParameterException(
                 spec.commandLine(), "no fault is selected: use --fault NAME or --all; --list prints all faults");
         }
+        faults.values().stream().filter((fault) -> hasFronts && !fitsFronts(fault)).findFirst().ifPresent((fault) ->
+        {
+            throw new ParameterException(spec.commandLine(), fault.name() + " cannot run with --front");
+        });
         return List.copyOf(faults.values());
+    }
+
+    /** Each node of the other faults has a network or a disk of its own. */
+    private static boolean fitsFronts(final Fault fault)
+    {
+        return !fault.isOfServer() &&
+            Collections.disjoint(fault.requirements(),
+                Set.of(FaultRequirement.NAMESPACES, FaultRequirement.SPOOL_MOUNTS));
     }
 }

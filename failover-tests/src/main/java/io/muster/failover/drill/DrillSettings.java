@@ -13,9 +13,16 @@ import java.util.Map;
  * @param seconds    for which each fault is repeated.
  * @param injections least number of injections of each fault, even if they take longer.
  * @param players    that play meanwhile; a quarter as many more only send queries.
+ * @param hasFronts  true if session nodes and game nodes run in front processes.
  * @param overrides  settings of the masters that differ from the defaults.
  */
 record DrillSettings(
-    List<Fault> faults, boolean isAll, int seconds, int injections, int players, Map<String, String> overrides)
+    List<Fault> faults,
+    boolean isAll,
+    int seconds,
+    int injections,
+    int players,
+    boolean hasFronts,
+    Map<String, String> overrides)
 {
 }

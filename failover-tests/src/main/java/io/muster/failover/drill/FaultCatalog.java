@@ -16,6 +16,7 @@ import io.muster.failover.fault.edge.SlowLookups;
 import io.muster.failover.fault.edge.SmallPackets;
 import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
+import io.muster.failover.fault.game.KillFrontNode;
 import io.muster.failover.fault.game.KillsDuringTransfers;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.LoseServer;
@@ -72,6 +73,7 @@ final class FaultCatalog
         LoseGameNode.killed(),
         LoseGameNode.withoutPower(),
         LoseGameNode.withoutCable(),
+        new KillFrontNode(),
         LoseServer.stopped(),
         LoseServer.killed(),
         LoseServer.withoutPower(),

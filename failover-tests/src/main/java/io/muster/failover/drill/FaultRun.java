@@ -95,6 +95,10 @@ final class FaultRun
             plan.with(ProcessKind.SESSION, "session.queryRate", "500");
         }
         fault.prepare(plan);
+        if (settings.hasFronts())
+        {
+            plan.withFronts();
+        }
         environment.prepare(plan);
         settings.overrides().forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
         BackgroundCluster.requireMemory(plan);
@@ -102,7 +106,7 @@ final class FaultRun
             plan, fault.isOfServer(), environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
         {
             progress.begin(fault.name(),
-                fault.isOfServer() ? "starting the server" : "starting " + plan.nodes().size() + " processes");
+                fault.isOfServer() ? "starting the server" : "starting " + plan.nodes().size() + " nodes");
             cluster.start();
             final DrillResult row = run(cluster);
             recorded = recorder.finish("drill " + fault.name(),
@@ -254,6 +258,8 @@ final class FaultRun
             playerSettings.graceNs = 0;
         }
         playerSettings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
+        playerSettings.gapsSpanReconnects =
+            cluster.processes().nodes().stream().anyMatch((it) -> it.spec().isOfFront());
         playerSettings.seed = System.nanoTime();
         fault.preparePlayers(playerSettings);
         report.start(recorder, playerSettings, cluster.processes());

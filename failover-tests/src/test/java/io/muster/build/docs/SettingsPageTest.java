@@ -9,6 +9,7 @@ import io.muster.node.log.LogFormat;
 import io.muster.node.settings.Settings;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
+import io.muster.server.front.FrontNode;
 import io.muster.server.project.Project;
 import io.muster.session.SessionNode;
 import io.muster.world.WorldNode;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -84,6 +86,10 @@ class SettingsPageTest
         {
             addRows(readers, kind.word(), settingsOf(kind));
         }
+        final Settings ofFront = Settings.of(null, Map.of());
+        new FrontNode(ofFront).close();
+        addRows(readers, "front", ofFront.toText().lines().filter((line) -> line.startsWith("front."))
+            .collect(Collectors.joining("\n")));
         addRows(readers, "admin", settingsOfAdmin());
         addRows(readers, "serve, dev", settingsOfServer());
 

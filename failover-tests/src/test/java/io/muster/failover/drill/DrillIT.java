@@ -124,6 +124,22 @@ class DrillIT
     }
 
     @Test
+    void shouldLoseNothingWhenAFrontNodeIsKilled() throws Exception
+    {
+        final JsonNode row = drill("front-kill");
+
+        assertNothingIsLost(row);
+        assertTrue(row.path("playGapMaxMs").asInt() > 100, "the gap includes the reconnect: " + row);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "poison-loop", "poison-memory", "poison-exit" })
+    void shouldKeepTheOtherGamesOfAFrontNode(final String fault) throws Exception
+    {
+        assertNothingIsLost(drill(fault, "--front"));
+    }
+
+    @Test
     void shouldDeliverEveryEventAfterTheOutageOfASink() throws Exception
     {
         assertNothingIsLost(drill("sink-away"));

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /** The steps of a scenario for one driver, with their variables. */
-final class ScenarioRun
+public final class ScenarioRun
 {
     private static final Pattern VARIABLE = Pattern.compile("\\$([a-z]+)(\\.[a-z]+)?");
     private static final Pattern CHECKED = Pattern.compile("(.*) ([=~-])> ?(.*)");
@@ -28,14 +28,14 @@ final class ScenarioRun
     private final Operator operator;
     private String result;
 
-    ScenarioRun(final Driver driver, final Operator operator)
+    public ScenarioRun(final Driver driver, final Operator operator)
     {
         this.driver = driver;
         this.operator = operator;
         variables.put("sdk", driver.name());
     }
 
-    void take(final String step)
+    public void take(final String step)
     {
         final Matcher checked = CHECKED.matcher(step);
         final Supplier<String> text = () -> driver.name() + ": " + step + " gives '" + result + "'";

@@ -59,7 +59,7 @@ final class HostileFrames
     byte[] outputAck(final long instanceId)
     {
         return framed(new OutputAckEncoder().wrapAndApplyHeader(buffer, FRAMING_BYTES, header)
-            .instanceId(instanceId).outputSeq(1).ackedStateSeq(0).eventSeq(0).encodedLength());
+            .instanceId(instanceId).outputSeq(1).ackedStateSeq(0).eventSeq(0).ackedTick(0).encodedLength());
     }
 
     /** Returns the same bytes several times in a row. */

@@ -83,10 +83,11 @@ public final class HostilePeers implements Fault
         }
     }
 
+    /** The session node of a front process counts for both nodes. */
     private static Map<LocalNode, Long> refused(final FaultyCluster cluster)
     {
         final Map<LocalNode, Long> counts = new LinkedHashMap<>();
-        cluster.processes().nodes().forEach((node) -> counts.put(node, cluster.counter(node, REFUSED)));
+        cluster.processes().processes().forEach((node) -> counts.put(node, cluster.counter(node, REFUSED)));
         return counts;
     }
 
