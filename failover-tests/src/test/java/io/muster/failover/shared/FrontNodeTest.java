@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -60,7 +61,7 @@ class FrontNodeTest
     private static Path config(final SharedCluster cluster) throws IOException
     {
         final Path folder = cluster.operator.folder();
-        return Files.writeString(folder.resolve("front.conf"), """
+        return Files.writeString(folder.resolve("front.conf"), String.format(Locale.ROOT, """
             include required("data/conf/session-1.conf")
             include required("data/conf/game-1.conf")
             node { id = %d, eventPort = 0, playPort = 0, statusPort = 0, aeronDir = front-aeron }
@@ -68,6 +69,6 @@ class FrontNodeTest
             game { spoolDir = front-spool, savedGames = false, durable = "" }
             capture.dir = ""
             front.gameId = %d
-            """.formatted(SESSION_ID, GAME_ID));
+            """, SESSION_ID, GAME_ID));
     }
 }
