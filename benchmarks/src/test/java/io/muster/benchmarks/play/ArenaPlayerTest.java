@@ -41,11 +41,12 @@ class ArenaPlayerTest
     void shouldInvalidateARunWithALostInputOrFewPacketsOrADroppedCapture(
         final long acked, final int packetsPerSecond, final long dropped, final boolean isValid)
     {
-        final PlayReport report = new PlayReport(1, 1, 1);
+        final PlayReport report = new PlayReport(1, new PlayOptions(1, false, 1, false, false));
         player.onRoundOver(acked, 170);
 
         report.add(PlayServer.MUSTER, new PlayMeasurement(
-            Map.of(ProcessHandle.current(), 0.1), packetsPerSecond, 64, counts.latencyNs, counts.inputsLost), 0.1);
+            Map.of(ProcessHandle.current(), 0.1), packetsPerSecond, 64, counts.latencyNs, counts.inputsLost, 1, 0),
+            0.1);
         report.addCapture(2, dropped, false);
 
         assertEquals(isValid, report.json().get("valid").asBoolean());
