@@ -12,8 +12,8 @@ const CLOCK_SAMPLES = 8;
 /** All players of a stopping node are disconnected at once, so each waits for a random part of this time. */
 const STOP_SPREAD_MS = 1_000;
 
-/** Longer than a session node waits for the master's reply to a Resume. */
-const UNSURE_MS = 30_000;
+/** Limits the gap of play if a nearer node takes the player, and its Welcome does not arrive. */
+const NEARER_MS = 2_000;
 
 export interface SessionNode {
     nodeId: number;
@@ -46,8 +46,8 @@ export class Connection {
     #socket?: WebSocket;
     /** The connection to the node that runs the player's instance, until its Welcome. */
     #nearer?: { socket: WebSocket, timer: ReturnType<typeof setTimeout>, isResumed?: boolean };
-    /** Until this time, the player's own Resume may be the reason for USER_MOVED. */
-    #unsureMs = 0;
+    /** True if a Resume without a Welcome may be the reason for USER_MOVED. */
+    #isUnsure = false;
     #move?: Message<'MoveToNode'>;
     #timer?: ReturnType<typeof setTimeout>;
     #heartbeats?: ReturnType<typeof setInterval>;
@@ -158,8 +158,7 @@ export class Connection {
                 const frame = await this.#listener.resumeFrame();
                 if (this.#nearer?.socket === socket) {
                     socket.send(frame);
-                    this.#nearer.isResumed = true;
-                    this.#unsureMs = performance.now() + UNSURE_MS;
+                    this.#nearer.isResumed = this.#isUnsure = true;
                 }
             },
             onmessage: (event: MessageEvent<ArrayBuffer>) => {
@@ -167,7 +166,7 @@ export class Connection {
                 if (message?.message === 'Welcome') {
                     this.#takeNearer();
                     this.close();
-                    [this.#socket, this.#url, this.#unsureMs, this.#move] = [socket, url, 0, undefined];
+                    [this.#socket, this.#url, this.#isUnsure, this.#move] = [socket, url, false, undefined];
                     this.#listen(socket, true);
                     this.#receive(message);
                 } else if (message?.message === 'Refused' || message?.message === 'Closing') {
@@ -177,7 +176,7 @@ export class Connection {
             onerror: giveUp,
             onclose: giveUp
         });
-        this.#nearer = { socket, timer: setTimeout(giveUp, WELCOME_MS) };
+        this.#nearer = { socket, timer: setTimeout(giveUp, NEARER_MS) };
     }
 
     #takeNearer(): WebSocket | undefined {
@@ -188,8 +187,8 @@ export class Connection {
     }
 
     #receive(message: Message | undefined): void {
-        if (message?.message === 'Closing' && this.isAttached && performance.now() < this.#unsureMs &&
-            (message.code === 'USER_MOVED' || message.code === 'NODE_STOPPING' && this.#nearer?.isResumed)) {
+        if (message?.message === 'Closing' && this.isAttached && this.#isUnsure && message.code === 'USER_MOVED') {
+            this.#isUnsure = false;
             return this.#onLoss();
         }
         switch (message?.message) {

@@ -323,7 +323,9 @@ export class Session extends Emitter<SessionEvents> {
         const isRefusedKey = code === 'KICKED' && this.userId === '0' && connection.failures === 0;
         if (FINAL_CODES.test(code) && !isRefusedKey && !this.#isBanned || this.#logout && !this.login.hasKey ||
             this.userId === '0' && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
-            this.end(code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);
+            // The logout has deleted the user, and its confirmation was lost with the connection.
+            const isLoggedOut = this.#logout && code === 'USER_UNKNOWN';
+            this.end(isLoggedOut ? 'LOGGED_OUT' : code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);
         } else {
             connection.reconnect(code);
             if (this.state === 'online') {

@@ -21,8 +21,8 @@ namespace Muster
         /// </summary>
         private const double StopSpreadMs = 1_000;
 
-        /// <summary>Longer than a session node waits for the master's reply to a Resume.</summary>
-        private const double UnsureMs = 30_000;
+        /// <summary>Limits the gap of play if a nearer node takes the player, and no Welcome arrives.</summary>
+        private const double NearerMs = 2_000;
 
         private readonly Session _session;
         private readonly RemoteCertificateValidationCallback? _validate;
@@ -32,8 +32,9 @@ namespace Muster
         private Transport? _transport;
         /// <summary>The connection to the node that runs the player's instance, until its Welcome.</summary>
         private (Transport Transport, Uri Url)? _nearer;
-        /// <summary>When the last move began that has reached no Welcome. Its Resume may cause USER_MOVED.</summary>
-        private double _nearerMs = double.MinValue;
+        private double _nearerMs;
+        /// <summary>True if a Resume without a Welcome may be the reason for USER_MOVED.</summary>
+        private bool _isUnsure;
         private MoveToNode? _move;
         private double _connectMs = double.MaxValue;
         private double _receivedMs;
@@ -102,7 +103,8 @@ namespace Muster
                 case SessionNodes list: OnNodes(SessionNode.Listed(list, _url)); break;
                 case MoveToNode move: _move = move; break;
                 case NearerNode nearer: Approach(Nodes.Find(node => node.NodeId == nearer.NodeId)?.Url); break;
-                case Closing { Code: RefusalCode.UserMoved } closing when IsAttached && Loop.NowMs < _nearerMs + UnsureMs:
+                case Closing { Code: RefusalCode.UserMoved } closing when IsAttached && _isUnsure:
+                    _isUnsure = false;
                     OnLoss(closing.Sentence);
                     return true;
                 case Welcome welcome:
@@ -126,7 +128,7 @@ namespace Muster
                 Connect();
             }
             else if (_nearer?.Transport is Transport nearer &&
-                (nearer.Failure != null && nearer.Incoming.IsEmpty || nowMs - _nearerMs > WelcomeMs))
+                (nearer.Failure != null && nearer.Incoming.IsEmpty || nowMs - _nearerMs > NearerMs))
             {
                 GiveUpNearer();
             }
@@ -191,7 +193,7 @@ namespace Muster
         {
             if (url != null && url != _url && _nearer == null && IsAttached)
             {
-                (_nearer, _nearerMs) = ((Transport.Open(url, _validate), url), Loop.NowMs);
+                (_nearer, _nearerMs, _isUnsure) = ((Transport.Open(url, _validate), url), Loop.NowMs, true);
                 _nearer.Value.Transport.Send(_session.Resume().Encode());
             }
         }
@@ -207,7 +209,7 @@ namespace Muster
             {
                 case Welcome:
                     _transport?.Dispose();
-                    (_transport, _url, _nearer, _nearerMs, _move) = (nearer, url, null, double.MinValue, null);
+                    (_transport, _url, _nearer, _isUnsure, _move) = (nearer, url, null, false, null);
                     break;
                 case Refused or Closing: GiveUpNearer(); break;
                 default: nearer.Incoming.TryDequeue(out _); break;
@@ -217,6 +219,7 @@ namespace Muster
 
         private void GiveUpNearer()
         {
+            _isUnsure &= _nearer?.Transport.WasOpened == true;
             _nearer?.Transport.Dispose();
             _nearer = null;
             if (_transport == null)

@@ -217,6 +217,8 @@ namespace Muster
             if (IsFinal(code) && !isRefusedKey && !_isBanned || _logoutUntilMs != null && !Login.HasKey ||
                 UserId == 0 && Connection.Failures >= FirstAttempts * Connection.Nodes.Count)
             {
+                // The logout has deleted the user, and its confirmation was lost with the connection.
+                code = _logoutUntilMs != null && code == RefusalCode.UserUnknown ? RefusalCode.LoggedOut : code;
                 End(code == RefusalCode.None ? RefusalCode.ConnectionFailed : code, sentence);
                 return;
             }

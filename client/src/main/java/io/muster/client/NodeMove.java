@@ -12,7 +12,6 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The move of a player to the node that runs its instance. The player resumes on a second connection, and plays on the
@@ -20,11 +19,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class NodeMove implements ConnectionListener
 {
-    /** Longer than a session node waits for the master's reply to a Resume. */
-    private static final long UNSURE_NS = TimeUnit.SECONDS.toNanos(30);
-
     private final PlayerSession session;
     private final Client client;
+    /** Limits the gap of play if the nearer node takes the player, and its Welcome does not arrive. */
     private final long timeoutNs;
 
     /** Null until the first move. */
@@ -60,10 +57,12 @@ final class NodeMove implements ConnectionListener
         return isResumed ? second : null;
     }
 
-    /** True if this player's own Resume may be the reason for USER_MOVED. */
-    boolean mayHaveMoved()
+    /** True, once, if a Resume without a Welcome may be the reason for USER_MOVED. */
+    boolean explainsUserMoved()
     {
-        return isUnsure && client.nowNs() - beginNs < UNSURE_NS;
+        final boolean explains = isUnsure;
+        isUnsure = false;
+        return explains;
     }
 
     void poll(final long nowNs)

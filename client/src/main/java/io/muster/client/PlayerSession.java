@@ -76,7 +76,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.settings = settings;
         this.listener = listener;
         connection = newConnection(this);
-        move = new NodeMove(this, client, settings.connectTimeoutNs + settings.entryTimeoutNs);
+        move = new NodeMove(this, client, settings.connectTimeoutNs);
         publisher = new SessionPublisher(player, client, connection, move);
         adapter = new SessionAdapter(player, this, client);
     }
@@ -472,7 +472,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
                 onLost(code, sentence);
             }
         }
-        else if (code == RefusalCode.USER_MOVED && move.mayHaveMoved() && state == PlayerState.ATTACHED)
+        else if (code == RefusalCode.USER_MOVED && state == PlayerState.ATTACHED && move.explainsUserMoved())
         {
             onLost(RefusalCode.NONE, sentence);
         }

@@ -102,7 +102,8 @@ public final class UpCommand implements MusterCommand
         for (final LocalNode node : cluster.nodes())
         {
             out.printf(Locale.ROOT,
-                "  %-10s pid %-8d %s%n", node.name(), node.process().orElseThrow().pid(), ports(node));
+                "  %-10s pid %-8d %s%n", node.name(), node.process().orElseThrow().pid(), ports(node) +
+                (node.spec().isOfFront() ? ", in " + node.spec().processName() : ""));
         }
         final long tenths = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 100;
         out.printf(Locale.ROOT, "Ready after %d.%d s; %s leads.%n", tenths / 10, tenths % 10, cluster.awaitLeader());

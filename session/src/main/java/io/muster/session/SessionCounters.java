@@ -50,7 +50,7 @@ public final class SessionCounters
         outputsDropped = counters.counter("outputs_dropped_total", "outputs and states dropped: ring full");
         packetsStray = counters.counter("packets_stray_total", "packets of game nodes for players without that seat");
         attachesRetried = counters.counter("attaches_retried_total", "AttachSeat packets sent again without a reply");
-        nearerNodes = counters.counter("nearer_nodes_total", "seats whose player was told the front node of its game");
+        nearerNodes = counters.counter("nearer_nodes_total", "times that a player was told the front node of its game");
         flushesTimedOut = counters.counter("flushes_timed_out_total",
             "seats that closed before their game node had confirmed the last inputs and outputs");
         linkDowns = counters.counter("link_downs_total", "times that the master declared this node down");

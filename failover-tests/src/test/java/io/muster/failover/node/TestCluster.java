@@ -15,6 +15,7 @@ import io.muster.node.Await;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -37,6 +38,7 @@ public final class TestCluster implements AutoCloseable
     Client newClient()
     {
         final ClientSettings settings = new ClientSettings();
+        settings.connectTimeoutNs = TimeUnit.MINUTES.toNanos(1);
         settings.sessionNodes = processes.playerEndpoints().stream().map(SessionNode::of).toList();
         return new Client(settings);
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -119,11 +120,30 @@ class FrontNodesIT
         {
             final String restart = operator.run("restart session-1 --yes");
             assertTrue(restart.contains("session-1 is ready"), restart);
-            final String roll = operator.run("roll session game --settle 0s --yes");
+            final String roll = operator.run("roll front --settle 0s --yes");
             assertEquals(2, roll.lines().filter((line) -> line.contains("ready after")).count(), roll);
         });
         operator.awaitReady();
         assertEquals(0, operator.restarts("front-1"));
+    }
+
+    /** A game node that has failed must not wait for the saving of its games, while its session node takes players. */
+    @Test
+    void shouldEndIfItsGameNodeHasTheIdOfAnother() throws IOException
+    {
+        final Path config = Files.writeString(folder.resolve("third.conf"), """
+            include required("data/conf/front-1.conf")
+            node { id = 13, eventPort = 0, playPort = 0, statusPort = 0, aeronDir = third-aeron }
+            front { gameEventPort = 0, gamePlayPort = 0, gameStatusPort = 0, gameCaptureDir = "" }
+            session { tcpPort = 0, webSocketPort = 0 }
+            game.spoolDir = third-spool
+            capture.dir = ""
+            """);
+
+        final MusterProcess third = operator.start("node front --config " + config).awaitEnd(Operator.COMMAND_S);
+
+        assertEquals(2, third.exitStatus(), third::text);
+        assertTrue(third.err().contains("M0161 front.gameId = 21 belongs to"), third::text);
     }
 
     @Test
@@ -133,7 +153,7 @@ class FrontNodesIT
         {
             final String left = operator.run("leave --self --config data/conf/front-2.conf --grace 2m");
             assertTrue(left.contains("Node 22 ") && left.contains("Node 12 is empty"), left);
-            operator.run("restart game-2 --yes");
+            operator.run("restart front-2 --yes");
         });
         operator.awaitReady();
     }

@@ -148,7 +148,7 @@ public final class GameNode implements Node
 
         host.workers().forEach((worker) -> worker.join(local));
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
-        resources.add(threads.run(host.agent()));
+        resources.add(threads.run(host.agent(), onFailure));
         resources.add(threads.restWhile(() -> counters.value("instances") == 0));
         if (threadSource == ThreadSource.OWN)
         {

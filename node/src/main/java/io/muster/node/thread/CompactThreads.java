@@ -129,7 +129,13 @@ final class CompactThreads implements NodeThreads
     @Override
     public AutoCloseable run(final Agent agent)
     {
-        final AgentInvoker invoker = new AgentInvoker(onFailure, null, agent);
+        return run(agent, onFailure);
+    }
+
+    @Override
+    public AutoCloseable run(final Agent agent, final ErrorHandler onAgentFailure)
+    {
+        final AgentInvoker invoker = new AgentInvoker(onAgentFailure, null, agent);
         invoker.start();
         dutyCycle.add(invoker);
         return closerOf(invoker, invoker);

@@ -63,6 +63,9 @@ public interface NodeThreads extends AutoCloseable
     /** Runs an agent that never blocks. @return stops and closes the agent. */
     AutoCloseable run(Agent agent);
 
+    /** As the other method. @param onAgentFailure of the agent's node, which may share these threads with others. */
+    AutoCloseable run(Agent agent, ErrorHandler onAgentFailure);
+
     /** Runs a task that starts a component, on the thread that will run it. Does not wait for the end of the task. */
     void execute(Runnable task);
 

@@ -53,8 +53,14 @@ final class SpreadThreads implements NodeThreads
     @Override
     public AutoCloseable run(final Agent agent)
     {
+        return run(agent, onFailure);
+    }
+
+    @Override
+    public AutoCloseable run(final Agent agent, final ErrorHandler onAgentFailure)
+    {
         final AgentRunner runner =
-            new AgentRunner(watch.watch(idleStrategy(NO_TIMER, ANY_WORK)), onFailure, null, agent);
+            new AgentRunner(watch.watch(idleStrategy(NO_TIMER, ANY_WORK)), onAgentFailure, null, agent);
         AgentRunner.startOnThread(runner);
         return runner;
     }

@@ -4,13 +4,19 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.console.find.IdOrName;
+import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.text.MessagePrinter;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Selects the messages of a user. Few messages carry a name, and none before the end of a login carries a user id, so a
@@ -18,6 +24,8 @@ import java.util.Set;
  */
 public final class CaptureUser
 {
+    private static final Pattern SESSION_NODE = Pattern.compile("session-\\d+");
+
     private final String name;
     private final Set<Long> ids = new HashSet<>();
     private final Set<CaptureConnection> loginConnections = new HashSet<>();
@@ -44,10 +52,29 @@ public final class CaptureUser
         }
         else
         {
-            result.forEachItem(dir, result::findId);
+            withOtherSessionNodes(dir).forEach((capture) -> result.forEachItem(capture, result::findId));
         }
         result.forEachItem(dir, result::findConnection);
         return result;
+    }
+
+    /** Only the node of a login knows the name, and a player may have moved from there, as to a front node. */
+    private static List<Path> withOtherSessionNodes(final Path dir)
+    {
+        final Path own = dir.toAbsolutePath().normalize();
+        if (own.getParent() == null || !SESSION_NODE.matcher(own.getFileName().toString()).matches())
+        {
+            return List.of(dir);
+        }
+        try (Stream<Path> siblings = Files.list(own.getParent()))
+        {
+            return siblings.filter((it) -> SESSION_NODE.matcher(it.getFileName().toString()).matches())
+                .filter((it) -> Files.isReadable(it) && CaptureReader.isCapture(it)).toList();
+        }
+        catch (final IOException ex)
+        {
+            return List.of(dir);
+        }
     }
 
     /** True if no user of the capture had the name. */

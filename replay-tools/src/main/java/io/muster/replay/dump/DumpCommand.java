@@ -150,7 +150,8 @@ public final class DumpCommand implements Callable<Integer>
             final CaptureUser captureUser = user == null ? null : CaptureUser.of(dir, user);
             if (captureUser != null && captureUser.isUnknown())
             {
-                err.println("no user in " + dir + " had the name " + user);
+                err.println("no user in " + dir + " had the name " + user +
+                    "; a player that has logged in on another machine is found by its id");
             }
             new CaptureDump(spec.commandLine().getOut(), new CaptureFilter(from == null ? Long.MIN_VALUE : from,
                 to == null ? Long.MAX_VALUE : to, captureUser, instanceId, nodeId, typeIs, isAll), isJson)

@@ -131,6 +131,21 @@ class CaptureDumpTest
         assertEquals(dump().size(), dump("--from", "0").size());
     }
 
+    @Test
+    void shouldKnowANameFromTheNodeOfTheLogin(@TempDir final Path data) throws IOException
+    {
+        try (GeneratedCapture first = GeneratedCapture.session(data.resolve("session-1"));
+            GeneratedCapture second = GeneratedCapture.session(data.resolve("session-2")))
+        {
+            first.login(5, "Ada").commands(5, "Ada", 99).events(5, 17, 0).welcome(5, 17);
+            second.welcome(9, 17).input(9, 17, 44);
+        }
+
+        assertEquals(0, tool.run(data.resolve("session-2"), "--user", "Ada"), tool::text);
+
+        assertTrue(tool.out().contains("Input") && !tool.out().contains("Login"), tool::text);
+    }
+
     /** The user's messages include those before its id was known, and the refusal of its name to another. */
     @Test
     void shouldSelectTheMessagesOfAUser()

@@ -5,15 +5,19 @@ import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeSettings;
 import io.muster.node.capture.CaptureSettings;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.settings.Settings;
 import io.muster.node.thread.SharedThreads;
 import io.muster.session.SessionNode;
+import io.muster.session.gateway.GatewaySettings;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The process of {@code muster node front}. The settings {@code node.*} identify its session node. */
 public final class FrontNode implements Node
@@ -52,30 +56,49 @@ public final class FrontNode implements Node
             "front.gameStatusPort", 0, 0, 65_535, "node.statusPort of the game node; 0: no page");
         final String captureDir = given.text(
             "front.gameCaptureDir", "", "capture.dir of the game node; empty: its games are not captured");
-        given.require(captureDir.isEmpty() || !Path.of(captureDir).equals(new CaptureSettings(ofSession).dir),
+        final int eventPort = port("front.gameEventPort", "node.eventPort");
+        final int playPort = port("front.gamePlayPort", "node.playPort");
+        final Path sessionCapture = new CaptureSettings(ofSession).dir;
+        given.require(captureDir.isEmpty() || sessionCapture == null ||
+            !Path.of(captureDir).toAbsolutePath().normalize().equals(sessionCapture.toAbsolutePath().normalize()),
             "front.gameCaptureDir must differ from capture.dir");
-        given.require(statusPort == 0 || statusPort != node.status.port(),
-            "front.gameStatusPort must differ from node.statusPort");
+        final GatewaySettings gateway = session.gatewaySettings();
+        requireOwn("front.gameStatusPort", statusPort, node.status.port(), gateway.tcpPort, gateway.webSocketPort);
+        requireOwn("front.gameEventPort", eventPort, node.eventPort, node.playPort);
+        requireOwn("front.gamePlayPort", playPort, node.eventPort, node.playPort, eventPort);
         given.require(gameId != node.nodeId, "front.gameId must differ from node.id");
         return Map.of(
             "node.id", String.valueOf(Math.max(1, gameId)),
             "node.statusPort", String.valueOf(statusPort),
-            "node.eventPort", port(given, "front.gameEventPort", "node.eventPort"),
-            "node.playPort", port(given, "front.gamePlayPort", "node.playPort"),
+            "node.eventPort", String.valueOf(eventPort),
+            "node.playPort", String.valueOf(playPort),
             "node.aeronDir", node.aeronDir.toString(),
             "capture.dir", captureDir);
     }
 
-    private static String port(final Settings given, final String name, final String ofSession)
+    private int port(final String name, final String ofSession)
     {
-        return String.valueOf(given.count(name, 0, 0, 65_535, ofSession + " of the game node; 0: any free one"));
+        return given.count(name, 0, 0, 65_535, ofSession + " of the game node; 0: any free one");
+    }
+
+    private void requireOwn(final String name, final int port, final int... others)
+    {
+        given.require(port == 0 || IntStream.of(others).noneMatch((other) -> other == port),
+            name + " = " + port + " is a port that this process has for another purpose");
     }
 
     @Override
     public String start(final ErrorHandler onFailure)
     {
         given.require(gameId != 0, "front.gameId must be given: a permanent and unique id, beside node.id");
-        return "front " + session.start(onFailure) + " " + game.start(onFailure);
+        return "front " + session.start(onFailure) + " " + game.start((failure) -> onFailure.onError(ofGame(failure)));
+    }
+
+    /** The id of the game node has another name here. */
+    private static Throwable ofGame(final Throwable failure)
+    {
+        return failure instanceof CodedException coded && coded.error() == ErrorCode.NODE_ID_TAKEN ?
+            coded.error().exception(coded.getMessage().replaceFirst(".*?node\\.id", "front.gameId")) : failure;
     }
 
     @Override

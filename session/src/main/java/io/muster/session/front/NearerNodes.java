@@ -8,12 +8,14 @@ import io.muster.session.player.Seat;
 import io.muster.session.player.SessionNodeList;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Sends NearerNode once for a seat, when this node has relayed enough of its packets that a move is likely to pay. */
+/** Sends NearerNode when this node has relayed enough packets of a seat that a move is likely to pay. */
 public final class NearerNodes implements Feature
 {
     /** A move costs a handshake and a command of the master. A game with few packets, such as a lobby, gains little. */
     static final int RELAYED_MIN = 10;
 
+    /** A move may fail. With 20 inputs and outputs a second, the node is named again after a minute. */
+    private static final int RELAYED_UNTIL_REPEAT = 2_400;
     private static final int SINCE_VERSION = 6;
 
     private final PlayerPublisher publisher;
@@ -41,7 +43,7 @@ public final class NearerNodes implements Feature
             player.schemaVersion >= SINCE_VERSION && player.state() == PlayerState.LOGGED_IN &&
             sessionNodes.hasOtherAddress(seat.frontNodeId))
         {
-            seat.packets = -1;
+            seat.packets = -RELAYED_UNTIL_REPEAT;
             named.incrementRelease();
             publisher.sessionNodes(player, sessionNodes);
             publisher.nearerNode(player, seat.frontNodeId);

@@ -22,8 +22,8 @@ public final class Seat
     public long attachRetryNs;
     /** The session node in the process of the game node, or 0. */
     public int frontNodeId;
-    /** The packets since the game node was chosen, up to the highest byte; negative once the front node is named. */
-    public byte packets;
+    /** The packets since the game node was chosen, up to the highest value; negative after the front node is named. */
+    public short packets;
     /** The last output that the player has acknowledged. */
     public long ackedOutputSeq;
     /** The highest input that was forwarded, or that the player has named in Leave or Logout. */
@@ -54,7 +54,7 @@ public final class Seat
 
     public void countPacket()
     {
-        if (packets >= 0 && packets < Byte.MAX_VALUE)
+        if (packets < Short.MAX_VALUE)
         {
             packets++;
         }

@@ -55,7 +55,8 @@ public final class HostedNodes implements NodeControl
     /** Returns a node by its name. @throws CodedException NODE_UNKNOWN. */
     public LocalNode node(final String name)
     {
-        return cluster.nodes().stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow(() ->
+        return cluster.nodes().stream().filter((it) -> it.name().equals(name) ||
+            name.contains("-") && isFrontNamed(it, name)).findFirst().orElseThrow(() ->
             new CodedException(ErrorCode.NODE_UNKNOWN, "there is no " + name + "; there are " +
                 cluster.nodes().stream().map(LocalNode::name).collect(Collectors.joining(", "))));
     }

@@ -1,5 +1,6 @@
 package io.muster.console.operate.node;
 
+import io.muster.console.local.FrontProcess;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -20,6 +21,14 @@ public interface NodeControl
         return isOfFront(node) ? Stream.of(ProcessKind.GAME, ProcessKind.SESSION)
             .flatMap((kind) -> cluster().nodes(kind).stream())
             .filter((other) -> other.spec().number() == node.spec().number()).toList() : List.of(node);
+    }
+
+    /** True if a name, such as {@code front-1} or {@code front}, stands for the process of a game node. */
+    default boolean isFrontNamed(final LocalNode node, final String name)
+    {
+        return node.spec().kind() == ProcessKind.GAME &&
+            (name.equals(FrontProcess.WORD) || name.equals(FrontProcess.nameOf(node.spec().number()))) &&
+                isOfFront(node);
     }
 
     /** True if a node runs in a front process. */

@@ -130,7 +130,7 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
         final Consumer<String> out)
     {
         final Duration needed = plan.settle().plus(timeout).plus(plan.grace())
-            .multipliedBy(plan.nodes(control.cluster()).size()).plus(RESERVE);
+            .multipliedBy(plan.nodes(control).size()).plus(RESERVE);
         final OperationRequest request = control.request(OperationKind.ROLL, OperationTarget.CLUSTER)
             .withParameters(plan.text())
             .withTimeout(needed.compareTo(OperationRequest.TIMEOUT_MAX) < 0 ? needed : OperationRequest.TIMEOUT_MAX);

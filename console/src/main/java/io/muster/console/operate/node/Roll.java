@@ -51,7 +51,7 @@ public final class Roll implements OperationSteps
     public String run(final Operation operation, final OperationProgress progress)
     {
         final NodeSteps steps = new NodeSteps(control, progress, timeout);
-        final int total = plan.nodes(control.cluster()).size();
+        final int total = plan.nodes(control).size();
         List<LocalNode> left = left();
         while (!left.isEmpty() && !progress.isCancelled())
         {
@@ -80,7 +80,7 @@ public final class Roll implements OperationSteps
 
     private List<LocalNode> left()
     {
-        return plan.nodes(control.cluster()).stream()
+        return plan.nodes(control).stream()
             .filter((node) -> !restarted.contains(node.name()) && !plan.isDone(control, node)).toList();
     }
 
@@ -90,7 +90,7 @@ public final class Roll implements OperationSteps
         steps.awaitSafe(node, Set.of());
         steps.release(node, operation, DrainOptions.beforeStop(plan.grace()));
         steps.restart(node, plan.build());
-        control.nodesOfProcess(node).forEach((each) -> restarted.add(each.name()));
+        restarted.add(node.name());
         out.accept(String.format(Locale.ROOT, "%-10s ready after %.1f s%s", node, (System.nanoTime() - beginNs) /
             NS_PER_S, plan.build() == null ? "" : " with build " + plan.build()));
         if (!plan.settle().isZero())

@@ -150,8 +150,9 @@ public final class RollCommand implements MusterCommand
 
     private void begin(final RollPlan plan)
     {
-        final List<LocalNode> nodes = plan.nodes(control.cluster());
-        out.println("Order: " + nodes.stream().map(LocalNode::name).collect(Collectors.joining(", ")) +
+        final List<LocalNode> nodes = plan.nodes(control);
+        out.println("Order: " + nodes.stream().map((node) -> control.nodesOfProcess(node).stream()
+            .map(LocalNode::name).collect(Collectors.joining(" with "))).collect(Collectors.joining(", ")) +
             ". The leader hands over before its restart.");
         forecast(plan);
         if (isDryRun || !options.confirm("Restart these nodes? " + GAMES))
@@ -164,8 +165,7 @@ public final class RollCommand implements MusterCommand
 
     private void forecast(final RollPlan plan)
     {
-        final String left = plan.nodes(control.cluster()).stream()
-            .flatMap((node) -> control.nodesOfProcess(node).stream()).distinct()
+        final String left = plan.nodes(control).stream()
             .filter((node) -> node.spec().kind() == ProcessKind.GAME)
             .filter((node) -> resumedId == null || !plan.isDone(control, node))
             .map(LocalNode::name).collect(Collectors.joining(","));
@@ -235,7 +235,7 @@ public final class RollCommand implements MusterCommand
             client().cancel(abortedId, OperationRequest.operator());
             Await.within(CANCEL_MS, () -> !client().find(abortedId).isActive());
         }
-        final String changed = plan.nodes(control.cluster()).stream()
+        final String changed = plan.nodes(control).stream()
             .filter((node) -> plan.build() != null && plan.build().equals(control.build(node)))
             .map(LocalNode::name).collect(Collectors.joining(","));
         if (changed.isEmpty())

@@ -43,7 +43,7 @@ record RollPlan(String nodes, String build, String previous, Duration settle, Du
         {
             return plan;
         }
-        final List<LocalNode> planned = plan.nodes(control.cluster());
+        final List<LocalNode> planned = plan.nodes(control);
         planned.forEach((node) -> control.requireBuild(node, build));
         final List<String> builds = planned.stream().map(control::build).distinct().toList();
         if (builds.size() > 1)
@@ -78,22 +78,27 @@ record RollPlan(String nodes, String build, String previous, Duration settle, Du
             " settleMs=" + settle.toMillis() + " graceMs=" + grace.toMillis() + " sinceMs=" + sinceMs;
     }
 
-    /** Returns the nodes in the order of their restart: those that are not ready first, and the leader last. */
-    List<LocalNode> nodes(final LocalCluster cluster)
+    /**
+     * Returns the nodes in the order of their restart: those that are not ready first, and the leader last. The game
+     * node stands for a front process.
+     */
+    List<LocalNode> nodes(final NodeControl control)
     {
+        final LocalCluster cluster = control.cluster();
         final List<LocalNode> found = new ArrayList<>();
         for (final String name : nodes.split(",", -1))
         {
             final List<LocalNode> named = cluster.nodes().stream()
                 .filter((node) -> name.equals("all") || node.name().equals(name) ||
-                    node.spec().kind().word().equals(name))
+                    node.spec().kind().word().equals(name) || control.isFrontNamed(node, name))
                 .toList();
             if (named.isEmpty())
             {
                 throw ErrorCode.NODE_UNKNOWN.exception(
                     name.isBlank() ? "'" + nodes + "' contains an empty name" : "there is no node " + name);
             }
-            named.stream().filter((node) -> !found.contains(node)).forEach(found::add);
+            named.stream().map((node) -> control.nodesOfProcess(node).get(0)).filter((node) -> !found.contains(node))
+                .forEach(found::add);
         }
         final Map<LocalNode, Integer> ranks = new LinkedHashMap<>();
         found.forEach((node) -> ranks.put(node, rank(cluster, node)));
