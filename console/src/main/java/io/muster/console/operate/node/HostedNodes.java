@@ -57,8 +57,8 @@ public final class HostedNodes implements NodeControl
     {
         return cluster.nodes().stream().filter((it) -> it.name().equals(name) ||
             name.contains("-") && isFrontNamed(it, name)).findFirst().orElseThrow(() ->
-            new CodedException(ErrorCode.NODE_UNKNOWN, "there is no " + name + "; there are " +
-                cluster.nodes().stream().map(LocalNode::name).collect(Collectors.joining(", "))));
+                new CodedException(ErrorCode.NODE_UNKNOWN, "there is no " + name + "; there are " +
+                    cluster.nodes().stream().map(LocalNode::name).collect(Collectors.joining(", "))));
     }
 
     /** Returns a request with the operator and the reason. */
