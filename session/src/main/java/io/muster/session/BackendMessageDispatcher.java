@@ -230,8 +230,8 @@ final class BackendMessageDispatcher implements BackendListener
 
     private void on(final UserMessageDecoder event)
     {
-        features.requests.on(event);
         features.seats.on(event);
+        features.requests.on(event);
     }
 
     private void on(final UserSeatedDecoder event)

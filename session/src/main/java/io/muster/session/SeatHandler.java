@@ -204,26 +204,22 @@ final class SeatHandler implements Feature
         if (event.eventSeq() > player.seat.eventSeq)
         {
             player.seat.eventSeq = event.eventSeq();
-            player.seat.isGrantDue = true;
             take(player, event.instanceId(), event.gameNodeId());
         }
     }
 
     /**
-     * The player has received a message of its mailbox. If that is the grant of its seat, and the game node's reply has
+     * The player is about to receive a message of its mailbox. If that grants its seat, and the game node's reply has
      * overtaken the grant, then the player has ignored the reply and needs another.
      */
     void on(final UserMessageDecoder event)
     {
         final Player player = players.byUser(event.userId());
-        if (player != null && player.seat.isGrantDue && event.eventSeq() >= player.seat.eventSeq)
+        if (player != null && player.seat.isTaken() && player.seat.isAttached &&
+            player.eventSeq < player.seat.eventSeq && event.eventSeq() >= player.seat.eventSeq)
         {
-            player.seat.isGrantDue = false;
-            if (player.seat.isTaken() && player.seat.isAttached)
-            {
-                player.seat.isAttached = false;
-                attach(player);
-            }
+            player.seat.isAttached = false;
+            attach(player);
         }
     }
 

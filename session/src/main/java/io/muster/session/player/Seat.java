@@ -17,8 +17,6 @@ public final class Seat
     public long eventSeq;
     /** The game node has replied to AttachSeat. */
     public boolean isAttached;
-    /** The player has not received the message that grants this seat. */
-    public boolean isGrantDue;
     public long attachRetryNs;
     /** The session node in the process of the game node, or 0. */
     public int frontNodeId;
@@ -66,7 +64,6 @@ public final class Seat
         moveTo(0);
         attachment = 0;
         eventSeq = 0;
-        isGrantDue = false;
         ackedOutputSeq = 0;
         inputSeq = 0;
         isFlushUnknown = false;
