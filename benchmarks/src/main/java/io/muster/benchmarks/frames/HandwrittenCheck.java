@@ -37,7 +37,9 @@ final class HandwrittenCheck
                 isEarly ? InputDecoder.ackedStateSeqEncodingOffset() : InputDecoder.BLOCK_LENGTH,
                 InputBytesEncoder.lengthMaxValue());
             case OutputAckDecoder.TEMPLATE_ID -> isWhole(frame,
-                isEarly ? OutputAckDecoder.ackedStateSeqEncodingOffset() : OutputAckDecoder.BLOCK_LENGTH, NO_DATA);
+                isEarly ? OutputAckDecoder.ackedStateSeqEncodingOffset() :
+                header.version() < OutputAckDecoder.ackedTickSinceVersion() ?
+                OutputAckDecoder.ackedTickEncodingOffset() : OutputAckDecoder.BLOCK_LENGTH, NO_DATA);
             case JoinDecoder.TEMPLATE_ID ->
                 isWhole(frame, JoinDecoder.BLOCK_LENGTH, isEarly ? NO_DATA : JoinBytesEncoder.lengthMaxValue());
             case LoginDecoder.TEMPLATE_ID ->
