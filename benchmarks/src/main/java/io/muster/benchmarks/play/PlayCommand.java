@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code muster bench play}: measures the cost of a packet, beside Colyseus and a bare server. */
 @Command(
@@ -96,6 +97,13 @@ public final class PlayCommand implements MusterCommand
     public String parent()
     {
         return "bench";
+    }
+
+    /** The players share the processors with the server, so they need the optimizing compiler too. */
+    @Override
+    public Optional<List<String>> ownJvm()
+    {
+        return Optional.of(List.of("-XX:+UseSerialGC"));
     }
 
     @Override

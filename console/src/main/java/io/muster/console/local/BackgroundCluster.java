@@ -50,7 +50,7 @@ public final class BackgroundCluster
         return start(data, logs, firstPort, games, settings, false);
     }
 
-    /** As the other method. @param hasFronts true to run session nodes and game nodes in front processes. */
+    /** As the other method. @param hasFronts as in {@link ClusterPlan#withFronts}. */
     public static LocalCluster start(
         final Path data,
         final Path logs,
