@@ -49,9 +49,9 @@ class BenchPlayIT
     @Test
     void shouldMeasureOneProcessAndTheLoops() throws IOException
     {
-        final JsonNode json = run("serve,loop,captured,handed", NODE, "3");
+        final JsonNode json = run("front,serve,loop,captured,handed", NODE, "3");
 
-        for (final String server : List.of("serve", "loop", "captured", "handed"))
+        for (final String server : List.of("front", "serve", "loop", "captured", "handed"))
         {
             assertPositive(json, server + "PacketsPerSecond", server + "P99Ms");
             assertEquals(0, json.get(server + "InputsLost").asInt(), json::toPrettyString);
