@@ -12,7 +12,7 @@ const CLOCK_SAMPLES = 8;
 /** All players of a stopping node are disconnected at once, so each waits for a random part of this time. */
 const STOP_SPREAD_MS = 1_000;
 
-/** Limits the gap of play if a nearer node takes the player, and its Welcome does not arrive. */
+/** The time to connect to a nearer node, and to wait for its Welcome once the first connection is closed. */
 const NEARER_MS = 2_000;
 
 export interface SessionNode {
@@ -45,7 +45,7 @@ export class Connection {
     #url: string;
     #socket?: WebSocket;
     /** The connection to the node that runs the player's instance, until its Welcome. */
-    #nearer?: { socket: WebSocket, timer: ReturnType<typeof setTimeout>, isResumed?: boolean };
+    #nearer?: { socket: WebSocket, giveUp: () => void, timer?: ReturnType<typeof setTimeout>, isResumed?: boolean };
     /** True if a Resume without a Welcome may be the reason for USER_MOVED. */
     #isUnsure = false;
     #move?: Message<'MoveToNode'>;
@@ -135,6 +135,7 @@ export class Connection {
         if (this.#nearer?.isResumed) {
             drop(this.#socket);
             this.#socket = undefined;
+            this.#limitMove(NEARER_MS);
         } else {
             this.#listener.onLoss('NONE', 'The connection was lost');
         }
@@ -159,6 +160,7 @@ export class Connection {
                 if (this.#nearer?.socket === socket) {
                     socket.send(frame);
                     this.#nearer.isResumed = this.#isUnsure = true;
+                    this.#limitMove(WELCOME_MS); // Giving up now would cost the first connection too.
                 }
             },
             onmessage: (event: MessageEvent<ArrayBuffer>) => {
@@ -176,7 +178,15 @@ export class Connection {
             onerror: giveUp,
             onclose: giveUp
         });
-        this.#nearer = { socket, timer: setTimeout(giveUp, NEARER_MS) };
+        this.#nearer = { socket, giveUp };
+        this.#limitMove(NEARER_MS);
+    }
+
+    #limitMove(withinMs: number): void {
+        if (this.#nearer) {
+            clearTimeout(this.#nearer.timer);
+            this.#nearer.timer = setTimeout(this.#nearer.giveUp, withinMs);
+        }
     }
 
     #takeNearer(): WebSocket | undefined {

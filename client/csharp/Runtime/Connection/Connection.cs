@@ -21,7 +21,7 @@ namespace Muster
         /// </summary>
         private const double StopSpreadMs = 1_000;
 
-        /// <summary>Limits the gap of play if a nearer node takes the player, and no Welcome arrives.</summary>
+        /// <summary>The time to connect to a nearer node, and to wait for it without another connection.</summary>
         private const double NearerMs = 2_000;
 
         private readonly Session _session;
@@ -32,6 +32,7 @@ namespace Muster
         private Transport? _transport;
         /// <summary>The connection to the node that runs the player's instance, until its Welcome.</summary>
         private (Transport Transport, Uri Url)? _nearer;
+        /// <summary>When the move began, or when the first connection closed.</summary>
         private double _nearerMs;
         /// <summary>True if a Resume without a Welcome may be the reason for USER_MOVED.</summary>
         private bool _isUnsure;
@@ -128,7 +129,8 @@ namespace Muster
                 Connect();
             }
             else if (_nearer?.Transport is Transport nearer &&
-                (nearer.Failure != null && nearer.Incoming.IsEmpty || nowMs - _nearerMs > NearerMs))
+                (nearer.Failure != null && nearer.Incoming.IsEmpty ||
+                    nowMs - _nearerMs > (nearer.WasOpened && _transport != null ? WelcomeMs : NearerMs)))
             {
                 GiveUpNearer();
             }
@@ -179,7 +181,7 @@ namespace Muster
         private void OnLoss(string sentence, RefusalCode code = RefusalCode.None)
         {
             _transport?.Dispose();
-            _transport = null;
+            (_transport, _nearerMs) = (null, Loop.NowMs);
             if (_nearer?.Transport.WasOpened != true)
             {
                 _session.OnLoss(code, sentence);

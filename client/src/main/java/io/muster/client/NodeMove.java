@@ -21,8 +21,7 @@ final class NodeMove implements ConnectionListener
 {
     private final PlayerSession session;
     private final Client client;
-    /** Limits the gap of play if the nearer node takes the player, and its Welcome does not arrive. */
-    private final long timeoutNs;
+    private final ClientSettings settings;
 
     /** Null until the first move. */
     private Connection second;
@@ -30,13 +29,13 @@ final class NodeMove implements ConnectionListener
     private SessionNode target;
     private boolean isResumed;
     private boolean isUnsure;
-    private long beginNs;
+    private long deadlineNs;
 
-    NodeMove(final PlayerSession session, final Client client, final long timeoutNs)
+    NodeMove(final PlayerSession session, final Client client, final ClientSettings settings)
     {
         this.session = session;
         this.client = client;
-        this.timeoutNs = timeoutNs;
+        this.settings = settings;
     }
 
     /** Begins a move, unless one is under way. */
@@ -46,8 +45,8 @@ final class NodeMove implements ConnectionListener
         {
             second = second == null ? session.newConnection(this) : second;
             target = node;
-            beginNs = client.nowNs();
-            poll(beginNs);
+            deadlineNs = client.nowNs() + settings.connectTimeoutNs;
+            poll(client.nowNs());
         }
     }
 
@@ -65,9 +64,15 @@ final class NodeMove implements ConnectionListener
         return explains;
     }
 
+    /** Limits the gap of play, since the player has no connection until Welcome. */
+    void onFirstClosed()
+    {
+        deadlineNs = Math.min(deadlineNs - client.nowNs(), settings.connectTimeoutNs) + client.nowNs();
+    }
+
     void poll(final long nowNs)
     {
-        if (target != null && nowNs - beginNs >= timeoutNs)
+        if (target != null && nowNs - deadlineNs >= 0)
         {
             onLost(RefusalCode.NONE, "the nearer node did not reply in time");
         }
@@ -101,6 +106,7 @@ final class NodeMove implements ConnectionListener
     {
         isResumed = true;
         isUnsure = true;
+        deadlineNs = client.nowNs() + settings.entryTimeoutNs; // Giving up now would cost the first connection too.
         session.resumeOn(second);
     }
 

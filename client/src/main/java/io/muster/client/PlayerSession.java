@@ -76,7 +76,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.settings = settings;
         this.listener = listener;
         connection = newConnection(this);
-        move = new NodeMove(this, client, settings.connectTimeoutNs);
+        move = new NodeMove(this, client, settings);
         publisher = new SessionPublisher(player, client, connection, move);
         adapter = new SessionAdapter(player, this, client);
     }
@@ -294,6 +294,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         if (move.resumingOrNull() != null && key != null)
         {
             connection.close(); // The Welcome of the nearer node is on its way.
+            move.onFirstClosed();
             return;
         }
 

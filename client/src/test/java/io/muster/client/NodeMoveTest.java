@@ -50,6 +50,7 @@ class NodeMoveTest
         nameSecond();
         fixture.await(() -> second.received(ResumeDecoder.TEMPLATE_ID) == 1);
 
+        fixture.idle(3);
         player.input(move, 0, moveLength);
 
         fixture.await(() -> second.received(InputDecoder.TEMPLATE_ID) == 1 && given().size() == 1);
