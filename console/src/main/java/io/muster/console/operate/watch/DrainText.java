@@ -1,6 +1,7 @@
 package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.local.FrontProcess;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationText;
@@ -36,7 +37,9 @@ final class DrainText
             case "running" -> progress(drain, node) + ". Watch it: muster operation op-" + drain.id() + " --watch";
             case "done" -> done(drain, node) + System.lineSeparator() + (drain.row().path("cancelled").asBoolean() ?
                 node + " takes players and instances again." :
-                node + " can be stopped. It takes nobody until it restarts, or: muster drain " + node + " --cancel");
+                node + " can be stopped. It takes nobody until it restarts, or: muster drain " + node + " --cancel" +
+                (FrontProcess.runs(node.kind()) ? System.lineSeparator() +
+                    "If it is part of a front node, drain the other part before you stop their process." : ""));
             case "cancelled" -> "Cancelled after " + OperationText.parts(drain) + ". " + node +
                 " takes players and instances again; those that were moved stay where they are.";
             default -> "Ended with " + (drain.number("total") - drain.number("done")) + " left: " +

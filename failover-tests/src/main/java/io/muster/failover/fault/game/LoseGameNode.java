@@ -1,5 +1,7 @@
 package io.muster.failover.fault.game;
 
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -11,9 +13,11 @@ import io.muster.node.Await;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Takes away the game node with the most players while players earn coins. The standbys must take over. */
 public final class LoseGameNode implements StoreFault
@@ -107,8 +111,7 @@ public final class LoseGameNode implements StoreFault
     public String inject(final FaultyCluster cluster)
     {
         final List<LocalNode> nodes = cluster.processes().nodes(ProcessKind.GAME);
-        IneffectiveFaultException.unless(Await.within(NOTICE_MS, () -> sum(cluster, nodes, "standbys") > 1 &&
-            sum(cluster, nodes, "instances_alone") == 0), "the instances got no standbys");
+        awaitStandbys(cluster, nodes);
         final LocalNode node = nodes.stream()
             .max(Comparator.comparingLong((it) -> cluster.counter(it, "seats_taken"))).orElseThrow();
         final List<LocalNode> others = nodes.stream().filter((it) -> it != node).toList();
@@ -125,6 +128,27 @@ public final class LoseGameNode implements StoreFault
 
         IneffectiveFaultException.unless(takeovers > 0, "no standby took over from " + node);
         return takeovers + " standbys took over from " + node;
+    }
+
+    /** Players start instances all the time, so there may be no moment at which all instances have a standby. */
+    private static void awaitStandbys(final FaultyCluster cluster, final List<LocalNode> nodes)
+    {
+        IneffectiveFaultException.unless(
+            Await.within(NOTICE_MS, () -> sum(cluster, nodes, "standbys") > 1), "the instances got no standbys");
+        final Records records = new Records(new Replicas(cluster.processes(), cluster.masters()));
+        final Set<Long> waiting = withoutReadyStandby(records);
+        IneffectiveFaultException.unless(Await.within(NOTICE_MS, () ->
+        {
+            waiting.retainAll(withoutReadyStandby(records));
+            return waiting.isEmpty();
+        }), "the instances " + waiting + " got no standbys");
+    }
+
+    private static Set<Long> withoutReadyStandby(final Records records)
+    {
+        return records.all("standbys", "").stream()
+            .filter((row) -> row.path("phase").asText().matches("alone|seeding"))
+            .map((row) -> row.path("id").asLong()).collect(Collectors.toCollection(HashSet::new));
     }
 
     private static long sum(final FaultyCluster cluster, final List<LocalNode> nodes, final String counter)
