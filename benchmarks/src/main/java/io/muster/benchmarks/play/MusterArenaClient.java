@@ -83,6 +83,7 @@ final class MusterArenaClient implements ArenaClient
         private final ArenaPlayer arena;
         private final List<RoomMember> members;
         private TypedArenaSeat typedSeat;
+        private Runnable lastRequest;
         private boolean isLoggedIn;
         private boolean isWaiting;
         private boolean isPlaying;
@@ -107,10 +108,13 @@ final class MusterArenaClient implements ArenaClient
         public void onSeatGranted(final Player player, final long requestSeq)
         {
             typedSeat = isTyped ? new TypedArenaSeat(arena) : null;
+            // An output may arrive before the game node accepts inputs.
+            arena.onSeated(player.seat(), null);
             if (this == members.get(0))
             {
+                final long instanceId = player.instanceId();
                 members.forEach((member) -> member.isWaiting = false);
-                members.stream().skip(1).forEach((member) -> member.sdk.join(player.instanceId()));
+                members.stream().skip(1).forEach((member) -> member.request(() -> member.sdk.join(instanceId)));
             }
         }
 
@@ -158,15 +162,26 @@ final class MusterArenaClient implements ArenaClient
             isWaiting = true;
             if (members.stream().allMatch((member) -> member.isWaiting))
             {
-                members.get(0).sdk.create(game, ArenaLoad.SEATS);
+                members.get(0).request(() -> members.get(0).sdk.create(game, ArenaLoad.SEATS));
             }
+        }
+
+        private void request(final Runnable request)
+        {
+            lastRequest = request;
+            request.run();
         }
 
         @Override
         public void onRequestRefused(
             final Player player, final long requestSeq, final RefusalCode code, final String sentence)
         {
-            throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + sentence);
+            if (code != RefusalCode.RATE_LIMITED)
+            {
+                throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + sentence);
+            }
+            // A saturated node drops frames. The wait shows in the number of packets.
+            lastRequest.run();
         }
 
         @Override
