@@ -93,6 +93,11 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/kubernetes/roll</source>
+            <outputDirectory>kubernetes</outputDirectory>
+            <fileMode>0755</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/systemd/20-server.conf</source>
             <outputDirectory>systemd/muster-server.service.d</outputDirectory>
             <fileMode>0644</fileMode>
@@ -152,6 +157,7 @@
             </includes>
             <excludes>
                 <exclude>conf/*.jvm</exclude>
+                <exclude>kubernetes/roll</exclude>
             </excludes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>

@@ -14,6 +14,7 @@ spec:
   serviceName: admin
   # Each replica would have tokens of its own.
   replicas: 1
+  updateStrategy: { type: OnDelete }
   selector:
     matchLabels: { app: muster, role: admin }
   template:

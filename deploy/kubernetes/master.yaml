@@ -26,7 +26,7 @@ spec:
   replicas: 3
   # The first master cannot become ready without a second one.
   podManagementPolicy: Parallel
-  # A rolling update does not know the leader, which should restart last.
+  # The script "roll" replaces the pods of all kinds in the order of an upgrade.
   updateStrategy: { type: OnDelete }
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:

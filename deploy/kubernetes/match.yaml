@@ -22,7 +22,9 @@ kind: StatefulSet
 metadata: { name: match }
 spec:
   serviceName: match
-  replicas: 2
+  # No replicas, so that `kubectl apply` keeps what `kubectl scale` has set.
+  # The script "roll" replaces the pods of all kinds in the order of an upgrade.
+  updateStrategy: { type: OnDelete }
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:

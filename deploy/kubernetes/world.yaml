@@ -26,7 +26,9 @@ spec:
   serviceName: world
   # SQLite cannot be shared between machines, so one pod has the databases on its volume. A second pod would have
   # other databases, and ends with an error. docs/operating/packages.md shows how to run several pods with PostgreSQL.
-  replicas: 1
+  # No replicas, so that `kubectl apply` keeps what `kubectl scale` has set.
+  # The script "roll" replaces the pods of all kinds in the order of an upgrade.
+  updateStrategy: { type: OnDelete }
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -207,7 +208,7 @@ class KubernetesIT
         final Map<String, String> environment = environment(container);
         assertTrue(PackagedProcess.of(environment, container.getArgs()).settings().get("store.url")
             .startsWith("sqlite:"));
-        assertEquals(1, set.getSpec().getReplicas());
+        assertNull(set.getSpec().getReplicas(), "a StatefulSet begins with one pod");
 
         Pattern.compile("# (MUSTER_\\w+): (\\S+)").matcher(Archive.text("kubernetes/cluster.yaml")).results()
             .forEach((example) -> environment.put(example.group(1), example.group(2)));

@@ -44,7 +44,8 @@ public final class DrainStep
     }
 
     /**
-     * Drains a node until it is empty, at most until the deadline. A node that is down has nothing to drain.
+     * Drains a node until it is empty, at most until the deadline. A node that is down has nothing to drain, and
+     * neither has the last session node or match node.
      *
      * @param partOf the operation of which this is a step, or 0.
      * @return the number of players or instances that are left.
@@ -74,14 +75,16 @@ public final class DrainStep
         final Optional<Operation> begun = client.find("kind=drain target=" + node.id(), 1).stream()
             .filter((drain) -> drain.isActive() && partOf != 0 && drain.number("partOf") == partOf)
             .findFirst();
+        // Players of the last session node have nowhere to go, and keep their seats only if the node is back soon.
+        final boolean stopsIfLast = savesGames || client.kindOfNode(node.id()).matches("session|match");
         try
         {
             return begun.isPresent() ? begun : Optional.of(client.begin(
-                (savesGames ? options.unforced() : options).request(node, reason).withBy(by).asPartOf(partOf)));
+                (stopsIfLast ? options.unforced() : options).request(node, reason).withBy(by).asPartOf(partOf)));
         }
         catch (final CodedException ex)
         {
-            if (ex.error() != ErrorCode.DRAIN_STATE && !(savesGames && ex.error() == ErrorCode.LAST_NODE))
+            if (ex.error() != ErrorCode.DRAIN_STATE && !(stopsIfLast && ex.error() == ErrorCode.LAST_NODE))
             {
                 throw ex;
             }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.WaitNotice;
 import io.muster.console.find.RecordFinder;
 import io.muster.console.find.RecordQuery;
+import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -183,6 +184,13 @@ public final class OperationClient implements Operations
     public List<Operation> find(final String where, final int rowsMax)
     {
         return query(where, rowsMax).rows().stream().map(this::named).toList();
+    }
+
+    /** Returns the kind of a registered node, such as {@code session}, or an empty text. */
+    String kindOfNode(final long nodeId)
+    {
+        return new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER))).byId("nodes", nodeId)
+            .map((row) -> row.path("kind").asText()).orElse("");
     }
 
     @Override

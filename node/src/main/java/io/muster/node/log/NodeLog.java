@@ -4,9 +4,12 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.apache.logging.log4j.ThreadContext;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -36,12 +39,15 @@ public final class NodeLog
     private static final long FLUSH_MS_MAX = 2_000;
 
     private volatile Logger logger;
+    /** The standard error of a plain log in the journal, before its lines get a priority; otherwise null. */
+    private volatile PrintStream journal;
 
     /** Replaces the streams of this process, if the format needs that. Call this before any library logs. */
     public void start(final LogFormat format)
     {
         if (format != LogFormat.PLAIN)
         {
+            System.setProperty("muster.log.priority", isJournal() ? "%p{ERROR=<3>,WARN=<4>,INFO=<6>}" : "");
             System.setProperty("log4j.provider", "org.apache.logging.log4j.core.impl.Log4jProvider");
             System.getProperties().putIfAbsent("log4j2.configurationFile",
                 "classpath:io/muster/node/log/" + format.name().toLowerCase(Locale.ROOT) + ".properties");
@@ -53,6 +59,26 @@ public final class NodeLog
         {
             System.setOut(withTimes(System.out));
             System.setErr(withTimes(System.err));
+        }
+        else if (isJournal())
+        {
+            journal = System.err;
+            System.setErr(new EventStream((text) -> journal.println(text.replaceAll("(?m)^", "<4>"))));
+        }
+    }
+
+    /** True if systemd reads the standard error, and so takes the priority of a line from its start. */
+    private static boolean isJournal()
+    {
+        try
+        {
+            // A child of a unit inherits the variable, also if its output goes elsewhere.
+            final String stream = System.getenv("JOURNAL_STREAM");
+            return stream != null && stream.endsWith(":" + Files.getAttribute(Path.of("/proc/self/fd/2"), "unix:ino"));
+        }
+        catch (final IOException ex)
+        {
+            return false;
         }
     }
 
@@ -71,7 +97,11 @@ public final class NodeLog
     /** Prints the reason why the process ends. */
     public void error(final String text)
     {
-        if (logger == null)
+        if (journal != null)
+        {
+            journal.println(text.replaceAll("(?m)^", "<3>"));
+        }
+        else if (logger == null)
         {
             System.err.println(text);
         }

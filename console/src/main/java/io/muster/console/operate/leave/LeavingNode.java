@@ -18,6 +18,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** A node whose process is about to stop. What is not possible yet is tried again until the grace time has passed. */
@@ -63,9 +64,14 @@ final class LeavingNode
      */
     void drain(final int nodeId, final boolean savesGames)
     {
+        final AtomicBoolean isDrained = new AtomicBoolean();
         final DrainStep step =
             new DrainStep(new OperationClient(cluster), OperationProgress.NONE).savingGames(savesGames)
-                .onEnded((drain) -> OperationText.games(drain).ifPresent(out));
+                .onEnded((drain) ->
+                {
+                    isDrained.set(true);
+                    OperationText.games(drain).ifPresent(out);
+                });
         final OperationTarget target = new OperationTarget(TargetKind.NODE, nodeId);
         while (true)
         {
@@ -77,8 +83,8 @@ final class LeavingNode
                     throw new CodedException(ErrorCode.ENDED_OTHERWISE, "node " + nodeId + " has " + rest +
                         " players or instances left after " + grace.toSeconds() + " s");
                 }
-                out.accept(
-                    "Node " + nodeId + (savesGames ? " loses no game." : " is empty.") + " Its process can stop.");
+                out.accept("Node " + nodeId + (savesGames ? " loses no game." : isDrained.get() ? " is empty." :
+                    " is down, drained, or the last of its kind.") + " Its process can stop.");
                 return;
             }
             catch (final CodedException ex)
