@@ -89,6 +89,9 @@
         <bouncycastle.version>1.87</bouncycastle.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
         <nimbus.version>10.10</nimbus.version>
+        <!-- Mail to players: the reference implementation of Jakarta Mail, and for tests a server of SMTP. -->
+        <angus-mail.version>2.0.5</angus-mail.version>
+        <greenmail.version>2.1.13</greenmail.version>
         <!-- The sink for Kinesis: the SDK of AWS, with the HTTP client that needs only the JDK. -->
         <aws.version>2.59.7</aws.version>
         <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
@@ -456,6 +459,43 @@
             <dependency>
                 <groupId>software.amazon.awssdk</groupId>
                 <artifactId>kinesis</artifactId>
+                <version>${aws.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache5-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>netty-nio-client</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>org.eclipse.angus</groupId>
+                <artifactId>angus-mail</artifactId>
+                <version>${angus-mail.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.icegreen</groupId>
+                <artifactId>greenmail</artifactId>
+                <version>${greenmail.version}</version>
+                <exclusions>
+                    <!-- The world node has its libraries already, except for JUnit 4, which the tests do not need. -->
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <!-- Roles: the SDK loads it for a profile with role_arn, and for a web identity. -->
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>sts</artifactId>
                 <version>${aws.version}</version>
                 <exclusions>
                     <exclusion>

@@ -1,11 +1,10 @@
 using System;
 using System.Collections.Generic;
 using System.Globalization;
-using System.IO;
 using System.Linq;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using System.Threading;
 using System.Threading.Tasks;
 using Games;
 using Muster.Protocol;
@@ -53,14 +52,17 @@ namespace Muster.Driver
             "guest" => await LogInAsync(Auth.Guest(a)),
             "visitor" => await LogInAsync(Auth.Visitor(a)),
             "email" => await LogInAsync(Auth.With(Credential.Email(a, b))),
+            "forgot" => await ForgetPasswordAsync(a),
+            "reset" => await LogInAsync(Auth.PasswordReset(a, b, "a-password-after-the-reset")),
             "password" => await LogInAsync(Auth.With(Credential.Name(a, b))),
-            "device" => await LogInAsync(Auth.With(Credential.Device(RandomNumberGenerator.GetBytes(32)), a)),
+            "device" => await LogInAsync(Auth.With(Credential.Device(Guid.NewGuid().ToByteArray()), a)),
             "refusal" => await RefusalAsync(a, b),
             "awaitEnd" => throw await _client.Closed,
             "closeDuringCall" => await CloseDuringAsync(_client.Account.DescribeAsync()),
             "stored" => await LogInAsync(Auth.Stored()),
             "sleep" => Done(_client.Interrupt) ?? (_isAsleep = true),
             "wake" => _isAsleep = false,
+            "pause" => Done(() => Thread.Sleep(1000 * (int)Number(a))),
             "ended" => _ended,
             "restart" => await RestartAsync(),
             "logout" => await DoneAsync(_client?.LogOutAsync() ?? Task.CompletedTask),
@@ -122,6 +124,9 @@ namespace Muster.Driver
             "deleteAccount" => await DoneAsync(_client.Account.DeleteAsync()),
             "linkName" => (await _client.Account.LinkAsync(Credential.Name(a, b))).Name,
             "confirm" => await DoneAsync(_client.Account.ConfirmAsync(Credential.Email(a, b))),
+            "sendVerification" => await DoneAsync(_client.Account.SendVerificationAsync()),
+            "verifyEmail" => await DoneAsync(_client.Account.VerifyEmailAsync(a)),
+            "verified" => (await _client.Account.DescribeAsync()).IsEmailVerified,
             "rename" => await DoneAsync(_client.Account.RenameAsync(a)) ?? _client.Name,
             "credentials" => (await _client.Account.DescribeAsync()).Credentials.Select(it => it.Kind),
             "unlinkFirst" => (await _client.Account.UnlinkAsync(
@@ -235,6 +240,18 @@ namespace Muster.Driver
             }
         }
 
+        private async Task<object?> ForgetPasswordAsync(string address)
+        {
+            try
+            {
+                return await LogInAsync(Auth.ForgottenPassword(address));
+            }
+            catch (RefusalException refusal) when (refusal.Code == RefusalCode.MailSent)
+            {
+                return null;
+            }
+        }
+
         private Task<object?> CloseDuringAsync(Task call)
         {
             _client.Dispose();
@@ -247,7 +264,7 @@ namespace Muster.Driver
             _options = new ClientOptions(auth, _url) { Storage = this }.WithGame(Game);
             if (_certificate != null)
             {
-                using X509Certificate2 trusted = X509Certificate2.CreateFromPem(File.ReadAllText(_certificate));
+                using var trusted = new X509Certificate2(_certificate);
                 string hash = trusted.GetCertHashString();
                 _options.ValidateCertificate = (_, certificate, _, _) => certificate?.GetCertHashString() == hash;
             }

@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Generic;
+using System.Globalization;
 using System.Linq;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -18,11 +19,13 @@ namespace Muster.Driver
         private static void Main(string[] arguments)
         {
             Console.InputEncoding = Console.OutputEncoding = new UTF8Encoding(false);
+#if NET
             if (arguments[0] == "--api")
             {
                 PublicApi.Lines().ToList().ForEach(Console.WriteLine);
                 return;
             }
+#endif
             while (Finish(Task.Run(Console.ReadLine)) is string line)
             {
                 Console.WriteLine(Finish(ExecuteAsync(arguments, line.Split(' '))));
@@ -45,6 +48,7 @@ namespace Muster.Driver
             int thread = Environment.CurrentManagedThreadId;
             try
             {
+#if NET
                 if (words[0] == "uncalled")
                 {
                     return TextOf(Uncalled.Methods());
@@ -53,6 +57,7 @@ namespace Muster.Driver
                 {
                     return MirrorSteps.Execute(words[1..]);
                 }
+#endif
                 if (words[0] == "end")
                 {
                     await Task.WhenAll(Players.Values.Select(player => player.RunAsync("logout", "", "")));
@@ -68,7 +73,7 @@ namespace Muster.Driver
             catch (Exception failure)
             {
                 return "!" + (failure is RefusalException refusal ? TextOf(refusal.Code) :
-                    failure is ArgumentException ? "RANGE" : failure.ToString().ReplaceLineEndings(" "));
+                    failure is ArgumentException ? "RANGE" : failure.ToString().Replace('\n', ' '));
             }
         }
 
@@ -78,6 +83,7 @@ namespace Muster.Driver
             null => "",
             string text => text,
             bool flag => flag ? "true" : "false",
+            double number => number.ToString("G16", CultureInfo.InvariantCulture),
             Enum => Regex.Replace(value.ToString()!, "(?<=.)(?=[A-Z])", "_").ToUpperInvariant(),
             System.Collections.IEnumerable all => string.Join(" ", all.Cast<object>().Select(TextOf)),
             _ => value.ToString()!,

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds a copy of the SDK and its driver with the analyzers of .NET, into a folder that has generated types.
+# With the second argument "mono", it also builds the driver for Mono.
 set -euo pipefail
 
 source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
@@ -16,6 +17,10 @@ do
 done
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1 DOTNET_NOLOGO=1
 dotnet build "$out-sdk/Tests~" --disable-build-servers --output "$out"
+if [[ "${2:-}" == mono ]]
+then
+    dotnet build "$out-sdk/Tests~" --disable-build-servers --output "$out/mono" -p:ForMono=true
+fi
 
 dotnet "$out/Muster.Driver.dll" --api > "$out/api.txt"
 if grep -vxFf "$out/api.txt" "$source"/../releases/*/csharp.txt

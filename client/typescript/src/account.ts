@@ -28,6 +28,15 @@ export class Account {
         await this.session.call('ConfirmCredential', await proofOf(credential), 'CredentialConfirmed');
     }
 
+    /** Mails a code to the address of the account, unless that address is verified. */
+    sendVerification(): Promise<AccountDescription> {
+        return this.#call('VerifyEmail', { asksForCode: true });
+    }
+
+    verifyEmail(code: string): Promise<AccountDescription> {
+        return this.#call('VerifyEmail', { code });
+    }
+
     /** The player stays logged in, and keeps its seat. */
     async rename(name: string): Promise<AccountDescription> {
         return this.#named(await this.#call('RenameAccount', { name }));

@@ -7,7 +7,7 @@ import { Friends } from './friends.js';
 import type { Messages } from './generated/protocol.js';
 import { Guild } from './guild.js';
 import { Leaderboards } from './leaderboards.js';
-import { Login, type Auth, type Storage } from './login.js';
+import { leaveCopiedTab, Login, type Auth, type Storage } from './login.js';
 import { Party } from './party.js';
 import { Refusal } from './refusal.js';
 import { Room, type Game } from './room.js';
@@ -62,15 +62,33 @@ export interface ClientEvents {
  * @param urls of one or more session nodes, which name the others.
  */
 export async function connect(urls: string | string[], options: ConnectOptions): Promise<Client> {
+    const { auth, storage, storageKey = 'muster' } = options;
+    if (storage && globalThis.navigator?.locks && storage === globalThis.sessionStorage) {
+        await leaveCopiedTab(storageKey);
+    }
+    const session = open(urls, options, new Login(auth, storage, storageKey));
+    const client = new Client(session, options.games ?? []);
+    await session.welcomed.promise;
+    return client;
+}
+
+/** Mails a code, if an account has the address. The player then connects with `{ email, code, password }`. */
+export async function requestPasswordReset(
+    urls: string | string[], email: string, options: Pick<ConnectOptions, 'WebSocket'> = {}): Promise<void> {
+    const { welcomed } = open(urls, options, new Login({ forgotten: email }, undefined, ''));
+    await welcomed.promise.catch((refusal: Refusal) => {
+        if (refusal.code !== 'MAIL_SENT') {
+            throw refusal;
+        }
+    });
+}
+
+function open(urls: string | string[], options: Pick<ConnectOptions, 'WebSocket'>, login: Login): Session {
     const Socket = options.WebSocket ?? globalThis.WebSocket;
     if (!Socket || urls.length === 0) {
         throw new TypeError(Socket ? 'connect needs an address' : 'this runtime needs the option WebSocket');
     }
-    const session =
-        new Session([urls].flat(), Socket, new Login(options.auth, options.storage, options.storageKey ?? 'muster'));
-    const client = new Client(session, options.games ?? []);
-    await session.welcomed.promise;
-    return client;
+    return new Session([urls].flat(), Socket, login);
 }
 
 /** One player. The methods that it inherits enter rooms. */

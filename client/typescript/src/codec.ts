@@ -49,10 +49,12 @@ function shorts(...values: number[]): Uint8Array {
 
 function write([length, fields, groups, data]: Layout, values: Fields, parts: Uint8Array[]): void {
     const block = new Uint8Array(length);
-    for (const [name, offset, bytes, kind] of fields) {
+    let offset = 0;
+    for (const [name, bytes, kind] of fields) {
         if (values[name] !== undefined) {
             put(block.subarray(offset, offset + bytes), kind, values[name], name);
         }
+        offset += bytes;
     }
     parts.push(block);
     for (const [name, entriesMax, entry] of groups) {
@@ -103,7 +105,11 @@ export function decode(frame: Uint8Array): Message | undefined {
     const read = ([, fields, groups, data]: Layout, length: number): Fields => {
         const block = take(length);
         const values: Fields = {};
-        fields.forEach(([name, offset, bytes, kind]) => values[name] = get(block, offset, bytes, kind));
+        let offset = 0;
+        for (const [name, bytes, kind] of fields) {
+            values[name] = get(block, offset, bytes, kind);
+            offset += bytes;
+        }
         for (const [name, , entry] of groups) {
             const entryLength = short();
             values[name] = Array.from({ length: short() }, () => read(entry, entryLength));

@@ -42,6 +42,8 @@ export class Connection {
 
     readonly #listener: ConnectionListener;
     readonly #Socket: typeof WebSocket;
+    /** The addresses of the application, which may lead to new nodes when all listed ones are gone. */
+    readonly #given: SessionNode[];
     #url: string;
     #socket?: WebSocket;
     /** The connection to the node that runs the player's instance, until its Welcome. */
@@ -55,8 +57,12 @@ export class Connection {
     #clock: { roundTripMs: number, offsetMs: number }[] = [];
 
     constructor(urls: string[], Socket: typeof WebSocket, listener: ConnectionListener) {
-        this.nodes = urls.map(url => ({ nodeId: 0, url }));
-        this.#url = urls[Math.floor(Math.random() * urls.length)];
+        // A browser also accepts https:// and a path of the page, and both may mean TLS.
+        this.nodes = this.#given = urls.map(url => ({
+            nodeId: 0, url: (/^wss?:/i.test(url) ? url : new URL(url, globalThis.location?.href).href)
+                .replace(/^http/, 'ws')
+        }));
+        this.#url = this.nodes[Math.floor(Math.random() * urls.length)].url;
         this.#Socket = Socket;
         this.#listener = listener;
     }
@@ -91,9 +97,12 @@ export class Connection {
         }
     }
 
-    /** Connects again after a pause. If the network has ended a working connection, the same node is tried first. */
+    /**
+     * Connects again after a pause. If the network has ended a working connection, the same node is tried first.
+     * Every third attempt goes to an address of the application.
+     */
     reconnect(code: Code): void {
-        const others = this.nodes.filter(({ url }) => url !== this.#url);
+        const others = (this.failures % 3 === 2 ? this.#given : this.nodes).filter(({ url }) => url !== this.#url);
         const next = others.find(({ nodeId }) => nodeId === this.#move?.nodeId) ??
             others[Math.floor(Math.random() * others.length)];
         const longestMs = this.isAttached ? code === 'NODE_STOPPING' ? STOP_SPREAD_MS : RETRY_MIN_MS :

@@ -1,4 +1,6 @@
-export { Client, connect, type ClientEvents, type ConnectOptions, type MatchOptions } from './client.js';
+export {
+    Client, connect, requestPasswordReset, type ClientEvents, type ConnectOptions, type MatchOptions
+} from './client.js';
 export { Refusal, type Code } from './refusal.js';
 export { ABSENT, ANY_VERSION } from './store.js';
 

@@ -6,14 +6,21 @@ import { Refusal, type Code } from './refusal.js';
 /** A proof of an account. */
 export type Credential =
     { email: string, password: string } | { name: string, password: string } |
-    { token: string | (() => string | Promise<string>) } | { steam: string } | { device: Uint8Array };
+    { token: Secret } | { steam: Secret } | { device: Uint8Array };
+
+/** A function is called for each use, since a token expires, and a ticket may be valid only once. */
+type Secret = string | (() => string | Promise<string>);
 
 /**
  * Who connects. A `visitor` has no account. A `guest` has one, whose secret the storage keeps; an empty name lets the
  * cluster choose one. With `create`, the first login with a credential creates its account under that name. A given
  * credential is always checked. `stored` continues the last login with a credential, unless a logout has ended it.
+ * With the `code` that `requestPasswordReset` has mailed, the password becomes the new one of the account.
  */
-export type Auth = { visitor: string } | { guest: string } | { stored: true } | Credential & { create?: string };
+export type Auth = { visitor: string } | { guest: string } | { stored: true } | Credential & { create?: string } |
+    { email: string, password: string, code: string };
+
+type AnyAuth = Auth | { forgotten: string };
 
 /** Keeps the login across a reload, like `localStorage`. Protect it like a password. */
 export interface Storage {
@@ -32,6 +39,7 @@ interface Identity {
     name?: string;
 }
 
+const TAB_MS = 1_000;
 const KEY_CODES: Code[] = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN', 'KICKED'];
 const TOKEN_CODES: Code[] = ['TOKEN_EXPIRED', 'TOKEN_FOREIGN', 'OWNER_DELETED'];
 
@@ -43,14 +51,34 @@ export function randomId(): string {
 }
 
 export async function proofOf(credential: Credential): Promise<Values<'LoginAccount'>> {
-    if ('token' in credential) {
-        const { token } = credential;
-        return { kind: 'JWT', secret: typeof token === 'string' ? token : await token() };
-    }
-    return 'email' in credential ? { kind: 'EMAIL', subject: credential.email, secret: credential.password } :
-        'steam' in credential ? { kind: 'STEAM', secret: credential.steam } :
+    const draw = (secret: Secret): string | Promise<string> => typeof secret === 'string' ? secret : secret();
+    return 'token' in credential ? { kind: 'JWT', secret: await draw(credential.token) } :
+        'email' in credential ? { kind: 'EMAIL', subject: credential.email, secret: credential.password } :
+        'steam' in credential ? { kind: 'STEAM', secret: await draw(credential.steam) } :
         'device' in credential ? { kind: 'DEVICE', secret: credential.device } :
         { kind: 'NAME', name: credential.name, secret: credential.password };
+}
+
+const tabChecks: Record<string, Promise<void>> = {};
+
+/**
+ * A browser copies `sessionStorage` into a duplicated tab, which would then end the first tab. So each tab holds a lock
+ * with a name from its storage, and a tab that cannot get that lock forgets its logins.
+ */
+export function leaveCopiedTab(item: string): Promise<void> {
+    const key = `${item} tab`;
+    const hold = (): Promise<void> => new Promise((resolve, reject) => {
+        sessionStorage[key] ??= randomId();
+        // After a reload the earlier page may hold the lock a moment longer.
+        navigator.locks.request(key + sessionStorage[key], { signal: AbortSignal.timeout(TAB_MS) },
+            () => new Promise(() => resolve())).catch(reject);
+    });
+    return tabChecks[item] ??= hold().catch((error: Error) => {
+        if (error.name !== 'SecurityError') {
+            Object.keys(sessionStorage).forEach(it => it.startsWith(`${item} `) && sessionStorage.removeItem(it));
+            return hold();
+        }
+    });
 }
 
 /** Returns undefined if there is no identity, or a damaged one. */
@@ -68,13 +96,13 @@ export class Login {
     /** The LoginAccount that has no reply yet. */
     call?: Values<'LoginAccount'>;
 
-    readonly #auth: Auth;
+    readonly #auth: AnyAuth;
     readonly #identity: Identity;
     #save?: (identity: Identity) => void;
     /** The login of the last Welcome, which a reconnect continues; undefined until then. */
     #loginId?: string;
 
-    constructor(auth: Auth, storage: Storage | undefined, item: string) {
+    constructor(auth: AnyAuth, storage: Storage | undefined, item: string) {
         const who = 'visitor' in auth ? `visitor ${auth.visitor}` : 'guest' in auth ? 'guest' : 'account';
         const hasCredential = who === 'account' && !('stored' in auth);
         const stored = hasCredential ? undefined : load(storage, `${item} ${who}`);
@@ -135,11 +163,13 @@ export class Login {
             return encode('Login', { name: auth.visitor, clientId });
         }
         const name = 'guest' in auth ? auth.guest : 'create' in auth ? auth.create : undefined;
-        const proof: Values<'LoginAccount'> = token ? { kind: 'TOKEN', secret: fromBase64(token) } : {
-            name,
-            mayCreate: name !== undefined && !isReturn,
-            ...await proofOf(this.device ?? auth as Credential)
-        };
+        const proof: Values<'LoginAccount'> = token ? { kind: 'TOKEN', secret: fromBase64(token) } :
+            'forgotten' in auth ? { kind: 'EMAIL', reset: 'ASK', subject: auth.forgotten } :
+            'code' in auth && auth.code !== undefined && !isReturn ? {
+                kind: 'EMAIL', reset: 'FINISH', subject: auth.email,
+                secret: `${auth.code.replaceAll('\n', '')}\n${auth.password}`
+            } :
+            { name, mayCreate: name !== undefined && !isReturn, ...await proofOf(this.device ?? auth as Credential) };
         this.call = { ...proof, callId, attempt: 0, loginId: this.#loginId };
         return encode('LoginAccount', this.call);
     }

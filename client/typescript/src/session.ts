@@ -15,7 +15,7 @@ const FINAL_CODES = /^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_
 /** The first login gives up after so many attempts for each address. Later ones never do. */
 const FIRST_ATTEMPTS = 4;
 const POLL_MS = 100;
-const POLLS_PER_SECOND = 1_000 / POLL_MS;
+const SECOND_MS = 1_000;
 const LOGOUT_MS = 10_000;
 
 export type ConnectionState = 'online' | 'reconnecting' | 'closed';
@@ -44,7 +44,8 @@ export class Session extends Emitter<SessionEvents> {
     readonly #calls = new Calls((name, values) => this.#transmit(name, values));
     readonly #timer: ReturnType<typeof setInterval>;
     #lastWrite = 0;
-    #polls = 0;
+    /** A hidden tab runs its timers less often, so seconds are counted by the clock. */
+    #secondMs = performance.now() + SECOND_MS;
 
     /** The last event that was received. */
     #eventSeq = 0;
@@ -172,7 +173,8 @@ export class Session extends Emitter<SessionEvents> {
         this.seat?.poll();
         this.#requests.send();
         this.#calls.send();
-        if (++this.#polls % POLLS_PER_SECOND === 0) {
+        if (performance.now() > this.#secondMs - POLL_MS / 2) {
+            this.#secondMs = performance.now() + SECOND_MS;
             const { call } = this.login;
             if (call) {
                 call.attempt = (call.attempt ?? 0) + 1 & 0x7F;

@@ -1,6 +1,6 @@
 // Plays the steps of client/scenarios.txt with the packed SDK, in Node.js and in browsers.
 
-import { ABSENT, connect } from '@muster/client';
+import { ABSENT, connect, requestPasswordReset } from '@muster/client';
 import { facetVerbs } from './facet-verbs.mjs';
 import { mirror } from './mirror.mjs';
 import { gameMismatch, hashOf as typesOf, parseGame } from './node_modules/@muster/client/dist/typed/shape.js';
@@ -51,6 +51,8 @@ class Player {
     guest = name => this.#login({ guest: name });
     visitor = name => this.#login({ visitor: name });
     email = (email, password) => this.#login({ email, password });
+    forgot = email => requestPasswordReset(this.#url, email);
+    reset = (email, code) => this.#login({ email, code, password: 'a-password-after-the-reset' });
     password = (name, password) => this.#login({ name, password });
     device = create => this.#login({ device: crypto.getRandomValues(new Uint8Array(32)), create });
     stored = () => this.#login({ stored: true });
@@ -165,6 +167,9 @@ class Player {
     link = async (email, password) => (await this.#client.account.link({ email, password })).credentials.length;
     deleteAccount = () => this.#client.account.delete();
     linkName = async (name, password) => (await this.#client.account.link({ name, password })).name;
+    sendVerification = async () => void await this.#client.account.sendVerification();
+    verifyEmail = async code => void await this.#client.account.verifyEmail(code);
+    verified = async () => (await this.#client.account.describe()).isEmailVerified;
     confirm = (email, password) => this.#client.account.confirm({ email, password });
     rename = name => this.#client.account.rename(name).then(this.name);
     credentials = async () => (await this.#client.account.describe()).credentials.map(it => it.kind);

@@ -9,9 +9,9 @@ gzipped_max=30000
 mkdir "$app-sdk"
 cd "$app-sdk"
 cp -r "$source"/{src,test,README.md,package.json,package-lock.json,tsconfig.json,eslint.config.js} .
+# This also builds the SDK, by its script "prepare".
 npm ci --prefer-offline --no-audit --no-fund
 PATH="$PWD/node_modules/.bin:$PATH"
-tsc
 eslint src test
 node --no-warnings test/versions.mjs
 

@@ -26,6 +26,12 @@ namespace Muster
                 new ConfirmCredential { Kind = proof.Kind, Subject = proof.Subject, Secret = proof.Secret });
         }
 
+        /// <summary>Mails a code to the address of the account, unless that address is verified.</summary>
+        public Task<AccountDescribed> SendVerificationAsync() => CallAsync(new VerifyEmail { AsksForCode = true });
+
+        public Task<AccountDescribed> VerifyEmailAsync(string code) =>
+            CallAsync(new VerifyEmail { Code = Encoding.UTF8.GetBytes(code) });
+
         /// <summary>The player stays logged in, and keeps its seat.</summary>
         public async Task<AccountDescribed> RenameAsync(string name) =>
             Named(await CallAsync(new RenameAccount { Name = name }));

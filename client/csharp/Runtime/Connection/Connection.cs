@@ -28,6 +28,8 @@ namespace Muster
         private readonly RemoteCertificateValidationCallback? _validate;
         private readonly Random _random = new(Guid.NewGuid().GetHashCode());
         private readonly Queue<(double RoundTripMs, double OffsetMs)> _clock = new();
+        /// <summary>The addresses of the application, which may lead to new nodes if the listed are gone.</summary>
+        private readonly List<SessionNode> _given;
         private Uri _url;
         private Transport? _transport;
         /// <summary>The connection to the node that runs the player's instance, until its Welcome.</summary>
@@ -46,7 +48,7 @@ namespace Muster
         {
             _session = session;
             _validate = options.ValidateCertificate;
-            Nodes = options.Addresses.Select(SessionNode.Parse).ToList();
+            Nodes = _given = options.Addresses.Select(SessionNode.Parse).ToList();
             _url = Nodes.Count > 0 ? Nodes[_random.Next(Nodes.Count)].Url :
                 throw new ArgumentException("a client needs the address of a session node");
         }
@@ -110,6 +112,7 @@ namespace Muster
                     return true;
                 case Welcome welcome:
                     (IsAttached, Failures, _heartbeatMs, _beatMs) = (true, 0, welcome.HeartbeatMs, 0);
+                    _transport.KeepAlive(new PlayerHeartbeat().Encode(), (int)welcome.HeartbeatMs);
                     break;
                 case SessionHeartbeat { ClientNs: > 0 } heartbeat: OnHeartbeat(heartbeat, frame.Ms); break;
             }
@@ -151,11 +154,12 @@ namespace Muster
         }
 
         /// <summary>
-        /// Connects again after a pause. If the network has ended a connection, its node is tried first.
+        /// Connects again after a pause. If the network has ended a connection, its node is tried first. Every third
+        /// attempt goes to an address of the application.
         /// </summary>
         internal void Reconnect(RefusalCode code)
         {
-            List<SessionNode> others = Nodes.FindAll(node => node.Url != _url);
+            List<SessionNode> others = (Failures % 3 == 2 ? _given : Nodes).FindAll(node => node.Url != _url);
             if (others.Count > 0 && (code != RefusalCode.None || !IsAttached))
             {
                 _url = (others.Find(node => node.NodeId == _move?.NodeId) ?? others[_random.Next(others.Count)]).Url;

@@ -2,7 +2,6 @@ using System;
 using System.Buffers.Binary;
 using System.IO;
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Threading;
 using System.Threading.Tasks;
 
@@ -14,29 +13,12 @@ namespace Muster
         private const int HeaderBytes = 6;
         private const ushort SbeLittleEndian = 0xEB50;
 
-        private readonly TcpClient _socket = new() { NoDelay = true };
         private readonly byte[] _header = new byte[HeaderBytes];
         private Stream _stream = Stream.Null;
 
-        public override void Dispose()
-        {
-            base.Dispose();
-            _socket.Dispose();
-            _stream.Dispose();
-        }
-
         protected override async Task ConnectAsync(
-            Uri url, RemoteCertificateValidationCallback? validate, CancellationToken end)
-        {
-            await _socket.ConnectAsync(url.IdnHost, url.Port);
-            _stream = _socket.GetStream();
-            if (SessionNode.IsSecure(url))
-            {
-                var tls = new SslStream(_stream, false, validate);
-                _stream = tls;
-                await tls.AuthenticateAsClientAsync(url.IdnHost);
-            }
-        }
+            Uri url, RemoteCertificateValidationCallback? validate, CancellationToken end) =>
+            _stream = await OpenStreamAsync(url, validate, end);
 
         protected override async Task<byte[]> ReadAsync(CancellationToken end)
         {

@@ -1,6 +1,9 @@
 using System;
 using System.Collections.Concurrent;
+using System.IO;
+using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Threading;
 using System.Threading.Tasks;
 
@@ -15,9 +18,17 @@ namespace Muster
         /// <summary>No session node sends a longer message, so a longer one is from another kind of server.</summary>
         protected const int MessageBytesMax = 1 << 20;
 
+        /// <summary>The time without a message of the application after which a player counts as gone.</summary>
+        private const int PausedMsMax = 600_000;
+
+        /// <summary>The time for each address of a name but the last, since a network may drop one family.</summary>
+        private const int AddressMs = 2_000;
+
         private readonly ConcurrentQueue<byte[]> _outgoing = new();
         private readonly SemaphoreSlim _hasOutgoing = new(0);
         private readonly CancellationTokenSource _closing = new();
+        private volatile byte[] _heartbeat = Array.Empty<byte>();
+        private volatile int _heartbeatMs = Timeout.Infinite;
         private volatile bool _isOpen;
         private volatile Exception? _failure;
 
@@ -44,6 +55,9 @@ namespace Muster
             _hasOutgoing.Release();
         }
 
+        /// <summary>Sends a heartbeat after each pause, as while an engine has stopped its frames.</summary>
+        internal void KeepAlive(byte[] heartbeat, int afterMs) => (_heartbeat, _heartbeatMs) = (heartbeat, afterMs);
+
         /// <summary>
         /// Drops the socket without a closing handshake, which a session node could take for a logout.
         /// </summary>
@@ -55,6 +69,49 @@ namespace Muster
         protected abstract Task<byte[]> ReadAsync(CancellationToken end);
 
         protected abstract Task WriteAsync(byte[] message, CancellationToken end);
+
+        /// <summary>Opens a socket that ends with this transport. Mono has no socket for both families.</summary>
+        protected static async Task<Stream> OpenStreamAsync(
+            Uri url, RemoteCertificateValidationCallback? validate, CancellationToken end)
+        {
+            IPAddress[] addresses = IPAddress.TryParse(url.DnsSafeHost, out IPAddress literal) ? new[] { literal } :
+                await Dns.GetHostAddressesAsync(url.IdnHost);
+            Stream stream = new NetworkStream(await ConnectToAnyAsync(addresses, url.Port, end), true);
+            if (!SessionNode.IsSecure(url))
+            {
+                return stream;
+            }
+            var tls = new SslStream(stream, false, validate);
+            end.Register(tls.Dispose);
+            await tls.AuthenticateAsClientAsync(url.IdnHost);
+            return tls;
+        }
+
+        private static async Task<Socket> ConnectToAnyAsync(IPAddress[] addresses, int port, CancellationToken end)
+        {
+            for (int i = 0; i < addresses.Length; i++)
+            {
+                bool isLast = i == addresses.Length - 1;
+                try
+                {
+                    var socket = new Socket(addresses[i].AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+                    end.Register(socket.Dispose);
+                    socket.NoDelay = true;
+                    Task connected = socket.ConnectAsync(addresses[i], port);
+                    if (isLast || await Task.WhenAny(connected, Task.Delay(AddressMs, end)) == connected)
+                    {
+                        await connected;
+                        return socket;
+                    }
+                    socket.Dispose();
+                }
+                catch (SocketException) when (!isLast)
+                {
+                    // The next address may be of a family that this network has.
+                }
+            }
+            throw new SocketException((int)SocketError.HostNotFound);
+        }
 
         private async Task RunAsync(Uri url, RemoteCertificateValidationCallback? validate)
         {
@@ -78,12 +135,14 @@ namespace Muster
         {
             try
             {
-                while (true)
+                for (int pausedMs = 0; pausedMs < PausedMsMax;)
                 {
-                    await _hasOutgoing.WaitAsync(_closing.Token);
-                    _outgoing.TryDequeue(out byte[] message);
-                    await WriteAsync(message, _closing.Token);
+                    bool hasMessage = await _hasOutgoing.WaitAsync(_heartbeatMs, _closing.Token);
+                    pausedMs = hasMessage ? 0 : pausedMs + _heartbeatMs;
+                    await WriteAsync(
+                        hasMessage && _outgoing.TryDequeue(out byte[] message) ? message : _heartbeat, _closing.Token);
                 }
+                Dispose();
             }
             catch (Exception)
             {

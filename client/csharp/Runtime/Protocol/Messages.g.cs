@@ -442,6 +442,18 @@ namespace Muster.Protocol
         ReceiverFull = 504,
         OfferUnknown = 505,
         KeyClaimed = 506,
+        MailSent = 510,
+        MailUnavailable = 511,
+        MailCodeWrong = 512,
+        MailsTooMany = 513,
+        EmailNone = 514,
+    }
+
+    public enum ResetStep
+    {
+        None = 0,
+        Ask = 1,
+        Finish = 2,
     }
 
     public enum SeatReason
@@ -1536,11 +1548,12 @@ namespace Muster.Protocol
         public CredentialKind Kind { get; set; }
         public bool MayCreate { get; set; }
         public long LoginId { get; set; }
+        public ResetStep Reset { get; set; }
         public string Name { get; set; } = "";
         public string Subject { get; set; } = "";
         public byte[] Secret { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 330;
-        internal override int Length => 19;
+        internal override int Length => 20;
 
         internal override void Write(Block block)
         {
@@ -1549,6 +1562,7 @@ namespace Muster.Protocol
             block.PutNumber(9, 1, (long)Kind);
             block.PutNumber(10, 1, MayCreate ? 1 : 0);
             block.PutNumber(11, 8, LoginId);
+            block.PutNumber(19, 1, (long)Reset);
             block.PutData(Name, 256, nameof(Name));
             block.PutData(Subject, 254, nameof(Subject));
             block.PutData(Secret, 8192, nameof(Secret));
@@ -1561,6 +1575,7 @@ namespace Muster.Protocol
             Kind = (CredentialKind)block.Number(9, 1);
             MayCreate = block.Number(10, 1) == 1;
             LoginId = block.Number(11, 8);
+            Reset = (ResetStep)block.Number(19, 1);
             Name = block.Text();
             Subject = block.Text();
             Secret = block.Data();
@@ -1775,16 +1790,18 @@ namespace Muster.Protocol
     {
         public long AccountId { get; set; }
         public long CreatedMs { get; set; }
+        public bool IsEmailVerified { get; set; }
         public List<AccountDescribedCredentialsEntry> Credentials { get; set; } = new List<AccountDescribedCredentialsEntry>();
         public string Name { get; set; } = "";
         internal override int TemplateId => 356;
-        internal override int Length => 24;
+        internal override int Length => 25;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, CallId);
             block.PutNumber(8, 8, AccountId);
             block.PutNumber(16, 8, CreatedMs);
+            block.PutNumber(24, 1, IsEmailVerified ? 1 : 0);
             block.PutGroup(Credentials, 32, new AccountDescribedCredentialsEntry(), nameof(Credentials));
             block.PutData(Name, 32, nameof(Name));
         }
@@ -1794,6 +1811,7 @@ namespace Muster.Protocol
             CallId = block.Number(0, 8);
             AccountId = block.Number(8, 8);
             CreatedMs = block.Number(16, 8);
+            IsEmailVerified = block.Number(24, 1) == 1;
             block.Group(Credentials, () => new AccountDescribedCredentialsEntry());
             Name = block.Text();
         }
@@ -5025,6 +5043,30 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class VerifyEmail : Message
+    {
+        public bool AsksForCode { get; set; }
+        public byte[] Code { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 1020;
+        internal override int Length => 10;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 1, (long)Attempt);
+            block.PutNumber(9, 1, AsksForCode ? 1 : 0);
+            block.PutData(Code, 8192, nameof(Code));
+        }
+
+        internal override void Read(Block block)
+        {
+            CallId = block.Number(0, 8);
+            Attempt = (int)block.Number(8, 1);
+            AsksForCode = block.Number(9, 1) == 1;
+            Code = block.Data();
+        }
+    }
+
     internal static class Schema
     {
         internal const int Id = 901;
@@ -5172,6 +5214,7 @@ namespace Muster.Protocol
             1002 => new ReadNotices(),
             1003 => new NoticesRead(),
             1014 => new NearerNode(),
+            1020 => new VerifyEmail(),
             _ => null,
         };
     }

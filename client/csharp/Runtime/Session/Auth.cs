@@ -30,6 +30,10 @@ namespace Muster
 
         public static Credential Steam(string ticket) => new(CredentialKind.Steam, "", Encoding.UTF8.GetBytes(ticket));
 
+        /// <summary>The function is called for each use, since a ticket may be valid only once.</summary>
+        public static Credential SteamTickets(Func<Task<string>> ticket) =>
+            new(CredentialKind.Steam, "", Array.Empty<byte>(), ticket);
+
         public static Credential Device(byte[] secret) => new(CredentialKind.Device, "", secret);
 
         internal async Task<LoginAccount> ProveAsync(Loop loop) => new()
@@ -61,6 +65,10 @@ namespace Muster
 
         internal Credential? Credential { get; }
 
+        internal ResetStep Reset { get; private set; }
+
+        internal string Code { get; private set; } = "";
+
         /// <summary>A player without an account.</summary>
         public static Auth Visitor(string name) => new("visitor " + name, name, true, null);
 
@@ -70,6 +78,20 @@ namespace Muster
         /// <summary>The account of a credential. With <paramref name="create"/>, a new one gets that name.</summary>
         public static Auth With(Credential credential, string? create = null) =>
             new(AccountItem, create, false, credential);
+
+        /// <summary>
+        /// Mails a code, if an account has the address. The client always closes: with MailSent if all is well.
+        /// </summary>
+        public static Auth ForgottenPassword(string address) =>
+            new("forgotten", null, false, Credential.Email(address, "")) { Reset = ResetStep.Ask };
+
+        /// <summary>Sets a new password with the code of that mail, and logs the other devices out.</summary>
+        public static Auth PasswordReset(string address, string code, string newPassword) =>
+            new(AccountItem, null, false, Credential.Email(address, newPassword))
+            {
+                Reset = ResetStep.Finish,
+                Code = code.Replace('\n', ' '),
+            };
 
         /// <summary>The last login with a credential in the storage, unless a logout has ended that login.</summary>
         public static Auth Stored() => new(AccountItem, null, false, null);

@@ -86,6 +86,11 @@ namespace Muster
                 call = await credential.ProveAsync(loop);
                 call.MayCreate = _auth.Name != null && _loginId == null;
                 call.Name = call.Name.Length > 0 ? call.Name : _auth.Name ?? "";
+                call.Reset = _loginId == null ? _auth.Reset : ResetStep.None;
+                if (call.Reset == ResetStep.Finish)
+                {
+                    call.Secret = Encoding.UTF8.GetBytes(_auth.Code + "\n").Concat(call.Secret).ToArray();
+                }
             }
             (call.CallId, call.LoginId) = (callId, _loginId ?? 0);
             return Call = call;

@@ -594,6 +594,11 @@
             <validValue name="STEAM" description="A Steam ticket for a web API, in hexadecimal">5</validValue>
             <validValue name="TOKEN" description="The timed token of an earlier login">6</validValue>
         </enum>
+        <enum name="ResetStep" encodingType="uint8" description="The steps by which a player replaces a forgotten password">
+            <validValue name="NONE">0</validValue>
+            <validValue name="ASK" description="Mails a code to the address, if an account has it. The reply is CallRefused with MAIL_SENT in each case">1</validValue>
+            <validValue name="FINISH" description="The secret is the code, a line feed and the new password. Logs the account out everywhere, and logs in">2</validValue>
+        </enum>
         <composite name="guildString" semanticType="GUILD_TEXT_MALFORMED" description="A description or a reason: at most 128 bytes of UTF-8">
             <type name="length" primitiveType="uint16" maxValue="128"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
@@ -915,6 +920,11 @@
             <validValue name="RECEIVER_FULL" sinceVersion="6" description="The other account cannot take the assets">504</validValue>
             <validValue name="OFFER_UNKNOWN" sinceVersion="6" description="The offer does not exist any more, or is for another account">505</validValue>
             <validValue name="KEY_CLAIMED" sinceVersion="6" description="Another call has claimed the key">506</validValue>
+            <validValue name="MAIL_SENT" sinceVersion="6" description="If an account has this address, a mail with a code is on its way">510</validValue>
+            <validValue name="MAIL_UNAVAILABLE" sinceVersion="6" description="This cluster sends no mail">511</validValue>
+            <validValue name="MAIL_CODE_WRONG" sinceVersion="6" description="The code is wrong, has been used, or has expired">512</validValue>
+            <validValue name="MAILS_TOO_MANY" sinceVersion="6" description="Too many mails were asked for; wait before the next one">513</validValue>
+            <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514</validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
@@ -3082,6 +3092,7 @@
         <field name="kind" id="3" type="CredentialKind"/>
         <field name="mayCreate" id="4" type="BooleanType" description="TRUE to create the account if the credential is unknown"/>
         <field name="loginId" id="8" type="int64" sinceVersion="6" description="From the last Welcome if the client logs in again by itself, otherwise 0. Refused with USER_MOVED while the user of the account belongs to another login"/>
+        <field name="reset" id="9" type="ResetStep" sinceVersion="6" description="Only with the kind EMAIL"/>
         <data name="name" id="5" type="givenNameString" description="The name of a new account, or empty for a generated one. With the kind NAME: the account to log in to"/>
         <data name="subject" id="6" type="subjectString" description="EMAIL: the address. Otherwise empty"/>
         <data name="secret" id="7" type="credentialSecret"/>
@@ -3104,6 +3115,7 @@
         <field name="nodeId" id="7" type="int32" description="The sender"/>
         <field name="kind" id="8" type="CredentialKind"/>
         <field name="mayCreate" id="9" type="BooleanType"/>
+        <field name="reset" id="13" type="ResetStep" sinceVersion="6"/>
         <data name="name" id="10" type="nameString" description="Cleaned by the session node, or empty"/>
         <data name="subject" id="11" type="subjectString"/>
         <data name="secret" id="12" type="credentialSecret"/>
@@ -3205,6 +3217,12 @@
     <sbe:message name="CredentialConfirmed" id="821" semanticType="world>player,session" sinceVersion="6" description="For five minutes this connection may link, unlink, rename and delete">
         <field name="callId" id="1" type="int64"/>
     </sbe:message>
+    <sbe:message name="VerifyEmail" id="1020" semanticType="player>world" sinceVersion="6" description="Mails a code to the account's address, or shows that code. The reply is AccountDescribed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="asksForCode" id="3" type="BooleanType"/>
+        <data name="code" id="4" type="credentialSecret" description="Empty with asksForCode"/>
+    </sbe:message>
     <sbe:message name="RenameAccount" id="822" semanticType="player>session,world" sinceVersion="6" description="Gives the account another name. The reply is AccountDescribed">
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
@@ -3234,6 +3252,7 @@
         <field name="callId" id="1" type="int64"/>
         <field name="accountId" id="2" type="int64"/>
         <field name="createdMs" id="3" type="int64" description="Epoch time"/>
+        <field name="isEmailVerified" id="9" type="BooleanType" sinceVersion="6" description="TRUE once the player has shown a code that was mailed to the present address"/>
         <group name="credentials" id="4" dimensionType="shortGroup">
             <field name="credentialId" id="5" type="int64"/>
             <field name="kind" id="6" type="CredentialKind"/>

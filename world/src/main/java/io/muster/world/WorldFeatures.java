@@ -66,6 +66,7 @@ import io.muster.codecs.StoreChatMarkDecoder;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.UserRenamedDecoder;
+import io.muster.codecs.VerifyEmailDecoder;
 import io.muster.codecs.WatchChatsDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteGuildDocumentDecoder;
@@ -187,7 +188,7 @@ public final class WorldFeatures
         services = new Services(
             store, outbox, new Services.Neighbours(accounts.profiles(), events, debts, scores), environment, warnings);
         leaderboards = Leaderboards.of(store, outbox, accounts.profiles(), debts, scores, services.hooks()::onRanked);
-        chat = new Chat(store, outbox);
+        chat = new Chat(store, outbox, environment.clock());
         chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles(),
             (accountId, text) -> services.hooks().checkText(Trigger.CHAT, accountId, text));
         mutes = new MuteCommands(outbox, events);
@@ -488,7 +489,7 @@ public final class WorldFeatures
                 profiles.on(caller, new FindProfileDecoder().wrapAndApplyHeader(call, 0, header));
             case DescribeAccountDecoder.TEMPLATE_ID, LinkCredentialDecoder.TEMPLATE_ID,
                 ConfirmCredentialDecoder.TEMPLATE_ID, RenameAccountDecoder.TEMPLATE_ID, EndTokenDecoder.TEMPLATE_ID,
-                UnlinkCredentialDecoder.TEMPLATE_ID, ChangePasswordDecoder.TEMPLATE_ID,
+                UnlinkCredentialDecoder.TEMPLATE_ID, ChangePasswordDecoder.TEMPLATE_ID, VerifyEmailDecoder.TEMPLATE_ID,
                 LogOutEverywhereDecoder.TEMPLATE_ID, DeleteAccountDecoder.TEMPLATE_ID -> accounts.onCall(caller, call);
             default -> outbox.refuse(caller, RefusalCode.TEMPLATE_UNKNOWN);
         }

@@ -119,6 +119,7 @@ public final class WorldNode implements Node
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);
         store.followLevel(agent::databaseLevel);
+        events.followLevel(agent::databaseLevel);
         accounts.followLevel(agent::databaseLevel);
         resources.add(threads.run(agent));
         resources.add(threads.restWhile(() -> true));

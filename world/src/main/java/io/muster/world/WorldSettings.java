@@ -48,7 +48,7 @@ final class WorldSettings
         final DatabaseUrl url = DatabaseUrl.parse("store.url", storeUrl);
         return new StoreSettings(
             url.product() == DatabaseUrl.Product.SQLITE ? DatabaseUrl.ofFile(url.file().toAbsolutePath()) : url,
-            DatabasePassword.read("store.passwordFile", storePasswordFile),
+            new DatabasePassword("store.passwordFile", storePasswordFile),
             TimeUnit.NANOSECONDS.toMillis(holderLostAfterNs), TimeUnit.NANOSECONDS.toMillis(slowAfterNs));
     }
 }

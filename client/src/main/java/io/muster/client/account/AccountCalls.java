@@ -3,6 +3,7 @@ package io.muster.client.account;
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.codecs.AccountDescribedDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangePasswordEncoder;
 import io.muster.codecs.ConfirmCredentialEncoder;
 import io.muster.codecs.CredentialConfirmedDecoder;
@@ -14,6 +15,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameAccountEncoder;
 import io.muster.codecs.UnlinkCredentialEncoder;
+import io.muster.codecs.VerifyEmailEncoder;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -93,10 +95,38 @@ public final class AccountCalls implements PlayerAccount
     @Override
     public CompletableFuture<Void> confirm(final Credential credential)
     {
+        final byte[] secret = credential.drawSecret();
         return calls.call(CredentialConfirmedDecoder.TEMPLATE_ID, (buffer, header) -> new ConfirmCredentialEncoder()
             .wrapAndApplyHeader(buffer, 0, header).kind(credential.kind)
             .putSubject(credential.subject, 0, credential.subject.length)
-            .putSecret(credential.secret, 0, credential.secret.length).limit()).thenApply((reply) -> null);
+            .putSecret(secret, 0, secret.length).limit()).thenApply((reply) -> null);
+    }
+
+    @Override
+    public CompletableFuture<Void> sendVerification()
+    {
+        return verify(BooleanType.TRUE, new byte[0]);
+    }
+
+    @Override
+    public CompletableFuture<Void> verifyEmail(final String code)
+    {
+        return verify(BooleanType.FALSE, Credential.passwordBytes(code));
+    }
+
+    private CompletableFuture<Void> verify(final BooleanType asksForCode, final byte[] code)
+    {
+        return call((buffer, header) -> new VerifyEmailEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .asksForCode(asksForCode).putCode(code, 0, code.length).limit()).thenApply((account) -> null);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isEmailVerified()
+    {
+        return calls.call(AccountDescribedDecoder.TEMPLATE_ID,
+            (buffer, header) -> new DescribeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).limit())
+            .thenApply((frame) -> new AccountDescribedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())
+            .isEmailVerified() == BooleanType.TRUE);
     }
 
     @Override
@@ -113,9 +143,10 @@ public final class AccountCalls implements PlayerAccount
         final boolean isRenaming =
             credential.name.length > 0 && !Arrays.equals(credential.name, Credential.nameBytes(name()));
         final byte[] subject = isRenaming ? credential.name : credential.subject;
+        final byte[] secret = credential.drawSecret();
         return renamingCall((buffer, header) -> new LinkCredentialEncoder().wrapAndApplyHeader(buffer, 0, header)
             .kind(credential.kind).putSubject(subject, 0, subject.length)
-            .putSecret(credential.secret, 0, credential.secret.length).limit());
+            .putSecret(secret, 0, secret.length).limit());
     }
 
     @Override

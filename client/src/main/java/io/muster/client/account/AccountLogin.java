@@ -20,6 +20,7 @@ public final class AccountLogin
     private static final byte[] NO_NAME = {};
 
     private Credential credential;
+    private byte[] secret;
     private byte[] newName = NO_NAME;
     private boolean mayCreate;
     private long callId;
@@ -87,6 +88,7 @@ public final class AccountLogin
     public void forget()
     {
         credential = null;
+        secret = null;
         id = 0;
         name = "";
         reset();
@@ -104,6 +106,7 @@ public final class AccountLogin
     public void begin(final long newCallId)
     {
         callId = newCallId;
+        secret = null;
         attempts = attempts == null ? new Attempts() : attempts;
         attempts.onReconnected();
     }
@@ -141,16 +144,18 @@ public final class AccountLogin
     /** Returns the message of the next attempt, and counts the attempt. @param loginId to continue, or 0. */
     public DirectBuffer nextAttempt(final long nowNs, final long loginId)
     {
+        secret = secret == null ? credential.drawSecret() : secret;
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = new LoginAccountEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .callId(callId)
             .attempt(attempts.next())
             .kind(credential.kind)
             .loginId(loginId)
+            .reset(credential.reset)
             .mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
             .putName(newName, 0, newName.length)
             .putSubject(credential.subject, 0, credential.subject.length)
-            .putSecret(credential.secret, 0, credential.secret.length)
+            .putSecret(secret, 0, secret.length)
             .limit();
         attempts.onSent(nowNs);
         return new UnsafeBuffer(buffer.byteArray(), 0, length);

@@ -3,10 +3,13 @@ package io.muster.client.account;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.CredentialSecretEncoder;
 import io.muster.codecs.GivenNameStringEncoder;
+import io.muster.codecs.ResetStep;
 import io.muster.codecs.SubjectStringEncoder;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.function.Supplier;
 
 /** A proof of an account. Each factory throws {@link IllegalArgumentException} for a text that is too long to send. */
 public final class Credential
@@ -20,9 +23,26 @@ public final class Credential
     final byte[] name;
     final byte[] subject;
     final byte[] secret;
+    final ResetStep reset;
+
+    /** Null unless the secret is valid only once. */
+    private final Supplier<String> tickets;
 
     private Credential(final CredentialKind kind, final String name, final String subject, final byte[] secret)
     {
+        this(kind, name, subject, secret, ResetStep.NONE, null);
+    }
+
+    private Credential(
+        final CredentialKind kind,
+        final String name,
+        final String subject,
+        final byte[] secret,
+        final ResetStep reset,
+        final Supplier<String> tickets)
+    {
+        this.reset = reset;
+        this.tickets = tickets;
         this.kind = kind;
         this.name = nameBytes(name);
         this.subject = within(SubjectStringEncoder.lengthMaxValue(), "an e-mail address", utf8(subject));
@@ -48,6 +68,24 @@ public final class Credential
         return new Credential(CredentialKind.EMAIL, "", address, passwordBytes(password));
     }
 
+    /**
+     * Returns the request for a mail with a code. Its login always ends with a refusal: MAIL_SENT if all is well,
+     * whether or not an account has the address.
+     */
+    public static Credential forgottenPassword(final String address)
+    {
+        return new Credential(CredentialKind.EMAIL, "", address, new byte[0], ResetStep.ASK, null);
+    }
+
+    /** Returns the code of that mail with a new password. Its login also logs the account out on all other devices. */
+    public static Credential passwordReset(final String address, final String code, final String newPassword)
+    {
+        passwordBytes(newPassword);
+        return new Credential(
+            CredentialKind.EMAIL, "", address, utf8(code.replace('\n', ' ') + "\n" + newPassword), ResetStep.FINISH,
+            null);
+    }
+
     /** Returns a name with a password. A link gives the account that name, or keeps its name for an empty one. */
     public static Credential name(final String name, final String password)
     {
@@ -64,6 +102,19 @@ public final class Credential
     public static Credential steam(final String ticket)
     {
         return new Credential(CredentialKind.STEAM, "", "", utf8(ticket));
+    }
+
+    /** Returns a source of tickets. The SDK calls it for each connection, since a ticket may be valid only once. */
+    public static Credential steamTickets(final Supplier<String> tickets)
+    {
+        return new Credential(
+            CredentialKind.STEAM, "", "", new byte[0], ResetStep.NONE, Objects.requireNonNull(tickets));
+    }
+
+    /** Returns the secret for one use. */
+    byte[] drawSecret()
+    {
+        return tickets == null ? secret : steam(tickets.get()).secret;
     }
 
     static Credential token(final byte[] token)

@@ -60,6 +60,24 @@ public interface PlayerAccount
         throw new UnsupportedOperationException("confirm");
     }
 
+    /** Mails a code to the address of the account, unless that address is verified. */
+    default CompletableFuture<Void> sendVerification()
+    {
+        throw new UnsupportedOperationException("sendVerification");
+    }
+
+    /** Shows the code of that mail. The future fails with MAIL_CODE_WRONG if the code is wrong or has expired. */
+    default CompletableFuture<Void> verifyEmail(final String code)
+    {
+        throw new UnsupportedOperationException("verifyEmail");
+    }
+
+    /** Asks whether the player has shown a code that was mailed to the present address. */
+    default CompletableFuture<Boolean> isEmailVerified()
+    {
+        throw new UnsupportedOperationException("isEmailVerified");
+    }
+
     /** Gives the account another name. The player stays logged in, and keeps its seat. */
     default CompletableFuture<AccountDescription> rename(final String name)
     {

@@ -81,9 +81,19 @@ final class TypeScriptSource
 
     private static String layoutOf(final SchemaModel.Block block, final int version)
     {
+        // Offsets would be a fortieth of the bundle, so the SDK adds up the lengths.
+        int offset = 0;
+        for (final SchemaModel.Field field : block.fields())
+        {
+            if (field.offset() != offset)
+            {
+                throw new IllegalArgumentException(field.name() + " does not follow the field before it");
+            }
+            offset += field.type().encodedLength();
+        }
         return "[%d, [%s], [%s], [%s]]".formatted(block.lengthIn(version),
             join(block.fields().stream().map((it) ->
-            "['%s', %d, %d, %s]".formatted(it.name(), it.offset(), it.type().encodedLength(), kindOf(it)))),
+            "['%s', %d, %s]".formatted(it.name(), it.type().encodedLength(), kindOf(it)))),
             join(block.groups().stream().map((it) ->
             "['%s', %d, %s]".formatted(it.name(), it.entriesMax(), layoutOf(it.block(), version)))),
             join(block.data().stream().map(PlayerProtocol::checked).map((it) ->

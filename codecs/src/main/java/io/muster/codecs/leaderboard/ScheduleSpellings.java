@@ -64,6 +64,12 @@ public final class ScheduleSpellings
         return schedule;
     }
 
+    /** Reads a schedule and a zone as people write them. @throws IllegalArgumentException if either is not valid. */
+    public static SeasonSchedule parse(final String schedule, final String zone)
+    {
+        return SeasonSchedule.of(schedule(schedule, (longStep) -> {}), zone(zone));
+    }
+
     /** Replaces names by numbers, and splits a range that passes the end of the week or of the year. */
     private static String numbered(final String field, final Enum<?>[] names)
     {

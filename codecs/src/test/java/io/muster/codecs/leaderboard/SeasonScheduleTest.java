@@ -59,5 +59,7 @@ class SeasonScheduleTest
     void shouldReadAZoneInAnyCase(final String given, final String stored)
     {
         assertEquals(stored, ScheduleSpellings.zone(given));
+        assertEquals(SeasonSchedule.of("0 0 * * 7", stored).nextAfter(0),
+            ScheduleSpellings.parse("@weekly", given).nextAfter(0));
     }
 }

@@ -53,6 +53,10 @@ final class StoreText
             .forEachEntry((asset, sums) -> assets.addObject().put("asset", asset).setAll((ObjectNode)sums));
         section(out, "Ledger (accounts: " + audit.path("owners") + ", entries: " + audit.path("entries") + ")",
             assets, "asset granted=minted spent=sunk held");
+        if (!audit.path("isComplete").asBoolean(true))
+        {
+            out.println("This bucket is from release 0.3. The audit lacks the owners that nobody has written since.");
+        }
         out.println(audit.path("mismatches").asLong() == 0 ? "The ledger explains every balance." :
             audit.path("mismatches") + " balances differ from the ledger, for example:");
         audit.path("examples").forEach((example) -> out.println(printable(example.asText())));

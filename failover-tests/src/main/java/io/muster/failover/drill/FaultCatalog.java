@@ -47,6 +47,7 @@ import io.muster.failover.fault.process.RollNodes;
 import io.muster.failover.fault.process.RollingRestart;
 import io.muster.failover.fault.service.ServiceKills;
 import io.muster.failover.fault.store.AddShard;
+import io.muster.failover.fault.store.DatabaseFailover;
 import io.muster.failover.fault.store.DatabaseOutage;
 import io.muster.failover.fault.store.FullStoreDisk;
 import io.muster.failover.fault.store.KillWorldNode;
@@ -109,6 +110,7 @@ final class FaultCatalog
         DatabaseOutage.ofStore(),
         DatabaseOutage.restartOfStore(),
         DatabaseOutage.ofAccounts(),
+        new DatabaseFailover(),
         new FullStoreDisk(),
         new AddShard(),
         new SinkOutage(),

@@ -109,8 +109,9 @@ class DrillIT
     }
 
     @ParameterizedTest
-    @ValueSource(
-        strings = { "world-kill", "store-away", "store-restart", "store-disk-full", "shard-add", "auth-store-away" })
+    @ValueSource(strings = {
+        "world-kill", "store-away", "store-restart", "store-failover", "store-disk-full", "shard-add",
+        "auth-store-away" })
     void shouldKeepEveryCoinOnce(final String fault) throws Exception
     {
         assertNothingIsLost(drill(fault));

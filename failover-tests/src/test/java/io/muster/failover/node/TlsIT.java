@@ -117,16 +117,23 @@ class TlsIT
     void shouldConnectFromCSharpOnlyWithATrustedCertificate() throws IOException
     {
         MusterProcess.assumeInstalled("dotnet");
-        final Sdks sdks = new Sdks(dir, new Operator(dir), List.of(TavernJar.writeTo(dir)), "dotnet");
+        Sdks.assumeMono();
+        final Sdks sdks = new Sdks(dir, new Operator(dir), List.of(TavernJar.writeTo(dir)), "dotnet", "mono");
         assertTrue(sdks.isBuilt("dotnet"));
         for (final String url : List.of("tls://127.0.0.1:" + securePort, "wss://127.0.0.1:" + ports.port(WSS_OFFSET)))
         {
-            try (Driver trusting = sdks.cSharp("cs", url, certificate.toString()); Driver wary = sdks.cSharp("cs", url))
-            {
-                assertEquals("", trusting.execute("ada visitor cs-" + url.substring(0, 3)));
-                assertEquals("", trusting.execute("ada find 1"));
-                assertEquals("!CERTIFICATE_UNTRUSTED", wary.execute("bob visitor cs-bob"));
-            }
+            checkTrust(url, sdks.cSharp("cs", url, certificate.toString()), sdks.cSharp("cs", url));
+            checkTrust(url, sdks.mono("csmono", url, certificate.toString()), sdks.mono("csmono", url));
+        }
+    }
+
+    private static void checkTrust(final String url, final Driver trusting, final Driver wary)
+    {
+        try (trusting; wary)
+        {
+            assertEquals("", trusting.execute("ada visitor " + trusting.name() + "-" + url.substring(0, 3)), url);
+            assertEquals("", trusting.execute("ada find 1"));
+            assertEquals("!CERTIFICATE_UNTRUSTED", wary.execute("bob visitor cs-bob"), url);
         }
     }
 

@@ -18,10 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** All scenarios, also those that kill nodes, with all SDKs. The SDK for TypeScript also runs in a browser. */
+/** All scenarios, also those that kill nodes, with all SDKs. TypeScript also runs in a browser, and C# on Mono. */
 @Tag("browser")
 class SdkScenariosIT
 {
@@ -33,16 +34,21 @@ class SdkScenariosIT
     {
         MusterProcess.assumeInstalled("npm");
         MusterProcess.assumeInstalled("dotnet");
+        Sdks.assumeMono();
         final Operator operator = new Operator(folder);
         final HttpServer site = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         final List<Driver> drivers = new ArrayList<>();
         try (Chromium browser = new Chromium(); PortBlock ports = PortBlock.claim())
         {
             final Path jar = TavernJar.writeTo(folder);
-            final Sdks sdks = new Sdks(folder, operator, List.of(jar), "npm", "dotnet");
+            final Sdks sdks = new Sdks(folder, operator, List.of(jar), "npm", "dotnet", "mono");
             assertTrue(sdks.isBuilt("npm") && sdks.isBuilt("dotnet"));
-            operator.up(ports, Operator.PATIENT, jar);
+            // Three heartbeats are shorter than the pause of a scenario.
+            operator.up(ports, Stream.concat(Operator.PATIENT.stream().filter((it) -> !it.contains("heartbeat")),
+                Stream.of("session.heartbeat=3s", "mail.url=print")).toList(), jar);
             drivers.addAll(sdks.drivers(operator.cluster()));
+            drivers.add(sdks.mono("csmono", "tcp://" + operator.cluster().playerEndpoints().get(0)));
+            drivers.add(sdks.mono("csmonows", Sdks.webSocketUrl(operator.cluster())));
             final String url = serve(site, sdks.app()) + "/page.html#" + Sdks.webSocketUrl(operator.cluster());
             drivers.add(new PageDriver(browser.open(url).expect("main", "ready")));
             for (final Scenario scenario : Scenario.all())

@@ -125,6 +125,14 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         return switch (verb)
         {
             case "password" -> logIn(null, () -> player.account().login(Credential.name(a, b)));
+            case "forgot" -> logIn(null, () -> player.account().login(Credential.forgottenPassword(a)))
+                .handle((none, failure) -> player.account().refusal().map(CallRefusedException::code)
+                .filter((code) -> code != RefusalCode.MAIL_SENT));
+            case "reset" ->
+                logIn(null, () -> player.account().login(Credential.passwordReset(a, b, "a-password-after-the-reset")));
+            case "sendVerification" -> player.account().sendVerification();
+            case "verifyEmail" -> player.account().verifyEmail(a);
+            case "verified" -> player.account().isEmailVerified();
             case "stored" -> logIn(client.identity(player), () ->
             {
                 if (!player.account().resume())

@@ -38,7 +38,7 @@ public record Scenario(String title, List<String> marks, List<String> steps)
 
     boolean isFor(final String driver)
     {
-        return marks.isEmpty() || isLong() || marks.stream().anyMatch(driver::startsWith);
+        return marks.stream().allMatch(LONG::equals) || marks.stream().anyMatch(driver::startsWith);
     }
 
     /** Plays this scenario with all drivers at once, step by step, so that they share each fault. */

@@ -1,8 +1,12 @@
 package io.muster.failover.sdk;
 
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,8 +82,25 @@ public final class ScenarioRun
 
     private String execute(final String step)
     {
-        result = driver.execute(expand(step));
+        result = step.startsWith("mail ") ? mailedCode(expand(step).split(" ")) : driver.execute(expand(step));
         return result;
+    }
+
+    private String mailedCode(final String[] words)
+    {
+        final Pattern mail = Pattern.compile(
+            "mail to " + Pattern.quote(words[1] + ": " + words[2]) + ".* ([A-Z0-9]{5}-[A-Z0-9]{5}) ");
+        return operator.cluster().nodes(ProcessKind.WORLD).stream().flatMap((node) ->
+        {
+            try
+            {
+                return mail.matcher(Files.readString(node.spec().log())).results().map((it) -> it.group(1));
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+        }).findFirst().orElse("");
     }
 
     private String expand(final String text)

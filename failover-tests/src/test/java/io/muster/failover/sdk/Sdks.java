@@ -7,10 +7,12 @@ import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.declared.DeclaredRun;
 import io.muster.failover.sdk.declared.ReleasedMirror;
+import org.junit.jupiter.api.Assumptions;
 
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,20 +28,28 @@ public final class Sdks
 {
     private static final Path CLIENT = Path.of(System.getProperty("muster.root"), "client");
     private static final int BUILD_S = 900;
+    /** Mono, from which Unity's runtime descends. */
+    private static final String MONO = System.getenv().getOrDefault("MUSTER_TEST_MONO", "/usr/bin/mono");
 
     private final Path folder;
     private final Map<String, MusterProcess> builds = new HashMap<>();
 
-    /** Starts the builds side by side, for the programs among npm and dotnet that are given and installed. */
+    /** Starts the builds side by side, for the programs among npm, dotnet and mono that are given and installed. */
     public Sdks(final Path folder, final Operator operator, final List<Path> jars, final String... programs)
     {
         this.folder = folder;
         jars.forEach((jar) ->
             operator.run("generate " + jar + " --typescript " + app() + " --csharp " + folder.resolve("dotnet")));
-        Stream.of(programs).filter(MusterProcess::isInstalled).forEach((program) ->
+        final String runtime = List.of(programs).contains("mono") ? "mono" : "";
+        Stream.of(programs).filter((it) -> !it.equals("mono") && MusterProcess.isInstalled(it)).forEach((program) ->
             builds.put(program, MusterProcess.start(folder, List.of("bash",
             CLIENT.resolve(program.equals("npm") ? "typescript/test/install.sh" : "csharp/Tests~/build.sh").toString(),
-            folder.resolve(program).toString()))));
+            folder.resolve(program).toString(), runtime))));
+    }
+
+    public static void assumeMono()
+    {
+        Assumptions.assumeTrue(Files.isExecutable(Path.of(MONO)), "Mono is not installed");
     }
 
     /** Returns the folder in which the packed SDK for TypeScript is installed. */
@@ -109,6 +119,15 @@ public final class Sdks
     {
         final ProcessBuilder command =
             new ProcessBuilder("dotnet", folder.resolve("dotnet/Muster.Driver.dll").toString());
+        command.command().addAll(List.of(arguments));
+        return new ProcessDriver(name, command);
+    }
+
+    /** As {@link #cSharp}, on Mono. */
+    public Driver mono(final String name, final String... arguments)
+    {
+        final ProcessBuilder command =
+            new ProcessBuilder(MONO, folder.resolve("dotnet/mono/Muster.Driver.dll").toString());
         command.command().addAll(List.of(arguments));
         return new ProcessDriver(name, command);
     }

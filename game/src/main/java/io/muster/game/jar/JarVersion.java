@@ -1,7 +1,7 @@
 package io.muster.game.jar;
 
 import io.muster.codecs.Keyword;
-import io.muster.codecs.leaderboard.SeasonSchedule;
+import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
 import io.muster.game.runner.ServiceSet;
@@ -148,7 +148,7 @@ public final class JarVersion extends URLClassLoader
             throw new UncheckedIOException(ex);
         }
         services.methods().stream().map((it) -> it.method().getAnnotation(Job.class)).filter(Objects::nonNull)
-            .forEach((job) -> SeasonSchedule.of(job.value(), job.zone()));
+            .forEach((job) -> ScheduleSpellings.parse(job.value(), job.zone()));
     }
 
     /** Returns the private copy of the jar. */

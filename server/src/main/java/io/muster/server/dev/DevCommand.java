@@ -60,8 +60,8 @@ public final class DevCommand implements MusterCommand
         // The script of the page has the port that the admin API has on other servers.
         final ServerOptions options = new ServerOptions(root.resolve(".muster"), firstPort,
             Project.of(root, work, false), Map.of("master.strict", "false", "server.backupInterval", "0s",
-            "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1)),
-            System.out);
+            "game.workers", "1", "match.queueDir", "", "admin.port", String.valueOf(ports.adminPort() + 1),
+            "mail.url", "print"), System.out);
         NodeProcess.run(options.arguments(null, settings).toArray(String[]::new), (given) -> new DevServer(
             given, options,
             new DevServer.Clients(root.resolve("web"), isPageOff ? 0 : ports.adminPort(), cSharpFolder)));

@@ -4,11 +4,13 @@ import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.CheckNameEncoder;
+import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LoadFriendsEncoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResetStep;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.ChatChannels;
@@ -37,6 +39,9 @@ public final class WorldNodes implements Feature
 
     /** The time after a registration within which the master sends the table, if the cluster has a store. */
     private static final long CONFIRM_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** A ticket may be valid only once, so its repeats stay with one node for longer than that node waits for Steam. */
+    private static final int STEAM_ATTEMPTS = 4;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PlayerCallEncoder playerCall = new PlayerCallEncoder();
@@ -192,13 +197,21 @@ public final class WorldNodes implements Feature
             .networkLow(player.network)
             .nodeId(nodeId)
             .kind(message.kind())
+            .reset(resetOf(message))
             .mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
             .name(name.text());
         message.wrapSubject(view);
         authenticate.putSubject(view, 0, view.capacity());
         message.wrapSecret(view);
         authenticate.putSecret(view, 0, view.capacity());
-        send(player.connectionId(), message.attempt(), authenticate.limit());
+        final int attemptsOfNode = message.kind() == CredentialKind.STEAM ? STEAM_ATTEMPTS : 1;
+        send(player.connectionId(), message.attempt() / attemptsOfNode, authenticate.limit());
+    }
+
+    private static ResetStep resetOf(final LoginAccountDecoder message)
+    {
+        return message.resetRaw() == ResetStep.ASK.value() ? ResetStep.ASK :
+            message.resetRaw() == ResetStep.FINISH.value() ? ResetStep.FINISH : ResetStep.NONE;
     }
 
     /** Asks if a visitor may use its name, unless the last question was sent a moment ago with the same table. */

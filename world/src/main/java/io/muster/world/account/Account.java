@@ -21,13 +21,14 @@ public record Account(
     long lastLoginMs,
     String banReason,
     long banUntilMs,
-    List<Credential> credentials)
+    List<Credential> credentials,
+    boolean isEmailVerified)
 {
     public ObjectNode toJson()
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode().put("id", id).put("name", name)
             .put("state", state.name()).put("createdMs", createdMs).put("lastLoginMs", lastLoginMs)
-            .put("banReason", banReason).put("banUntilMs", banUntilMs);
+            .put("banReason", banReason).put("banUntilMs", banUntilMs).put("isEmailVerified", isEmailVerified);
         final ArrayNode list = json.putArray("credentials");
         credentials.forEach((it) -> list.addObject().put("id", it.id()).put("kind", it.kind().name())
             .put("issuer", it.issuer()).put("subject", it.subject()).put("createdMs", it.createdMs()));

@@ -21,6 +21,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameAccountDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.UserRenamedDecoder;
+import io.muster.codecs.VerifyEmailDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.NameKey;
 import io.muster.world.link.Caller;
@@ -29,6 +30,7 @@ import io.muster.world.profile.Profiles;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,9 +91,9 @@ final class AccountAdapter implements AccountMessages
     {
         final Caller call = new Caller(packet.nodeId(), packet.connectionId(), packet.callId(), 0,
             packet.networkHigh(), packet.networkLow(), 0);
-        final LoginRequest request = new LoginRequest(call, packet.kind(), packet.mayCreate() == BooleanType.TRUE,
-            packet.name(), new NameKey(packet.nameKeyHigh(), packet.nameKeyLow()), packet.subject(),
-            bytesOf(packet::wrapSecret));
+        final LoginRequest request = new LoginRequest(call, packet.kind(), packet.reset(),
+            packet.mayCreate() == BooleanType.TRUE, packet.name(),
+            new NameKey(packet.nameKeyHigh(), packet.nameKeyLow()), packet.subject(), bytesOf(packet::wrapSecret));
         if (running.add(call))
         {
             logins.logIn(request).whenComplete((login, error) ->
@@ -204,6 +206,8 @@ final class AccountAdapter implements AccountMessages
             case ChangePasswordDecoder.TEMPLATE_ID ->
                 on(caller, new ChangePasswordDecoder().wrapAndApplyHeader(call, 0, header));
             case EndTokenDecoder.TEMPLATE_ID -> on(caller, new EndTokenDecoder().wrapAndApplyHeader(call, 0, header));
+            case VerifyEmailDecoder.TEMPLATE_ID ->
+                on(caller, new VerifyEmailDecoder().wrapAndApplyHeader(call, 0, header));
             case LogOutEverywhereDecoder.TEMPLATE_ID -> calls.logOutEverywhere(caller);
             case DeleteAccountDecoder.TEMPLATE_ID -> calls.delete(caller);
             default -> CompletableFuture.failedFuture(new AccountRefusal(RefusalCode.TEMPLATE_UNKNOWN));
@@ -225,6 +229,12 @@ final class AccountAdapter implements AccountMessages
         return calls.changePassword(caller, bytesOf(call::wrapOldPassword), bytesOf(call::wrapNewPassword));
     }
 
+    private CompletableFuture<Account> on(final Caller caller, final VerifyEmailDecoder call)
+    {
+        return call.asksForCode() == BooleanType.TRUE ? calls.sendVerification(caller) :
+            calls.verifyEmail(caller, new String(bytesOf(call::wrapCode), StandardCharsets.UTF_8));
+    }
+
     /** A released program may keep its token over a logout, also after it has been built with a later SDK. */
     private CompletableFuture<Account> on(final Caller caller, final EndTokenDecoder call)
     {
@@ -237,7 +247,8 @@ final class AccountAdapter implements AccountMessages
         outbox.reply(caller, (buffer, encoder) ->
         {
             final AccountDescribedEncoder reply = new AccountDescribedEncoder().wrapAndApplyHeader(buffer, 0, encoder)
-                .callId(caller.callId()).accountId(account.id()).createdMs(account.createdMs());
+                .callId(caller.callId()).accountId(account.id()).createdMs(account.createdMs())
+                .isEmailVerified(account.isEmailVerified() ? BooleanType.TRUE : BooleanType.FALSE);
             final AccountDescribedEncoder.CredentialsEncoder group =
                 reply.credentialsCount(account.credentials().size());
             account.credentials().forEach((it) -> group.next().credentialId(it.id()).kind(it.kind()).label(it.label()));

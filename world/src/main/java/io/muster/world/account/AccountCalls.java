@@ -4,10 +4,8 @@ import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.world.account.AccountChanges.AccountChange;
 import io.muster.world.link.Caller;
-import io.muster.world.sql.Sql;
 import org.agrona.concurrent.EpochClock;
 
-import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -18,12 +16,13 @@ final class AccountCalls
 {
     /** Credentials of one account. A further one is refused with CREDENTIALS_TOO_MANY. */
     static final int CREDENTIALS_MAX = 12;
-    private static final AccountChange NO_CHANGE = (sql, account) -> {};
+    private static final AccountChange NO_CHANGE = (rows, account) -> {};
 
     private final AccountChanges changes;
     private final AccountDatabase database;
     private final Passwords passwords;
     private final IdentityProviders providers;
+    private final MailedCodes codes;
     private final EpochClock clock;
     private final Supplier<AccountHooks> hooks;
 
@@ -31,6 +30,7 @@ final class AccountCalls
         final AccountChanges changes,
         final Passwords passwords,
         final IdentityProviders providers,
+        final MailedCodes codes,
         final EpochClock clock,
         final Supplier<AccountHooks> hooks)
     {
@@ -39,13 +39,14 @@ final class AccountCalls
         database = changes.database();
         this.passwords = passwords;
         this.providers = providers;
+        this.codes = codes;
         this.clock = clock;
     }
 
     CompletableFuture<Account> describe(final Caller call)
     {
-        return database.read((sql) ->
-            AccountTables.describe(sql, authorize(call, AccountTables.get(sql, call.accountId())).id(), clock.time()));
+        return database.read((rows) ->
+            rows.describe(authorize(call, rows.get(call.accountId())).id(), clock.time()));
     }
 
     /** Checks that a credential is one of the account's. The future fails with CREDENTIAL_WRONG otherwise. */
@@ -64,12 +65,23 @@ final class AccountCalls
 
     private CompletableFuture<AccountRow> requireLinked(final AccountRow account, final CredentialKey key)
     {
-        return database.read((sql) ->
+        return database.read((rows) ->
         {
-            final AccountTables.LinkedAccount found = AccountTables.find(sql, key);
+            final AccountRows.LinkedAccount found = rows.find(key);
             AccountRefusal.require(found != null && found.account().id() == account.id(), RefusalCode.CREDENTIAL_WRONG);
             return found.account();
         });
+    }
+
+    CompletableFuture<Account> sendVerification(final Caller call)
+    {
+        return AccountRefusal.restartIfOvertaken(() -> codes.sendVerification(call, (row) -> authorize(call, row)))
+            .thenCompose((ignored) -> describe(call));
+    }
+
+    CompletableFuture<Account> verifyEmail(final Caller call, final String code)
+    {
+        return change(call, (rows, account) -> codes.verify(rows, account, call, code));
     }
 
     CompletableFuture<Account> rename(final Caller call, final String name)
@@ -86,7 +98,7 @@ final class AccountCalls
     /** A name that was given since the call began stays, since the call may be a late repeat of an earlier call. */
     private AccountChange renaming(final AccountRow first, final String name)
     {
-        return (sql, locked) -> changes.renames().rename(sql, locked,
+        return (rows, locked) -> changes.renames().rename(rows, locked,
             locked.name().equals(first.name()) ? name : locked.name());
     }
 
@@ -101,7 +113,7 @@ final class AccountCalls
                 checked(call, subject).thenCompose((name) ->
                 linkPassword(call, CredentialKey.ofName(first.id()), renaming(first, name), secret));
             default -> providers.verify(call, kind, secret)
-                .thenCompose((key) -> changeOnce(call, (sql, locked) -> addCredential(sql, locked, key)));
+                .thenCompose((key) -> changeOnce(call, (rows, locked) -> addCredential(rows, locked, key)));
         }));
     }
 
@@ -113,28 +125,28 @@ final class AccountCalls
         {
             final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(call, password) :
                 passwords.verify(call, account, password).thenApply((ignored) -> account.password());
-            return hashed.thenCompose((hash) -> changeOnce(call, (sql, locked) ->
+            return hashed.thenCompose((hash) -> changeOnce(call, (rows, locked) ->
             {
-                addCredential(sql, locked.requirePasswordOf(account), key);
-                AccountTables.setPassword(sql, locked.id(), hash);
-                renaming.apply(sql, locked);
+                addCredential(rows, locked.requirePasswordOf(account), key);
+                rows.setPassword(locked.id(), hash);
+                renaming.apply(rows, locked);
             }));
         });
     }
 
-    private void addCredential(final Sql sql, final AccountRow account, final CredentialKey key) throws SQLException
+    private void addCredential(final AccountRows rows, final AccountRow account, final CredentialKey key)
     {
-        final AccountTables.LinkedAccount found = AccountTables.find(sql, key);
+        final AccountRows.LinkedAccount found = rows.find(key);
         if (found != null)
         {
             AccountRefusal.require(found.account().id() == account.id(), RefusalCode.CREDENTIAL_TAKEN);
             return;
         }
-        final List<Credential> credentials = AccountTables.credentials(sql, account.id());
+        final List<Credential> credentials = rows.credentials(account.id());
         AccountRefusal.require(key.kind() != CredentialKind.EMAIL ||
             credentials.stream().noneMatch((it) -> it.kind() == CredentialKind.EMAIL), RefusalCode.CREDENTIAL_PRESENT);
         AccountRefusal.require(credentials.size() < CREDENTIALS_MAX, RefusalCode.CREDENTIALS_TOO_MANY);
-        AccountTables.link(sql, account.id(), key, clock.time());
+        rows.link(account.id(), key, clock.time());
     }
 
     /** Removes a credential and the tokens of its logins. An unknown id changes nothing, since it may be a repeat. */
@@ -147,7 +159,7 @@ final class AccountCalls
                 RefusalCode.MUTED, call.mutedUntilMs() == AccountRow.FOREVER ? 0 : call.mutedUntilMs(), ""));
         }
 
-        return change(call, (sql, account) -> AccountTables.unlink(sql, account.id(), credentialId));
+        return change(call, (rows, account) -> rows.unlink(account.id(), credentialId));
     }
 
     CompletableFuture<Account> changePassword(final Caller call, final byte[] oldPassword, final byte[] newPassword)
@@ -158,73 +170,70 @@ final class AccountCalls
             PasswordRules.check(newPassword);
             return passwords.verify(call, account, oldPassword)
                 .thenCompose((ignored) -> passwords.hashNew(call, newPassword))
-                .thenCompose((hash) -> changeOnce(call, (sql, locked) ->
+                .thenCompose((hash) -> changeOnce(call, (rows, locked) ->
                 {
-                    AccountTables.setPassword(sql, locked.requirePasswordOf(account).id(), hash);
-                    Guesses.forget(sql, locked.id());
-                    Revocations.record(sql, locked, RefusalCode.ACCOUNT_LOGGED_OUT);
+                    rows.setPassword(locked.requirePasswordOf(account).id(), hash);
+                    rows.forgetGuesses(locked.id());
+                    Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT);
                 }));
         }));
     }
 
-    /** Ends one token. The row stays, because it shows that the token's network is known to the account. */
     CompletableFuture<Account> endToken(final Caller call, final byte[] token)
     {
-        return change(call, (sql, account) -> sql.update(
-            "UPDATE account_tokens SET expires_ms = 0 WHERE account_id = ? AND hash = ?",
-            account.id(), Digests.sha256(token)));
+        return change(call, (rows, account) -> rows.endToken(account.id(), Digests.sha256(token)));
     }
 
     CompletableFuture<Account> logOutEverywhere(final Caller call)
     {
         return once(call,
-            () -> changeOnce(call, (sql, account) -> Revocations.record(sql, account, RefusalCode.ACCOUNT_LOGGED_OUT)));
+            () -> changeOnce(call, (rows, locked) -> Revocations.record(rows, locked, RefusalCode.ACCOUNT_LOGGED_OUT)));
     }
 
     CompletableFuture<Account> delete(final Caller call)
     {
-        return once(call, () -> changeOnce(call, (sql, account) ->
+        return once(call, () -> changeOnce(call, (rows, account) ->
         {
-            HeldCredentials.hold(sql, account.id(), call.mutedUntilMs(), clock.time());
-            Deletions.begin(sql, account, clock.time());
+            HeldCredentials.hold(rows, account.id(), call.mutedUntilMs(), clock.time());
+            Deletions.begin(rows, account, clock.time());
         }));
     }
 
     /** A call that has logged out its own connection would refuse its repeat. The repeat gets the reply instead. */
     private CompletableFuture<Account> once(final Caller call, final Supplier<CompletableFuture<Account>> steps)
     {
-        return AccountRefusal.restartIfOvertaken(steps).exceptionallyCompose((error) -> database.read((sql) ->
+        return AccountRefusal.restartIfOvertaken(steps).exceptionallyCompose((error) -> database.read((rows) ->
         {
-            if (AccountTables.get(sql, call.accountId()).lastCall() != Digests.of(call))
+            if (rows.get(call.accountId()).lastCall() != Digests.of(call))
             {
                 return CompletableFuture.<Account>failedFuture(error);
             }
-            return CompletableFuture.completedFuture(AccountTables.describe(sql, call.accountId(), clock.time()));
+            return CompletableFuture.completedFuture(rows.describe(call.accountId(), clock.time()));
         }).thenCompose(Function.identity()));
     }
 
     /** A repeat on a slow node must not undo an unlink or a rename that has followed the first attempt. */
     private CompletableFuture<Account> changeOnce(final Caller call, final AccountChange change)
     {
-        return change(call, (sql, account) ->
+        return change(call, (rows, account) ->
         {
             if (account.lastCall() != Digests.of(call))
             {
-                change.apply(sql, account);
-                sql.update("UPDATE accounts SET last_call = ? WHERE id = ?", Digests.of(call), account.id());
+                change.apply(rows, account);
+                rows.set(account.id(), "last_call", Digests.of(call));
             }
         });
     }
 
     private CompletableFuture<Account> change(final Caller call, final AccountChange change)
     {
-        return changes.apply(
-            call.accountId(), AccountChanges.BY_PLAYER, (sql, account) -> change.apply(sql, authorize(call, account)));
+        return changes.apply(call.accountId(), AccountChanges.BY_PLAYER,
+            (rows, account) -> change.apply(rows, authorize(call, account)));
     }
 
     private CompletableFuture<AccountRow> read(final Caller call)
     {
-        return database.read((sql) -> authorize(call, AccountTables.get(sql, call.accountId())));
+        return database.read((rows) -> authorize(call, rows.get(call.accountId())));
     }
 
     /** The connection stays open until the master has applied a revocation, which takes long if no master leads. */

@@ -1,12 +1,10 @@
 package io.muster.world.account;
 
 import io.muster.codecs.CredentialKind;
-import io.muster.world.sql.Sql;
 import io.muster.world.stream.EventPublisher;
 import io.muster.world.stream.EventType;
 import org.agrona.concurrent.EpochClock;
 
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -24,23 +22,22 @@ record AccountChanges(AccountDatabase database, Renames renames, EventPublisher 
     @FunctionalInterface
     interface AccountChange
     {
-        void apply(Sql sql, AccountRow account) throws SQLException;
+        void apply(AccountRows rows, AccountRow account);
     }
 
-    private record Difference(AccountRow before, List<Credential> credentialsBefore, AccountRow after, Account account)
+    private record Difference(AccountRow before, Account described, AccountRow after, Account account)
     {
     }
 
     /** Returns the account after the change. */
     CompletableFuture<Account> apply(final long id, final String by, final AccountChange change)
     {
-        return database.write((sql) ->
+        return database.write((rows) ->
         {
-            final AccountRow before = AccountTables.lock(sql, id).requirePresent();
-            final List<Credential> credentials = AccountTables.credentials(sql, id);
-            change.apply(sql, before);
-            return new Difference(
-                before, credentials, AccountTables.get(sql, id), AccountTables.describe(sql, id, clock.time()));
+            final AccountRow before = rows.lock(id).requirePresent();
+            final Account described = rows.describe(id, clock.time());
+            change.apply(rows, before);
+            return new Difference(before, described, rows.get(id), rows.describe(id, clock.time()));
         }).thenApply((difference) ->
         {
             if (!difference.after.isDeleted())
@@ -62,10 +59,14 @@ record AccountChanges(AccountDatabase database, Renames renames, EventPublisher 
             events.emit(EventType.ACCOUNT_RENAMED, key, id, by);
         }
         final List<Credential> credentials = difference.account.credentials();
-        difference.credentialsBefore.stream().filter((it) -> !credentials.contains(it))
+        difference.described.credentials().stream().filter((it) -> !credentials.contains(it))
             .forEach((it) -> events.emit(EventType.CREDENTIAL_UNLINKED, key, id, it.id(), wordOf(it.kind()), by));
-        credentials.stream().filter((it) -> !difference.credentialsBefore.contains(it))
+        credentials.stream().filter((it) -> !difference.described.credentials().contains(it))
             .forEach((it) -> events.emit(EventType.CREDENTIAL_LINKED, key, id, it.id(), wordOf(it.kind()), by));
+        if (difference.account.isEmailVerified() && !difference.described.isEmailVerified())
+        {
+            events.emit(EventType.EMAIL_VERIFIED, key, id);
+        }
         if (after.hasPassword() && !after.password().equals(before.password()))
         {
             events.emit(EventType.PASSWORD_CHANGED, key, id, by);

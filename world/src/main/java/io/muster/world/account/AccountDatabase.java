@@ -4,19 +4,20 @@ import io.muster.codecs.RefusalCode;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseException;
+import io.muster.world.sql.DatabasePassword;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.PartialOutage;
 import io.muster.world.sql.Schema;
-import io.muster.world.sql.Sql;
 import io.muster.world.sql.SqlDatabase;
 import org.agrona.concurrent.status.AtomicCounter;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
  * fails at once with ACCOUNTS_AWAY, until {@link #reconnect} succeeds.
  * <p>
  * SQLite has one writer, which waits for the disk once for each transaction. So the writes that wait are committed
- * together. PostgreSQL groups the commits of several connections by itself.
+ * together. PostgreSQL groups the commits of several connections by itself. Couchbase is away only without any server;
+ * otherwise each request succeeds or fails with the servers that it needs.
  */
 final class AccountDatabase implements AutoCloseable
 {
@@ -34,33 +36,44 @@ final class AccountDatabase implements AutoCloseable
     private static final int GROUP_MAX = 128;
     private static final int READERS = 2;
     private static final int SERVER_WRITERS = 4;
+    /** Readers, and as many writers. A transaction takes several round trips there. */
+    private static final int COUCHBASE_THREADS = 8;
     private static final long CLOSE_WAIT_MS = 1_000;
 
-    private final BlockingQueue<Transaction<?>> reads = new ArrayBlockingQueue<>(WAITING_MAX);
-    private final BlockingQueue<Transaction<?>> writes = new ArrayBlockingQueue<>(WAITING_MAX);
+    private final BlockingQueue<AccountTransaction<?>> reads = new ArrayBlockingQueue<>(WAITING_MAX);
+    private final BlockingQueue<AccountTransaction<?>> writes = new ArrayBlockingQueue<>(WAITING_MAX);
     private final List<Thread> threads = new ArrayList<>();
-    private final SqlDatabase database;
+    private final PartialOutage partialOutage = new PartialOutage();
+    private final AccountBackend backend;
     private final boolean isSqlite;
+    private final boolean isDistributed;
     private final AtomicCounter away;
     private final Consumer<String> warnings;
 
     private volatile IntSupplier level = () -> Schema.FIRST_LEVEL;
     private volatile long id;
+    private volatile boolean isAway = true;
     private volatile boolean isClosed;
     private boolean isReported;
 
-    AccountDatabase(
-        final DatabaseUrl url, final String password, final Counters counters, final Consumer<String> warnings)
+    AccountDatabase(final AccountSettings settings, final Counters counters, final Consumer<String> warnings)
     {
         this.warnings = warnings;
+        final DatabaseUrl url = settings.url();
+        final DatabasePassword password = new DatabasePassword("accounts.passwordFile", settings.passwordFile);
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
-        final int writers = isSqlite ? 1 : SERVER_WRITERS;
-        database = new SqlDatabase(url, password, READERS + writers + 1, () -> level.getAsInt());
+        isDistributed = url.product() == DatabaseUrl.Product.COUCHBASE;
+        final int readers = isDistributed ? COUCHBASE_THREADS : READERS;
+        final int writers = isSqlite ? 1 : isDistributed ? COUCHBASE_THREADS : SERVER_WRITERS;
+        final List<String> issuers = settings.issuers.stream().map((it) -> it.issuer).toList();
+        backend = isDistributed ?
+            new CouchbaseAccounts(url, password, issuers, this::level) :
+            new SqlAccounts(new SqlDatabase(url, password, readers + writers + 1, this::level));
         away = counters.counter("accounts_away", "1 while the database of accounts cannot be reached");
         away.set(1);
-        for (int i = 0; i < READERS + writers; i++)
+        for (int i = 0; i < readers + writers; i++)
         {
-            final boolean isWriter = i >= READERS;
+            final boolean isWriter = i >= readers;
             threads.add(BoundedPool.daemons(isWriter ? "accounts-write" : "accounts-read")
                 .newThread(() -> serve(isWriter)));
         }
@@ -72,6 +85,12 @@ final class AccountDatabase implements AutoCloseable
         level = inForce;
     }
 
+    /** Returns the feature level in force. */
+    int level()
+    {
+        return level.getAsInt();
+    }
+
     /** Returns the id of the database, or 0 if it has never been reached. */
     long id()
     {
@@ -80,16 +99,23 @@ final class AccountDatabase implements AutoCloseable
 
     long locationId()
     {
-        return database.locationId();
+        return backend.locationId();
     }
 
+    /** True while every request fails at once. */
     boolean isAway()
+    {
+        return isAway;
+    }
+
+    /** True also while only the accounts of one server of Couchbase are away. */
+    boolean hasOutage()
     {
         return away.get() != 0;
     }
 
     /**
-     * Tries to reach the database, and migrates it the first time. This method blocks.
+     * Tries to reach the database if it is away, and migrates it the first time. This method blocks.
      *
      * @throws CodedException if the first contact shows a wrong password, a newer schema or foreign contents.
      */
@@ -97,10 +123,10 @@ final class AccountDatabase implements AutoCloseable
     {
         try
         {
-            final Long found = id == 0 ? Long.valueOf(database.migrate(AccountTables.SCHEMA)) :
-                database.write((sql) -> sql.first(
-                "SELECT id FROM muster_schema WHERE name = ?", (row) -> row.getLong(1), AccountTables.SCHEMA.name()));
-            if (found != null)
+            final boolean wasAway = isAway;
+            final long found = wasAway ? backend.open() : id;
+            backend.check();
+            if (found != 0 && (wasAway || partialOutage.ends()))
             {
                 id = found;
                 onReached();
@@ -114,6 +140,7 @@ final class AccountDatabase implements AutoCloseable
 
     private synchronized void onReached()
     {
+        isAway = false;
         away.set(0);
         if (isReported)
         {
@@ -124,6 +151,12 @@ final class AccountDatabase implements AutoCloseable
 
     private synchronized void onAway(final DatabaseException cause)
     {
+        isAway = true;
+        report(cause);
+    }
+
+    private synchronized void report(final DatabaseException cause)
+    {
         away.set(1);
         if (!isReported && !isClosed)
         {
@@ -132,18 +165,29 @@ final class AccountDatabase implements AutoCloseable
         }
     }
 
-    <T> CompletableFuture<T> read(final SqlDatabase.Work<T> work)
+    <T> CompletableFuture<T> read(final Function<AccountRows, T> work)
     {
-        return submit(reads, new Transaction<>(work));
+        return submit(reads, new AccountTransaction<>(work));
     }
 
     /** Runs statements that change something. An {@link AccountRefusal} rolls them back. */
-    <T> CompletableFuture<T> write(final SqlDatabase.Work<T> work)
+    <T> CompletableFuture<T> write(final Function<AccountRows, T> work)
     {
-        return submit(writes, new Transaction<>(work));
+        return submit(writes, new AccountTransaction<>(work));
     }
 
-    private <T> CompletableFuture<T> submit(final BlockingQueue<Transaction<?>> queue, final Transaction<T> transaction)
+    /** Runs changes that have no result. */
+    CompletableFuture<Void> change(final Consumer<AccountRows> work)
+    {
+        return write((rows) ->
+        {
+            work.accept(rows);
+            return null;
+        });
+    }
+
+    private <T> CompletableFuture<T> submit(
+        final BlockingQueue<AccountTransaction<?>> queue, final AccountTransaction<T> transaction)
     {
         if (isAway() || isClosed)
         {
@@ -158,12 +202,12 @@ final class AccountDatabase implements AutoCloseable
 
     private void serve(final boolean isWriter)
     {
-        final BlockingQueue<Transaction<?>> queue = isWriter ? writes : reads;
+        final BlockingQueue<AccountTransaction<?>> queue = isWriter ? writes : reads;
         try
         {
             while (!isClosed)
             {
-                final List<Transaction<?>> group = new ArrayList<>(List.of(queue.take()));
+                final List<AccountTransaction<?>> group = new ArrayList<>(List.of(queue.take()));
                 queue.drainTo(group, isWriter && isSqlite ? GROUP_MAX - 1 : 0);
                 run(group, isWriter);
             }
@@ -174,28 +218,13 @@ final class AccountDatabase implements AutoCloseable
         }
     }
 
-    private void run(final List<Transaction<?>> group, final boolean isWriter)
+    private void run(final List<AccountTransaction<?>> group, final boolean isWriter)
     {
-        final SqlDatabase.Work<Void> work = (sql) ->
-        {
-            for (final Transaction<?> transaction : group)
-            {
-                transaction.run(sql, group.size() > 1);
-            }
-            return null;
-        };
         try
         {
             AccountRefusal.require(!isAway(), RefusalCode.ACCOUNTS_AWAY);
-            if (isWriter)
-            {
-                database.write(work);
-            }
-            else
-            {
-                database.read(work);
-            }
-            group.forEach(Transaction::complete);
+            backend.run(group, isWriter);
+            group.forEach(AccountTransaction::complete);
         }
         catch (final RuntimeException ex)
         {
@@ -216,7 +245,15 @@ final class AccountDatabase implements AutoCloseable
         {
             return new AccountRefusal(RefusalCode.AUTH_BUSY);
         }
-        onAway(error);
+        if (isDistributed)
+        {
+            partialOutage.begins(error.getMessage());
+            report(error);
+        }
+        else
+        {
+            onAway(error);
+        }
         return new AccountRefusal(RefusalCode.ACCOUNTS_AWAY);
     }
 
@@ -238,59 +275,6 @@ final class AccountDatabase implements AutoCloseable
         }
         Stream.concat(reads.stream(), writes.stream())
             .forEach((transaction) -> transaction.fail(new AccountRefusal(RefusalCode.ACCOUNTS_AWAY)));
-        database.close();
-    }
-
-    private static final class Transaction<T>
-    {
-        private final CompletableFuture<T> future = new CompletableFuture<>();
-        private final SqlDatabase.Work<T> work;
-
-        private T result;
-        private AccountRefusal refusal;
-
-        Transaction(final SqlDatabase.Work<T> work)
-        {
-            this.work = work;
-        }
-
-        /** In a group, a refusal must not roll back the work of the others. */
-        void run(final Sql sql, final boolean isInGroup) throws SQLException
-        {
-            if (!isInGroup)
-            {
-                result = work.run(sql);
-                return;
-            }
-            refusal = null;
-            sql.execute("SAVEPOINT request");
-            try
-            {
-                result = work.run(sql);
-            }
-            catch (final AccountRefusal ex)
-            {
-                refusal = ex;
-                sql.execute("ROLLBACK TO request");
-            }
-            sql.execute("RELEASE request");
-        }
-
-        void complete()
-        {
-            if (refusal == null)
-            {
-                future.complete(result);
-            }
-            else
-            {
-                fail(refusal);
-            }
-        }
-
-        void fail(final RuntimeException error)
-        {
-            future.completeExceptionally(error);
-        }
+        backend.close();
     }
 }

@@ -14,7 +14,6 @@ import io.muster.world.chat.StoredMessage;
 import io.muster.world.chat.WrittenChannels;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
-import io.muster.world.sql.Sql;
 import io.muster.world.store.Document;
 import io.muster.world.store.DueNames;
 import io.muster.world.store.ListEntry;
@@ -23,7 +22,6 @@ import io.muster.world.store.ListRange;
 import io.muster.world.store.Store;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -77,14 +75,12 @@ public final class AccountExport
     }
 
     /** Adds the logins whose tokens are stored, and the times of recent wrong passwords. */
-    static ObjectNode addLogins(final Sql sql, final long id, final ObjectNode json) throws SQLException
+    static ObjectNode addLogins(final AccountRows rows, final long id, final ObjectNode json)
     {
-        json.putArray("logins").addAll(sql.list("SELECT * FROM account_tokens WHERE account_id = ? ORDER BY number",
-            (row) -> json.objectNode().put("number", row.getLong("number"))
-            .put("credentialId", row.getLong("credential_id")).put("expiresMs", row.getLong("expires_ms")), id));
-        json.putArray("wrongPasswordsMs").addAll(sql.list(
-            "SELECT time_ms FROM account_guesses WHERE account_id = ? ORDER BY 1",
-            (row) -> json.numberNode(row.getLong(1)), id));
+        final ArrayNode logins = json.putArray("logins");
+        rows.tokens(id).forEach((it) -> logins.addObject().put("number", it.number())
+            .put("credentialId", it.credentialId()).put("expiresMs", it.expiresMs()));
+        rows.guesses(id).stream().map(AccountRows.GuessRow::timeMs).forEach(json.putArray("wrongPasswordsMs")::add);
         return json;
     }
 

@@ -1,19 +1,19 @@
 package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
-import io.muster.world.sql.Sql;
-import io.muster.world.sql.SqlDatabase;
 import io.muster.world.store.Store;
 import org.agrona.concurrent.EpochClock;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The operations of operators on accounts. Any thread may call them, and none blocks. Each may be repeated. A future
@@ -59,27 +59,28 @@ public final class AccountOperations
             return CompletableFuture.completedFuture(List.of());
         }
         final NameKey name = NameKey.ofFolded(NameKey.fold(Normalizer.normalize(text.strip(), Normalizer.Form.NFKC)));
-        return database.read((sql) ->
-        {
-            final List<Account> accounts = new ArrayList<>();
-            for (final long id : sql.list("""
-                SELECT id FROM accounts WHERE id = ?
-                UNION SELECT id FROM accounts WHERE name_high = ? AND name_low = ?
-                UNION SELECT account_id FROM account_credentials WHERE subject = ? AND kind = 'EMAIL'
-                UNION SELECT account_id FROM account_credentials WHERE subject = ? AND kind IN ('JWT', 'STEAM')
-                ORDER BY 1 LIMIT ?""", (row) -> row.getLong(1), text.matches("\\d{1,18}") ? Long.parseLong(text) : 0L,
-                name.high(), name.low(), CredentialKey.normalizeEmail(text), text, FOUND_MAX))
-            {
-                accounts.add(AccountTables.describe(sql, id, clock.time()));
-            }
-            return accounts;
-        });
+        return database.read((rows) -> Stream.of(
+            Stream.of(rows.find(text.matches("\\d{1,18}") ? Long.parseLong(text) : 0), rows.find(name))
+                .filter(Objects::nonNull).map(AccountRow::id),
+            Stream.of(new CredentialKey(CredentialKind.EMAIL, "", CredentialKey.normalizeEmail(text)),
+                new CredentialKey(CredentialKind.STEAM, "", text))
+                .map(rows::find).filter(Objects::nonNull).map((linked) -> linked.account().id()),
+            rows.withJwtSubject(text, FOUND_MAX).stream())
+            .flatMap((ids) -> ids).distinct().sorted().limit(FOUND_MAX).map((id) -> rows.describe(id, clock.time()))
+            .toList());
+    }
+
+    /** Returns the accounts that follow an account, or the first ones for 0: in SQL the newest first. */
+    public CompletableFuture<List<Account>> list(final long afterId, final int accountsMax)
+    {
+        return database.read((rows) ->
+            rows.after(afterId, accountsMax).stream().map((it) -> rows.describe(it.id(), clock.time())).toList());
     }
 
     /** Returns an account, also a deleted one. */
     public CompletableFuture<Account> describe(final long id)
     {
-        return database.read((sql) -> AccountTables.describe(sql, id, clock.time()));
+        return database.read((rows) -> rows.describe(id, clock.time()));
     }
 
     /**
@@ -101,42 +102,42 @@ public final class AccountOperations
         {
             throw new IllegalArgumentException("the end of a ban must be in the future");
         }
-        return revoke(id, RefusalCode.ACCOUNT_BANNED, (sql) ->
-            setBan(sql, id, reason, untilMs == 0 ? AccountRow.FOREVER : untilMs));
+        return revoke(id, RefusalCode.ACCOUNT_BANNED, (rows) ->
+            setBan(rows, id, reason, untilMs == 0 ? AccountRow.FOREVER : untilMs));
     }
 
     /** Lifts a ban, which the master learns from a revocation. Frees the held credentials of a deleted account. */
     public CompletableFuture<Account> unban(final long id)
     {
-        return database.write((sql) ->
+        return database.write((rows) ->
         {
-            final AccountRow account = AccountTables.lock(sql, id);
-            if (!HeldCredentials.release(sql, id) && account.requirePresent().isBanned(clock.time()))
+            final AccountRow account = rows.lock(id);
+            if (!rows.release(id) && account.requirePresent().isBanned(clock.time()))
             {
-                Revocations.record(sql, account, RefusalCode.ACCOUNT_LOGGED_OUT);
+                Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT);
             }
-            setBan(sql, id, "", 0);
+            setBan(rows, id, "", 0);
 
-            return AccountTables.describe(sql, id, clock.time());
+            return rows.describe(id, clock.time());
         }).whenComplete((account, error) -> revocations.send(id));
     }
 
-    private static int setBan(final Sql sql, final long id, final String reason, final long untilMs) throws SQLException
+    private static void setBan(final AccountRows rows, final long id, final String reason, final long untilMs)
     {
-        return sql.update("UPDATE accounts SET ban_reason = ?, ban_until_ms = ? WHERE id = ?", reason, untilMs, id);
+        rows.set(id, "ban_reason", reason, "ban_until_ms", untilMs);
     }
 
     /** Makes all tokens of an account invalid, and closes its connection. */
     public CompletableFuture<Account> logOut(final long id)
     {
-        return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) -> null);
+        return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (rows) -> {});
     }
 
     /** Gives an account another name. The future may also fail with NAME_TAKEN, or another code about names. */
     public CompletableFuture<Account> rename(final long id, final String name)
     {
         return AccountRefusal.restartIfOvertaken(() -> changes.apply(
-            id, AccountChanges.BY_OPERATOR, (sql, account) -> changes.renames().rename(sql, account, name)));
+            id, AccountChanges.BY_OPERATOR, (rows, account) -> changes.renames().rename(rows, account, name)));
     }
 
     /**
@@ -145,11 +146,8 @@ public final class AccountOperations
      */
     public CompletableFuture<Account> unlink(final long id, final long credentialId)
     {
-        return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) ->
-        {
-            AccountRefusal.require(AccountTables.unlink(sql, id, credentialId), RefusalCode.CREDENTIAL_UNKNOWN);
-            return null;
-        });
+        return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT,
+            (rows) -> AccountRefusal.require(rows.unlink(id, credentialId), RefusalCode.CREDENTIAL_UNKNOWN));
     }
 
     /** Recovers an account: afterwards only the new password logs in. */
@@ -169,32 +167,31 @@ public final class AccountOperations
     {
         return CompletableFuture.completedFuture(password.getBytes(StandardCharsets.UTF_8))
             .thenCompose(passwords::hashNew)
-            .thenCompose((hash) -> revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) ->
+            .thenCompose((hash) -> revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (rows) ->
             {
-                if (keepsCredentials ? !AccountTables.get(sql, id).hasPassword() :
-                    AccountTables.find(sql, CredentialKey.ofName(id)) == null)
+                if (keepsCredentials ? !rows.get(id).hasPassword() :
+                    rows.find(CredentialKey.ofName(id)) == null)
                 {
-                    AccountTables.link(sql, id, CredentialKey.ofName(id), clock.time());
+                    rows.link(id, CredentialKey.ofName(id), clock.time());
                 }
-                for (final Credential credential : AccountTables.credentials(sql, id))
+                for (final Credential credential : rows.credentials(id))
                 {
                     if (!keepsCredentials && !credential.usesPassword())
                     {
-                        AccountTables.unlink(sql, id, credential.id());
+                        rows.unlink(id, credential.id());
                     }
                 }
-                AccountTables.setPassword(sql, id, hash);
-                Guesses.forget(sql, id);
-                return null;
+                rows.setPassword(id, hash);
+                rows.forgetGuesses(id);
             }));
     }
 
-    private CompletableFuture<Account> revoke(final long id, final RefusalCode code, final SqlDatabase.Work<?> change)
+    private CompletableFuture<Account> revoke(final long id, final RefusalCode code, final Consumer<AccountRows> change)
     {
-        return changes.apply(id, AccountChanges.BY_OPERATOR, (sql, account) ->
+        return changes.apply(id, AccountChanges.BY_OPERATOR, (rows, account) ->
         {
-            Revocations.record(sql, account, code);
-            change.run(sql);
+            Revocations.record(rows, account, code);
+            change.accept(rows);
         }).whenComplete((account, error) -> revocations.send(id));
     }
 
@@ -202,20 +199,19 @@ public final class AccountOperations
     public CompletableFuture<ObjectNode> export(final long id)
     {
         return describe(id).thenCompose((account) -> AccountExport.of(account, store, clock.time()))
-            .thenCompose((json) -> database.read((sql) -> AccountExport.addLogins(sql, id, json)));
+            .thenCompose((json) -> database.read((rows) -> AccountExport.addLogins(rows, id, json)));
     }
 
     /** Deletes an account. Its state is DELETING if the store is away; the world nodes then finish by themselves. */
     public CompletableFuture<Account> delete(final long id)
     {
-        return database.write((sql) ->
+        return database.change((rows) ->
         {
-            final AccountRow account = AccountTables.lock(sql, id);
+            final AccountRow account = rows.lock(id);
             if (!account.isDeleted())
             {
-                Deletions.begin(sql, account, clock.time());
+                Deletions.begin(rows, account, clock.time());
             }
-            return null;
         }).thenCompose((ignored) ->
         {
             revocations.send(id);

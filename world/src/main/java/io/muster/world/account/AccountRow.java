@@ -3,9 +3,6 @@ package io.muster.world.account;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-
 /**
  * A row of the table of accounts.
  *
@@ -31,15 +28,6 @@ record AccountRow(
     boolean isDeleted)
 {
     static final long FOREVER = Long.MAX_VALUE;
-
-    static AccountRow of(final ResultSet row) throws SQLException
-    {
-        return new AccountRow(row.getLong("id"), row.getString("name"),
-            new NameKey(row.getLong("name_high"), row.getLong("name_low")), row.getString("password"),
-            row.getInt("key_epoch"), row.getLong("logins"), row.getLong("created_ms"), row.getLong("last_login_ms"),
-            row.getLong("created_call"), row.getLong("last_call"), row.getLong("ban_until_ms"),
-            row.getString("ban_reason"), row.getLong("deleted_ms") != 0);
-    }
 
     boolean hasPassword()
     {

@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
+import io.muster.world.mail.MailSettings;
 import io.muster.world.sql.DatabaseUrl;
 
 import java.util.List;
@@ -25,6 +26,8 @@ public final class AccountSettings
     final int hashesWaitingMax;
     final int networkFailuresMax;
     final int networkAccountsMax;
+    final int networkMailsMax;
+    final MailSettings mail;
     final List<IssuerSettings> issuers;
     final SteamSettings steam;
 
@@ -33,7 +36,7 @@ public final class AccountSettings
     public AccountSettings(final Settings settings)
     {
         url = settings.text("accounts.url", null,
-            "database of the accounts: sqlite:PATH or postgresql://HOST:PORT/DATABASE?user=USER");
+            "database of the accounts, in the forms of store.url");
         if (!url.isEmpty())
         {
             // A URL with a password is refused before the settings are printed.
@@ -58,6 +61,9 @@ public final class AccountSettings
             "wrong passwords and Steam tickets of an address or IPv6 network in ten minutes; 0 for no limit");
         networkAccountsMax = settings.count("accounts.networkAccountsMax", 300, 0, 100_000,
             "new accounts of an address or IPv6 network in ten minutes; 0 for no limit, as for loopback addresses");
+        networkMailsMax = settings.count("accounts.networkMailsMax", 30, 0, 100_000,
+            "mails that an address or IPv6 network asks for in ten minutes; 0 for no limit, as for loopback addresses");
+        mail = new MailSettings(settings);
         issuers = Stream.of(settings.commaSeparated("accounts.issuers", "",
             "names of the issuers of JWTs, separated by commas; each has settings below accounts.issuer.NAME")
             .split("[,\\s]+")).filter((name) -> !name.isEmpty()).map((name) -> new IssuerSettings(settings, name))

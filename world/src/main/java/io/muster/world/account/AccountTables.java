@@ -7,18 +7,30 @@ import io.muster.node.link.ClusterRules;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 
-import java.security.SecureRandom;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
- * The schema of the database of accounts, and the statements for accounts and credentials. A transaction locks the row
- * of an account before it changes anything that belongs to the account.
+ * The accounts in SQL: the schema, and the statements of one transaction.
+ * <p>
+ * A held credential is a row of {@code account_credentials} that no login finds, also none of an earlier release. The
+ * row has the negated id of the account, a digest in place of issuer and subject, and the sanction's end as its time.
  */
-final class AccountTables
+record AccountTables(Sql sql) implements AccountRows
 {
-    static final Schema.Step RENAMES = Schema.Step.from(ClusterRules.FAIR_PLAY,
-        Schema.Step.of("CREATE TABLE account_renames (account_id bigint PRIMARY KEY, renamed_ms bigint NOT NULL)"));
+    static final Schema.Step FAIR_PLAY = Schema.Step.from(ClusterRules.FAIR_PLAY, Schema.Step.of(
+        "CREATE TABLE account_renames (account_id bigint PRIMARY KEY, renamed_ms bigint NOT NULL)",
+        """
+        CREATE TABLE account_codes (account_id bigint NOT NULL, asking_call bigint NOT NULL, hash bytea NOT NULL,
+        credential_id bigint NOT NULL, key_epoch integer NOT NULL, sent_ms bigint NOT NULL, expires_ms bigint NOT NULL,
+        PRIMARY KEY (account_id, asking_call))""",
+        "CREATE TABLE account_addresses (account_id bigint PRIMARY KEY, verified_credential_id bigint NOT NULL)",
+        "CREATE INDEX accounts_by_age ON accounts (created_ms, id)"));
     static final Schema SCHEMA = new Schema("accounts", List.of(Schema.Step.of(
         """
         CREATE TABLE accounts (id bigint PRIMARY KEY, name text NOT NULL, name_high bigint, name_low bigint,
@@ -40,121 +52,378 @@ final class AccountTables
         """
         CREATE TABLE account_revocations (account_id bigint PRIMARY KEY, key_epoch integer NOT NULL,
         code text NOT NULL)""",
-        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), RENAMES));
+        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), FAIR_PLAY));
 
-    private static final SecureRandom RANDOM = new SecureRandom();
-    /** JavaScript holds an id below this bound exactly. */
-    private static final long ID_BOUND = 1L << 53;
+    /** Accounts that one search for bans reads. No index has the bans, so this number bounds a statement's time. */
+    private static final int SCANNED_MAX = 50_000;
+    private static final String HELD = "HELD";
+    private static final String REVOCATIONS =
+        "SELECT r.*, a.ban_until_ms FROM account_revocations r JOIN accounts a ON a.id = r.account_id ";
 
-    /** A credential, and the account to which it belongs. */
-    record LinkedAccount(AccountRow account, long credentialId)
+    /** Carries the error of a statement through the rules of accounts, to {@link SqlAccounts}. */
+    static final class StatementFailure extends RuntimeException
     {
+        private static final long serialVersionUID = 1;
+
+        StatementFailure(final SQLException cause)
+        {
+            super(null, cause, false, false);
+        }
     }
 
-    private AccountTables()
+    private interface SqlCall<T>
     {
+        T run() throws SQLException;
     }
 
-    /** Returns an account, or null. */
-    static AccountRow find(final Sql sql, final long id) throws SQLException
+    @Override
+    public boolean hasFairPlay()
     {
-        return sql.first("SELECT * FROM accounts WHERE id = ?", AccountRow::of, id);
+        return call(() -> sql.has(FAIR_PLAY));
     }
 
-    /** Returns the account with a name, or null. */
-    static AccountRow find(final Sql sql, final NameKey name) throws SQLException
+    @Override
+    public AccountRow find(final long id)
     {
-        return sql.first(
-            "SELECT * FROM accounts WHERE name_high = ? AND name_low = ?", AccountRow::of, name.high(), name.low());
+        return first("SELECT * FROM accounts WHERE id = ?", AccountTables::accountOf, id);
     }
 
-    /** Returns the account of a credential, or null. */
-    static LinkedAccount find(final Sql sql, final CredentialKey key) throws SQLException
+    @Override
+    public AccountRow findLocked(final long id)
     {
-        return sql.first("SELECT a.*, c.id AS credential_id FROM account_credentials c JOIN accounts a " +
+        return first("SELECT * FROM accounts WHERE id = ?" + sql.forUpdate(), AccountTables::accountOf, id);
+    }
+
+    @Override
+    public AccountRow find(final NameKey name)
+    {
+        return first("SELECT * FROM accounts WHERE name_high = ? AND name_low = ?", AccountTables::accountOf,
+            name.high(), name.low());
+    }
+
+    @Override
+    public LinkedAccount find(final CredentialKey key)
+    {
+        return first("SELECT a.*, c.id AS credential_id FROM account_credentials c JOIN accounts a " +
             "ON a.id = c.account_id WHERE c.subject = ? AND c.kind = ? AND c.issuer = ?",
-            (row) -> new LinkedAccount(AccountRow.of(row), row.getLong("credential_id")),
+            (row) -> new LinkedAccount(accountOf(row), row.getLong("credential_id")),
             key.subject(), key.kind().name(), key.issuer());
     }
 
-    /** Returns an account, or refuses with ACCOUNT_UNKNOWN. */
-    static AccountRow get(final Sql sql, final long id) throws SQLException
+    @Override
+    public List<Long> withJwtSubject(final String subject, final int idsMax)
     {
-        return known(find(sql, id));
+        return list("SELECT account_id FROM account_credentials WHERE subject = ? AND kind = 'JWT' LIMIT ?",
+            (row) -> row.getLong(1), subject, idsMax);
     }
 
-    /** Locks and returns an account, or refuses with ACCOUNT_UNKNOWN. */
-    static AccountRow lock(final Sql sql, final long id) throws SQLException
+    @Override
+    public List<AccountRow> findAll(final List<Long> ids)
     {
-        return known(sql.first("SELECT * FROM accounts WHERE id = ?" + sql.forUpdate(), AccountRow::of, id));
+        return call(() ->
+        {
+            final List<AccountRow> found = new ArrayList<>();
+            sql.forEachKey("SELECT * FROM accounts WHERE deleted_ms = 0 AND id = ?",
+                ids.stream().map((id) -> new Object[]{ id }).toList(), (row) -> found.add(accountOf(row)));
+            return found;
+        });
     }
 
-    private static AccountRow known(final AccountRow account)
+    @Override
+    public List<AccountRow> after(final long id, final int accountsMax)
     {
-        AccountRefusal.require(account != null, RefusalCode.ACCOUNT_UNKNOWN);
-        return account;
+        return list("SELECT * FROM accounts WHERE (created_ms, id) < (?, ?) ORDER BY created_ms DESC, id DESC LIMIT ?",
+            AccountTables::accountOf, id == 0 ? Long.MAX_VALUE : get(id).createdMs(), id, accountsMax);
     }
 
-    /** Creates an account without credentials. @return its id. */
-    static long create(
-        final Sql sql, final String name, final NameKey key, final String password, final long call, final long nowMs)
-        throws SQLException
+    @Override
+    public BanPage bannedAfter(final long id, final long nowMs, final int accountsMax)
     {
-        final long id = RANDOM.nextLong(1, ID_BOUND);
-        sql.update("INSERT INTO accounts (id, name, name_high, name_low, password, created_ms, created_call) " +
+        final long lastId = Objects.requireNonNullElse(first(
+            "SELECT id FROM accounts WHERE id > ? ORDER BY id LIMIT 1 OFFSET " + SCANNED_MAX, (row) -> row.getLong(1),
+            id), Long.MAX_VALUE);
+        final List<AccountRow> banned = list(
+            "SELECT * FROM accounts WHERE id > ? AND id <= ? AND ban_until_ms > ? ORDER BY id LIMIT ?",
+            AccountTables::accountOf, id, lastId, nowMs, accountsMax);
+        return new BanPage(banned, banned.size() == accountsMax ? banned.get(accountsMax - 1).id() : lastId);
+    }
+
+    @Override
+    public void insert(
+        final long id, final String name, final NameKey key, final String password, final long call, final long nowMs)
+    {
+        update("INSERT INTO accounts (id, name, name_high, name_low, password, created_ms, created_call) " +
             "VALUES (?, ?, ?, ?, ?, ?, ?)", id, name, key.high(), key.low(), password, nowMs, call);
-        return id;
     }
 
-    static void setPassword(final Sql sql, final long id, final String hash) throws SQLException
+    @Override
+    public void set(final long id, final Object... columnsAndValues)
     {
-        sql.update("UPDATE accounts SET password = ? WHERE id = ?", hash, id);
-    }
-
-    /** Adds a credential to an account. @return the id of the credential. */
-    static long link(final Sql sql, final long accountId, final CredentialKey key, final long nowMs) throws SQLException
-    {
-        final long id = RANDOM.nextLong(1, ID_BOUND);
-        HeldCredentials.requireFree(sql, key, nowMs);
-        sql.update("INSERT INTO account_credentials VALUES (?, ?, ?, ?, ?, ?)",
-            accountId, id, key.kind().name(), key.issuer(), key.subject(), nowMs);
-        return id;
-    }
-
-    /** Removes a credential other than the last one, with the tokens of its logins. @return false if it is unknown. */
-    static boolean unlink(final Sql sql, final long accountId, final long credentialId) throws SQLException
-    {
-        final List<Credential> others =
-            credentials(sql, accountId).stream().filter((it) -> it.id() != credentialId).toList();
-        AccountRefusal.require(!others.isEmpty(), RefusalCode.CREDENTIAL_LAST);
-        sql.update("DELETE FROM account_tokens WHERE account_id = ? AND credential_id = ?", accountId, credentialId);
-        if (others.stream().noneMatch(Credential::usesPassword))
+        final StringJoiner text = new StringJoiner(", ", "UPDATE accounts SET ", " WHERE id = ?");
+        final List<Object> values = new ArrayList<>();
+        for (int i = 0; i < columnsAndValues.length; i += 2)
         {
-            setPassword(sql, accountId, "");
-            Guesses.forget(sql, accountId);
+            text.add(columnsAndValues[i] + " = ?");
+            values.add(columnsAndValues[i + 1]);
         }
-        return sql.update(
-            "DELETE FROM account_credentials WHERE account_id = ? AND id = ?", accountId, credentialId) > 0;
+        values.add(id);
+        update(text.toString(), values.toArray());
     }
 
-    static List<Credential> credentials(final Sql sql, final long accountId) throws SQLException
+    @Override
+    public List<CredentialRow> credentialRows(final long accountId)
     {
-        return sql.list("SELECT * FROM account_credentials WHERE account_id = ? ORDER BY created_ms, id", (row) ->
+        return list("SELECT * FROM account_credentials WHERE account_id = ? ORDER BY created_ms, id", (row) ->
+            new CredentialRow(row.getLong("id"), new CredentialKey(CredentialKind.valueOf(row.getString("kind")),
+            row.getString("issuer"), row.getString("subject")), row.getLong("created_ms")), accountId);
+    }
+
+    @Override
+    public void addCredential(final long accountId, final CredentialRow credential)
+    {
+        update("INSERT INTO account_credentials VALUES (?, ?, ?, ?, ?, ?)", accountId, credential.id(),
+            credential.key().kind().name(), credential.key().issuer(), credential.key().subject(),
+            credential.createdMs());
+    }
+
+    @Override
+    public boolean removeCredential(final long accountId, final long credentialId)
+    {
+        update("DELETE FROM account_tokens WHERE account_id = ? AND credential_id = ?", accountId, credentialId);
+        return update("DELETE FROM account_credentials WHERE account_id = ? AND id = ?", accountId, credentialId) > 0;
+    }
+
+    @Override
+    public void beginDeletion(final long accountId)
+    {
+        Stream.concat(Stream.of("credentials", "tokens", "guesses"),
+            hasFairPlay() ? Stream.of("codes", "addresses") : Stream.empty())
+            .forEach((table) -> update("DELETE FROM account_" + table + " WHERE account_id = ?", accountId));
+        update("INSERT INTO account_deletions VALUES (?)", accountId);
+    }
+
+    @Override
+    public void hold(final long accountId, final List<String> digests, final long untilMs, final long nowMs)
+    {
+        update("DELETE FROM account_credentials WHERE account_id < 0 AND created_ms <= ?", nowMs);
+        digests.forEach((digest) -> update("INSERT INTO account_credentials VALUES (?, ?, ?, '', ?, ?) " +
+            "ON CONFLICT DO NOTHING", -accountId, Digests.of(digest), HELD, digest, untilMs));
+    }
+
+    @Override
+    public boolean release(final long accountId)
+    {
+        return update("DELETE FROM account_credentials WHERE account_id = ?", -accountId) > 0;
+    }
+
+    @Override
+    public long heldUntilMs(final String digest)
+    {
+        return number("SELECT created_ms FROM account_credentials WHERE subject = ? AND kind = ?", digest, HELD);
+    }
+
+    @Override
+    public List<TokenRow> tokens(final long accountId)
+    {
+        return list(
+            "SELECT * FROM account_tokens WHERE account_id = ? ORDER BY number", AccountTables::tokenOf, accountId);
+    }
+
+    @Override
+    public TokenRow token(final long accountId, final byte[] hash)
+    {
+        return first(
+            "SELECT * FROM account_tokens WHERE account_id = ? AND hash = ?", AccountTables::tokenOf, accountId, hash);
+    }
+
+    @Override
+    public void addToken(final long accountId, final TokenRow token, final long droppedNumberMax, final long nowMs)
+    {
+        update("DELETE FROM account_tokens WHERE account_id = ? AND (number <= ? OR expires_ms <= ?)",
+            accountId, droppedNumberMax, nowMs);
+        update("INSERT INTO account_tokens VALUES (?, ?, ?, ?, ?, ?, ?)", accountId, token.number(), token.hash(),
+            token.credentialId(), token.keyEpoch(), token.origin(), token.expiresMs());
+    }
+
+    @Override
+    public void endToken(final long accountId, final byte[] hash)
+    {
+        update("UPDATE account_tokens SET expires_ms = 0 WHERE account_id = ? AND hash = ?", accountId, hash);
+    }
+
+    @Override
+    public List<GuessRow> guesses(final long accountId)
+    {
+        return list("SELECT origin, guess, time_ms FROM account_guesses WHERE account_id = ? ORDER BY time_ms",
+            (row) -> new GuessRow(row.getLong(1), row.getInt(2), row.getLong(3)), accountId);
+    }
+
+    @Override
+    public void addGuess(final long accountId, final GuessRow guess)
+    {
+        update("INSERT INTO account_guesses VALUES (?, ?, ?, ?)",
+            accountId, guess.origin(), guess.guess(), guess.timeMs());
+    }
+
+    @Override
+    public void removeGuesses(final long accountId, final Long origin, final long untilMs)
+    {
+        update("DELETE FROM account_guesses WHERE account_id = ? AND origin BETWEEN ? AND ? AND time_ms <= ?",
+            accountId, origin == null ? Long.MIN_VALUE : origin, origin == null ? Long.MAX_VALUE : origin, untilMs);
+    }
+
+    @Override
+    public List<CodeRow> codes(final long accountId)
+    {
+        return list("SELECT * FROM account_codes WHERE account_id = ? ORDER BY sent_ms", (row) -> new CodeRow(
+            row.getLong("asking_call"), row.getBytes("hash"), row.getLong("credential_id"), row.getInt("key_epoch"),
+            row.getLong("sent_ms"), row.getLong("expires_ms")), accountId);
+    }
+
+    @Override
+    public void setCodes(final long accountId, final List<CodeRow> codes)
+    {
+        update("DELETE FROM account_codes WHERE account_id = ?", accountId);
+        codes.forEach((it) -> update("INSERT INTO account_codes VALUES (?, ?, ?, ?, ?, ?, ?)",
+            accountId, it.call(), it.hash(), it.credentialId(), it.keyEpoch(), it.sentMs(), it.expiresMs()));
+    }
+
+    @Override
+    public long verifiedCredential(final long accountId)
+    {
+        return number("SELECT verified_credential_id FROM account_addresses WHERE account_id = ?", accountId);
+    }
+
+    @Override
+    public void setVerified(final long accountId, final long credentialId)
+    {
+        update("INSERT INTO account_addresses VALUES (?, ?) ON CONFLICT (account_id) " +
+            "DO UPDATE SET verified_credential_id = excluded.verified_credential_id", accountId, credentialId);
+    }
+
+    @Override
+    public void addRevocation(final long accountId, final int keyEpoch, final RefusalCode code)
+    {
+        update("INSERT INTO account_revocations VALUES (?, ?, ?) ON CONFLICT (account_id) " +
+            "DO UPDATE SET key_epoch = excluded.key_epoch, code = excluded.code", accountId, keyEpoch, code.name());
+    }
+
+    @Override
+    public Revocation revocation(final long accountId)
+    {
+        return first(REVOCATIONS + "WHERE account_id = ?", AccountTables::revocationOf, accountId);
+    }
+
+    @Override
+    public List<Revocation> revocations(final int rowsMax)
+    {
+        return list(REVOCATIONS + "ORDER BY account_id LIMIT ?", AccountTables::revocationOf, rowsMax);
+    }
+
+    @Override
+    public void removeRevocation(final long accountId, final int keyEpoch)
+    {
+        update("DELETE FROM account_revocations WHERE account_id = ? AND key_epoch = ?", accountId, keyEpoch);
+    }
+
+    @Override
+    public void addRename(final long accountId, final long nowMs)
+    {
+        update("INSERT INTO account_renames VALUES (?, ?) ON CONFLICT (account_id) " +
+            "DO UPDATE SET renamed_ms = excluded.renamed_ms", accountId, nowMs);
+    }
+
+    @Override
+    public List<Rename> renames(final int rowsMax)
+    {
+        return list("SELECT a.*, r.renamed_ms FROM account_renames r JOIN accounts a ON a.id = r.account_id " +
+            "ORDER BY r.renamed_ms DESC LIMIT ?", (row) -> new Rename(accountOf(row), row.getLong("renamed_ms")),
+            rowsMax);
+    }
+
+    @Override
+    public void removeRename(final long accountId, final long renamedMs)
+    {
+        update("DELETE FROM account_renames WHERE account_id = ? AND renamed_ms = ?", accountId, renamedMs);
+    }
+
+    @Override
+    public long deletingSinceMs(final long accountId)
+    {
+        return number(
+            "SELECT deleted_ms FROM accounts JOIN account_deletions ON id = account_id WHERE id = ?", accountId);
+    }
+
+    @Override
+    public List<Long> deletions(final int idsMax)
+    {
+        return list(
+            "SELECT account_id FROM account_deletions ORDER BY random() LIMIT ?", (row) -> row.getLong(1), idsMax);
+    }
+
+    @Override
+    public long deletionCount()
+    {
+        return number("SELECT count(*) FROM account_deletions");
+    }
+
+    @Override
+    public void removeDeletion(final long accountId)
+    {
+        update("DELETE FROM account_deletions WHERE account_id = ?", accountId);
+    }
+
+    private static AccountRow accountOf(final ResultSet row) throws SQLException
+    {
+        return new AccountRow(row.getLong("id"), row.getString("name"),
+            new NameKey(row.getLong("name_high"), row.getLong("name_low")), row.getString("password"),
+            row.getInt("key_epoch"), row.getLong("logins"), row.getLong("created_ms"), row.getLong("last_login_ms"),
+            row.getLong("created_call"), row.getLong("last_call"), row.getLong("ban_until_ms"),
+            row.getString("ban_reason"), row.getLong("deleted_ms") != 0);
+    }
+
+    private static TokenRow tokenOf(final ResultSet row) throws SQLException
+    {
+        return new TokenRow(row.getLong("number"), row.getBytes("hash"), row.getLong("credential_id"),
+            row.getInt("key_epoch"), row.getLong("origin"), row.getLong("expires_ms"));
+    }
+
+    private static Revocation revocationOf(final ResultSet row) throws SQLException
+    {
+        return new Revocation(row.getLong("account_id"), row.getInt("key_epoch"),
+            RefusalCode.valueOf(row.getString("code")), row.getLong("ban_until_ms"));
+    }
+
+    private int update(final String text, final Object... values)
+    {
+        return call(() -> sql.update(text, values));
+    }
+
+    private <T> List<T> list(final String text, final Sql.RowMapper<T> mapper, final Object... values)
+    {
+        return call(() -> sql.list(text, mapper, values));
+    }
+
+    private <T> T first(final String text, final Sql.RowMapper<T> mapper, final Object... values)
+    {
+        return call(() -> sql.first(text, mapper, values));
+    }
+
+    /** Returns 0 without a row. */
+    private long number(final String text, final Object... values)
+    {
+        return Objects.requireNonNullElse(first(text, (row) -> row.getLong(1), values), 0L);
+    }
+
+    private static <T> T call(final SqlCall<T> statement)
+    {
+        try
         {
-            final CredentialKind kind = CredentialKind.valueOf(row.getString("kind"));
-            final boolean isMasked = kind == CredentialKind.DEVICE || kind == CredentialKind.NAME;
-            return new Credential(row.getLong("id"), kind, row.getString("issuer"),
-                isMasked ? "" : row.getString("subject"), row.getLong("created_ms"));
-        }, accountId);
-    }
-
-    static Account describe(final Sql sql, final long id, final long nowMs) throws SQLException
-    {
-        final AccountRow row = get(sql, id);
-        final boolean isBanned = row.isBanned(nowMs);
-        final AccountState state = !row.isDeleted() ? isBanned ? AccountState.BANNED : AccountState.ACTIVE :
-            Deletions.isPending(sql, id) ? AccountState.DELETING : AccountState.DELETED;
-        return new Account(id, row.name(), state, row.createdMs(), row.lastLoginMs(), isBanned ? row.banReason() : "",
-            isBanned ? row.banEndMs() : 0, credentials(sql, id));
+            return statement.run();
+        }
+        catch (final SQLException ex)
+        {
+            throw new StatementFailure(ex);
+        }
     }
 }

@@ -4,7 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
 import io.muster.world.friend.FriendChanges;
 import io.muster.world.link.Outbox;
-import io.muster.world.sql.DatabasePassword;
+import io.muster.world.mail.Mailer;
 import io.muster.world.sql.Schema;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
@@ -32,6 +32,7 @@ public final class Accounts implements AutoCloseable
     private final IdentityProviders providers;
     private final AccountDatabase database;
     private final Passwords passwords;
+    private final MailedCodes codes;
     private final Revocations revocations;
     private final Deletions deletions;
     private final Renames renames;
@@ -59,15 +60,17 @@ public final class Accounts implements AutoCloseable
         final NetworkLimit failures =
             new NetworkLimit(settings.networkFailuresMax, RefusalCode.GUESSES_TOO_MANY, clock);
         providers = new IdentityProviders(settings, failures, clock, warnings);
-        database = new AccountDatabase(
-            settings.url(), DatabasePassword.read("accounts.passwordFile", settings.passwordFile), counters, warnings);
+        database = new AccountDatabase(settings, counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
         revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));
         deletions = new Deletions(database, store, new FriendChanges(store, outbox), events, counters, () -> hooks);
         renames = new Renames(database, outbox, clock);
         final AccountChanges changes = new AccountChanges(database, renames, events, clock);
-        messages = new AccountAdapter(new Logins(settings, changes, passwords, providers, clock, () -> hooks),
-            new AccountCalls(changes, passwords, providers, clock, () -> hooks), revocations, deletions, outbox,
+        codes =
+            new MailedCodes(settings, database, new Mailer(settings.mail, clock, counters, warnings), failures, clock);
+        final PasswordResets resets = new PasswordResets(codes, changes, passwords, revocations);
+        messages = new AccountAdapter(new Logins(settings, resets, providers, clock, () -> hooks),
+            new AccountCalls(changes, passwords, providers, codes, clock, () -> hooks), revocations, deletions, outbox,
             new AccountCounters(counters, warnings), new StoredProfiles(database, clock));
         operations = new AccountOperations(changes, passwords, revocations, deletions, store, clock);
     }
@@ -112,10 +115,7 @@ public final class Accounts implements AutoCloseable
     /** Reconnects, and continues revocations and deletions. Its reads also notice an outage while nobody logs in. */
     CompletableFuture<Void> sweep()
     {
-        if (database.isAway())
-        {
-            database.reconnect();
-        }
+        database.reconnect();
         return CompletableFuture.allOf(revocations.sendAll(), renames.sendAll(), deletions.finishAll());
     }
 
@@ -131,10 +131,10 @@ public final class Accounts implements AutoCloseable
         return locationId;
     }
 
-    /** True while the database cannot be reached. Any thread may call this method. */
+    /** True while the database, or a part of it, cannot be reached. Any thread may call this method. */
     public boolean isAway()
     {
-        return database.isAway();
+        return database.hasOutage();
     }
 
     public AccountMessages messages()
@@ -151,6 +151,6 @@ public final class Accounts implements AutoCloseable
     public void close()
     {
         sweeper.shutdownNow();
-        CloseHelper.closeAll(providers, passwords, database);
+        CloseHelper.closeAll(providers, codes, passwords, database);
     }
 }

@@ -2,12 +2,9 @@ package io.muster.world.account;
 
 import io.muster.codecs.RestateBanEncoder;
 import io.muster.world.link.Outbox;
-import io.muster.world.sql.Sql;
 import org.agrona.concurrent.EpochClock;
 
-import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -18,9 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class BanScan
 {
-    /** Accounts that one sweep reads. No index has the bans, so this number bounds the time of a statement. */
-    private static final int ACCOUNTS_MAX = 50_000;
-
     /** Commands of one sweep. */
     static final int BANS_MAX = 500;
 
@@ -66,14 +60,10 @@ final class BanScan
         return running;
     }
 
-    private long sendNext(final Sql sql) throws SQLException
+    private long sendNext(final AccountRows rows)
     {
-        final long lastId = Objects.requireNonNullElse(sql.first(
-            "SELECT id FROM accounts WHERE id > ? ORDER BY id LIMIT 1 OFFSET " + ACCOUNTS_MAX,
-            (row) -> row.getLong(1), afterId), DONE);
-        final List<AccountRow> banned = sql.list(
-            "SELECT * FROM accounts WHERE id > ? AND id <= ? AND ban_until_ms > ? ORDER BY id LIMIT " + BANS_MAX,
-            AccountRow::of, afterId, lastId, clock.time());
+        final AccountRows.BanPage page = rows.bannedAfter(afterId, clock.time(), BANS_MAX);
+        final List<AccountRow> banned = page.accounts();
 
         unsentId = banned.isEmpty() ? 0 : banned.get(banned.size() - 1).id();
         banned.forEach((account) -> outbox.command((buffer, header) ->
@@ -86,13 +76,13 @@ final class BanScan
             return restating(account).encode(buffer, header);
         }));
 
-        return banned.size() == BANS_MAX ? banned.get(BANS_MAX - 1).id() : lastId;
+        return page.lastId();
     }
 
     /** Sends the ban of one account, if it has a ban. The future fails while the database is away. */
     CompletableFuture<Void> restate(final long accountId)
     {
-        return database.read((sql) -> AccountTables.find(sql, accountId)).thenAccept((account) ->
+        return database.read((rows) -> rows.find(accountId)).thenAccept((account) ->
         {
             if (account != null && account.isBanned(clock.time()))
             {

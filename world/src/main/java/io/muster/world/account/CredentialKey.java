@@ -49,6 +49,13 @@ record CredentialKey(CredentialKind kind, String issuer, String subject)
         return new CredentialKey(CredentialKind.NAME, "", Long.toString(accountId));
     }
 
+    /** Returns a hash in hexadecimal, which can be kept after the credential is gone. */
+    String digest()
+    {
+        return HexFormat.of().formatHex(
+            Digests.sha256(String.join("\n", kind.name(), issuer, subject).getBytes(StandardCharsets.UTF_8)));
+    }
+
     @Override
     public String toString()
     {

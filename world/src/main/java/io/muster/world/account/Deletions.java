@@ -3,12 +3,10 @@ package io.muster.world.account;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
 import io.muster.world.friend.FriendChanges;
-import io.muster.world.sql.Sql;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
 import org.agrona.concurrent.status.AtomicCounter;
 
-import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,21 +48,13 @@ final class Deletions
     }
 
     /** Takes the first step for a locked account. */
-    static void begin(final Sql sql, final AccountRow account, final long nowMs) throws SQLException
+    static void begin(final AccountRows rows, final AccountRow account, final long nowMs)
     {
-        Revocations.record(sql, account, RefusalCode.OWNER_DELETED);
-        HeldCredentials.hold(sql, account.id(), account.banUntilMs(), nowMs);
-        sql.update("UPDATE accounts SET name = '', name_high = NULL, name_low = NULL, password = '', " +
-            "last_login_ms = 0, ban_until_ms = 0, ban_reason = '', deleted_ms = ? WHERE id = ?", nowMs, account.id());
-        sql.update("DELETE FROM account_credentials WHERE account_id = ?", account.id());
-        sql.update("DELETE FROM account_tokens WHERE account_id = ?", account.id());
-        Guesses.forget(sql, account.id());
-        sql.update("INSERT INTO account_deletions VALUES (?)", account.id());
-    }
-
-    static boolean isPending(final Sql sql, final long accountId) throws SQLException
-    {
-        return sql.first("SELECT 1 FROM account_deletions WHERE account_id = ?", (row) -> true, accountId) != null;
+        Revocations.record(rows, account, RefusalCode.OWNER_DELETED);
+        HeldCredentials.hold(rows, account.id(), account.banUntilMs(), nowMs);
+        rows.set(account.id(), "name", "", "name_high", null, "name_low", null, "password", "", "last_login_ms", 0L,
+            "ban_until_ms", 0L, "ban_reason", "", "deleted_ms", nowMs);
+        rows.beginDeletion(account.id());
     }
 
     /** Takes the other steps for an account that is deleted. The future never fails: a later sweep tries again. */
@@ -79,11 +69,10 @@ final class Deletions
         friends.removeAll(accountId)
             .thenCompose((ignored) -> hooks.get().settle(accountId))
             .thenCompose((ignored) -> store.erase(accountId))
-            .thenCompose((ignored) -> database.read((sql) ->
-                sql.first("SELECT deleted_ms FROM accounts WHERE id = ?", (row) -> row.getLong(1), accountId)))
-            .thenCompose((deletedMs) -> events.emitDeletion(accountId, deletedMs))
-            .thenCompose((ignored) ->
-                database.write((sql) -> sql.update("DELETE FROM account_deletions WHERE account_id = ?", accountId)))
+            .thenCompose((ignored) -> database.read((rows) -> rows.deletingSinceMs(accountId)))
+            .thenCompose((deletedMs) ->
+                deletedMs == 0 ? CompletableFuture.completedFuture(null) : events.emitDeletion(accountId, deletedMs))
+            .thenCompose((ignored) -> database.change((rows) -> rows.removeDeletion(accountId)))
             .whenComplete((ignored, error) ->
             {
                 running.remove(accountId);
@@ -95,11 +84,10 @@ final class Deletions
     /** Continues recorded deletions. The random order keeps those of one absent shard from blocking the others. */
     CompletableFuture<Void> finishAll()
     {
-        return database.read((sql) ->
+        return database.read((rows) ->
         {
-            pending.set(sql.first("SELECT count(*) FROM account_deletions", (row) -> row.getLong(1)));
-            return sql.list(
-                "SELECT account_id FROM account_deletions ORDER BY random() LIMIT " + SWEPT_MAX, (it) -> it.getLong(1));
+            pending.set(rows.deletionCount());
+            return rows.deletions(SWEPT_MAX);
         }).thenCompose((ids) -> CompletableFuture.allOf(ids.stream().map(this::finish)
             .toArray(CompletableFuture<?>[]::new)));
     }

@@ -2,12 +2,9 @@ package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.world.link.Caller;
-import io.muster.world.sql.Sql;
 
 import java.nio.ByteBuffer;
-import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,19 +23,13 @@ record Guesses(long accountId, long origin, List<Integer> guesses, long lastMs, 
     private static final int DOUBLINGS_MAX = 6;
     private static final long KEPT_MS = TimeUnit.HOURS.toMillis(1);
 
-    static Guesses of(final Sql sql, final long accountId, final Caller call, final long nowMs) throws SQLException
+    static Guesses of(final AccountRows rows, final long accountId, final Caller call, final long nowMs)
     {
-        final long origin = Tokens.knownOrigin(sql, accountId, call);
-        final List<Map.Entry<Integer, Long>> rows = sql.list("SELECT guess, time_ms FROM account_guesses " +
-            "WHERE account_id = ? AND origin = ? AND time_ms > ? ORDER BY time_ms DESC",
-            (row) -> Map.entry(row.getInt(1), row.getLong(2)), accountId, origin, nowMs - KEPT_MS);
-        return new Guesses(accountId, origin, rows.stream().map(Map.Entry::getKey).toList(),
-            rows.isEmpty() ? 0 : rows.get(0).getValue(), nowMs);
-    }
-
-    static void forget(final Sql sql, final long accountId) throws SQLException
-    {
-        sql.update("DELETE FROM account_guesses WHERE account_id = ?", accountId);
+        final long origin = Tokens.knownOrigin(rows, accountId, call);
+        final List<AccountRows.GuessRow> recent = rows.guesses(accountId).stream()
+            .filter((it) -> it.origin() == origin && it.timeMs() > nowMs - KEPT_MS).toList();
+        return new Guesses(accountId, origin, recent.stream().map(AccountRows.GuessRow::guess).toList(),
+            recent.isEmpty() ? 0 : recent.get(recent.size() - 1).timeMs(), nowMs);
     }
 
     Guesses requireNoDelay()
@@ -61,7 +52,7 @@ record Guesses(long accountId, long origin, List<Integer> guesses, long lastMs, 
      *
      * @return true if the password is right.
      */
-    boolean settle(final Sql sql, final PasswordHash stored, final PasswordHash given) throws SQLException
+    boolean settle(final AccountRows rows, final PasswordHash stored, final PasswordHash given)
     {
         final boolean isRight = stored.matches(given);
         final int guess = ByteBuffer.wrap(given.tag()).getInt();
@@ -70,14 +61,14 @@ record Guesses(long accountId, long origin, List<Integer> guesses, long lastMs, 
             return false;
         }
         requireNoDelay();
-        sql.update("DELETE FROM account_guesses WHERE account_id = ? AND time_ms <= ?", accountId, nowMs - KEPT_MS);
+        rows.removeGuesses(accountId, null, nowMs - KEPT_MS);
         if (isRight)
         {
-            sql.update("DELETE FROM account_guesses WHERE account_id = ? AND origin = ?", accountId, origin);
+            rows.removeGuesses(accountId, origin, Long.MAX_VALUE);
         }
         else
         {
-            sql.update("INSERT INTO account_guesses VALUES (?, ?, ?, ?)", accountId, origin, guess, nowMs);
+            rows.addGuess(accountId, new AccountRows.GuessRow(origin, guess, nowMs));
         }
         return isRight;
     }

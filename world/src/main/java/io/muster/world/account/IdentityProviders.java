@@ -20,6 +20,7 @@ final class IdentityProviders implements AutoCloseable
     /** Null if Steam is off. */
     private final SteamTickets steam;
     private final NetworkLimit failures;
+    private final RefusedTokens refused;
 
     IdentityProviders(
         final AccountSettings settings,
@@ -29,7 +30,8 @@ final class IdentityProviders implements AutoCloseable
     {
         this.failures = failures;
         issuers = settings.issuers.stream().map((issuer) -> new JwtIssuer(issuer, clock, warnings)).toList();
-        steam = settings.steam.appId == 0 ? null : new SteamTickets(settings.steam, warnings);
+        steam = settings.steam.appId == 0 ? null : new SteamTickets(settings.steam, clock, warnings);
+        refused = new RefusedTokens("a login", clock, warnings);
     }
 
     /** Verifies a credential. A refusal is thrown, or fails the future. */
@@ -58,15 +60,19 @@ final class IdentityProviders implements AutoCloseable
             throw new AccountRefusal(RefusalCode.CREDENTIAL_MALFORMED);
         }
         return issuers.stream().filter((issuer) -> issuer.isNamedBy(claim)).findFirst()
-            .orElseThrow(() -> new AccountRefusal(RefusalCode.TOKEN_FOREIGN)).verify(token);
+            .orElseThrow(() -> refused.refuse(RefusalCode.TOKEN_FOREIGN, "accounts.issuers lacks the issuer " + claim))
+            .verify(token);
     }
 
     /** Each ticket costs a request of the publisher's quota, so wrong tickets count like wrong passwords. */
     private CompletableFuture<CredentialKey> verifyTicket(final Caller call, final String ticket)
     {
-        AccountRefusal.require(steam != null, RefusalCode.TOKEN_FOREIGN);
+        if (steam == null)
+        {
+            throw refused.refuse(RefusalCode.TOKEN_FOREIGN, "it has a ticket of Steam, and accounts.steam.appId is 0");
+        }
         failures.check(call);
-        return steam.verify(ticket).whenComplete((key, error) ->
+        return steam.verify(call, ticket).whenComplete((key, error) ->
         {
             final AccountRefusal refusal = AccountRefusal.of(error);
             if (refusal != null && refusal.code() == RefusalCode.TOKEN_FOREIGN)

@@ -23,6 +23,8 @@ final class IssuerSettings
     final String issuer;
     final Set<String> audiences;
     final Set<JWSAlgorithm> algorithms;
+    /** The accepted values of the header {@code typ}. A token without that header is accepted too. */
+    final Set<String> types;
     final String secretFile;
     final String publicKeyFile;
     final String jwksUrl;
@@ -39,6 +41,8 @@ final class IssuerSettings
         prefix = "accounts.issuer." + name + ".";
         issuer = settings.text(prefix + "issuer", preset.issuer, "the claim iss of its tokens");
         audiences = partsOf(",", settings.commaSeparated(prefix + "audience", "", "accepted values of the claim aud"));
+        types = partsOf("[,\\s]", settings.commaSeparated(prefix + "types", "JWT",
+            "accepted values of the header typ; access tokens have at+jwt"));
         secretFile = settings.text(prefix + "secretFile", "", "file with a shared secret of at least 32 bytes");
         publicKeyFile = settings.text(prefix + "publicKeyFile", "", "PEM file with a public key, RSA or EC");
         final boolean hasFile = !secretFile.isEmpty() || !publicKeyFile.isEmpty();

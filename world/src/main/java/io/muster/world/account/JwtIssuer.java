@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.BadJOSEException;
@@ -15,6 +16,7 @@ import org.agrona.concurrent.EpochClock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Verifies the JWTs of one issuer, on threads of its own, so that a slow issuer delays no other login. */
@@ -29,6 +31,7 @@ final class JwtIssuer implements AutoCloseable
     private final BoundedPool pool = new BoundedPool("issuer", THREADS, WAITING_MAX);
     private final IssuerSettings settings;
     private final ServiceRequests requests;
+    private final RefusedTokens refused;
     private final EpochClock clock;
 
     JwtIssuer(final IssuerSettings settings, final EpochClock clock, final Consumer<String> warnings)
@@ -36,6 +39,8 @@ final class JwtIssuer implements AutoCloseable
         this.settings = settings;
         this.clock = clock;
         requests = new ServiceRequests("the issuer " + settings.issuer, warnings);
+        refused = new RefusedTokens("a token of the issuer " + settings.issuer, clock, warnings);
+        processor.setJWSTypeVerifier((type, context) -> check(type));
         processor.setJWSKeySelector(IssuerKeys.of(settings, requests, warnings));
         processor.setJWTClaimsSetVerifier((claims, context) -> check(claims));
     }
@@ -60,14 +65,31 @@ final class JwtIssuer implements AutoCloseable
             catch (final KeySourceException ex)
             {
                 // While the issuer replies, only tokens with unknown key ids use up the rate of requests.
-                throw new AccountRefusal(ex instanceof RateLimitReachedException && !requests.isAway() ?
-                    RefusalCode.TOKEN_FOREIGN : RefusalCode.ISSUER_AWAY);
+                throw ex instanceof RateLimitReachedException && !requests.isAway() ?
+                    refused.refuse(RefusalCode.TOKEN_FOREIGN, "the issuer has no key with the id of its header") :
+                    new AccountRefusal(RefusalCode.ISSUER_AWAY);
             }
             catch (final BadJOSEException | JOSEException ex)
             {
-                throw new AccountRefusal(RefusalCode.TOKEN_FOREIGN);
+                throw refused.refuse(RefusalCode.TOKEN_FOREIGN,
+                    ex.getMessage() + "; its algorithm is " + token.getHeader().getAlgorithm());
             }
         });
+    }
+
+    private void check(final JOSEObjectType type)
+    {
+        require(type == null || settings.types.stream().anyMatch((it) ->
+            it.equalsIgnoreCase(type.getType()) || ("application/" + it).equalsIgnoreCase(type.getType())),
+            RefusalCode.TOKEN_FOREIGN, () -> settings.prefix + "types lacks its type " + type);
+    }
+
+    private void require(final boolean holds, final RefusalCode code, final Supplier<String> reason)
+    {
+        if (!holds)
+        {
+            throw refused.refuse(code, reason.get());
+        }
     }
 
     /** Checks the claims of a token whose signature is valid. */
@@ -75,14 +97,17 @@ final class JwtIssuer implements AutoCloseable
     {
         final List<String> audiences = claims.getAudience();
         final boolean isOurParty = claims.getClaim("azp") instanceof String party && settings.audiences.contains(party);
-        AccountRefusal.require(audiences.stream().anyMatch(settings.audiences::contains) &&
-            (settings.audiences.containsAll(audiences) || isOurParty), RefusalCode.TOKEN_FOREIGN);
-        AccountRefusal.require(claims.getExpirationTime() != null && claims.getSubject() != null &&
-            SUBJECT.matcher(claims.getSubject()).matches(), RefusalCode.CREDENTIAL_MALFORMED);
+        require(audiences.stream().anyMatch(settings.audiences::contains) &&
+            (settings.audiences.containsAll(audiences) || isOurParty), RefusalCode.TOKEN_FOREIGN,
+            () -> settings.prefix + "audience does not cover its audience " + audiences);
+        require(claims.getExpirationTime() != null && claims.getSubject() != null &&
+            SUBJECT.matcher(claims.getSubject()).matches(), RefusalCode.CREDENTIAL_MALFORMED,
+            () -> "it lacks the claim exp, or a valid claim sub");
         final long nowMs = clock.time();
-        AccountRefusal.require(nowMs - CLOCK_SKEW_MS < claims.getExpirationTime().getTime() &&
+        require(nowMs - CLOCK_SKEW_MS < claims.getExpirationTime().getTime() &&
             (claims.getNotBeforeTime() == null || claims.getNotBeforeTime().getTime() <= nowMs + CLOCK_SKEW_MS),
-            RefusalCode.TOKEN_EXPIRED);
+            RefusalCode.TOKEN_EXPIRED, () -> "it is not valid at the time of this node; it expires at " +
+            claims.getExpirationTime().toInstant());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResetStep;
 import io.muster.codecs.world.NameKey;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
@@ -15,14 +16,21 @@ import java.util.List;
  * @param name cleaned by the session node, or empty.
  */
 record LoginRequest(
-    Caller call, CredentialKind kind, boolean mayCreate, String name, NameKey nameKey, String subject, byte[] secret)
+    Caller call,
+    CredentialKind kind,
+    ResetStep reset,
+    boolean mayCreate,
+    String name,
+    NameKey nameKey,
+    String subject,
+    byte[] secret)
 {
     /** Returns this request with a name that a service has returned. */
     LoginRequest with(final String given)
     {
         final CheckedName checked = cleaned(given);
-        return new LoginRequest(
-            call, kind, mayCreate, checked.text(), new NameKey(checked.keyHigh(), checked.keyLow()), subject, secret);
+        return new LoginRequest(call, kind, reset, mayCreate, checked.text(),
+            new NameKey(checked.keyHigh(), checked.keyLow()), subject, secret);
     }
 
     /** @throws AccountRefusal if a service has returned a name that is not valid. */

@@ -2,14 +2,12 @@ package io.muster.world.account;
 
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResetStep;
 import io.muster.codecs.world.NameKey;
 import io.muster.node.playername.CheckedName;
 import io.muster.world.link.CheckedText;
-import io.muster.world.sql.Sql;
 import org.agrona.concurrent.EpochClock;
 
-import java.security.SecureRandom;
-import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -24,11 +22,11 @@ final class Logins
     /** Ends an attempt that would create an account with a name that the services have not checked. */
     private static final AccountRefusal UNCHECKED = new AccountRefusal(RefusalCode.AUTH_BUSY);
 
-    private final SecureRandom random = new SecureRandom();
     private final AccountChanges changes;
     private final AccountDatabase database;
     private final Passwords passwords;
     private final IdentityProviders providers;
+    private final PasswordResets resets;
     private final Tokens tokens;
     private final NetworkLimit creations;
     private final EpochClock clock;
@@ -36,16 +34,16 @@ final class Logins
 
     Logins(
         final AccountSettings settings,
-        final AccountChanges changes,
-        final Passwords passwords,
+        final PasswordResets resets,
         final IdentityProviders providers,
         final EpochClock clock,
         final Supplier<AccountHooks> hooks)
     {
         this.hooks = hooks;
-        this.changes = changes;
+        this.resets = resets;
+        changes = resets.changes();
         database = changes.database();
-        this.passwords = passwords;
+        passwords = resets.passwords();
         this.providers = providers;
         this.clock = clock;
         tokens = new Tokens(database, settings.tokenLifetimeMs, clock);
@@ -78,7 +76,9 @@ final class Logins
             return switch (request.kind())
             {
                 case TOKEN -> tokens.logIn(request.secret());
-                case EMAIL, NAME -> logInByPassword(request, isNameChecked);
+                case EMAIL -> request.reset() == ResetStep.ASK || request.reset() == ResetStep.FINISH ?
+                    logInByReset(request) : logInByPassword(request, isNameChecked);
+                case NAME -> logInByPassword(request, isNameChecked);
                 default -> providers.verify(request.call(), request.kind(), request.secret())
                     .thenCompose((key) -> logInByKey(request, key, isNameChecked));
             };
@@ -106,8 +106,8 @@ final class Logins
         {
             final CheckedName other = text.equals(given) ? null : LoginRequest.cleaned(text);
             final NameKey used = other == null ? key : new NameKey(other.keyHigh(), other.keyLow());
-            return database.read((sql) -> new CheckedText(
-                AccountTables.find(sql, used) != null ? RefusalCode.NAME_TAKEN : RefusalCode.NONE,
+            return database.read((rows) -> new CheckedText(
+                rows.find(used) != null ? RefusalCode.NAME_TAKEN : RefusalCode.NONE,
                 other == null ? "" : other.text()));
         });
     }
@@ -115,17 +115,23 @@ final class Logins
     private CompletableFuture<AcceptedLogin> logInByKey(
         final LoginRequest request, final CredentialKey key, final boolean isNameChecked)
     {
-        return database.write((sql) ->
+        return database.write((rows) ->
         {
-            final AccountTables.LinkedAccount found = AccountTables.find(sql, key);
+            final AccountRows.LinkedAccount found = rows.find(key);
             if (found != null)
             {
-                return tokens.issue(sql, lockAgain(sql, found, key), request.call());
+                return tokens.issue(rows, lockAgain(rows, found, key), request.call());
             }
             AccountRefusal.require(request.mayCreate(), RefusalCode.ACCOUNT_UNKNOWN);
             requireChecked(isNameChecked);
-            return create(sql, request, key, "");
+            return create(rows, request, key, "");
         });
+    }
+
+    private CompletableFuture<AcceptedLogin> logInByReset(final LoginRequest request)
+    {
+        return resets.take(request).thenCompose((found) -> database.write((rows) ->
+            tokens.issue(rows, lockAgain(rows, found, CredentialKey.ofEmail(request.subject())), request.call())));
     }
 
     private CompletableFuture<AcceptedLogin> logInByPassword(final LoginRequest request, final boolean isNameChecked)
@@ -133,7 +139,7 @@ final class Logins
         final CredentialKey email =
             request.kind() == CredentialKind.EMAIL ? CredentialKey.ofEmail(request.subject()) : null;
         AccountRefusal.require(email != null || !request.name().isEmpty(), RefusalCode.NAME_EMPTY);
-        return database.read((sql) -> find(sql, request, email)).thenCompose((found) ->
+        return database.read((rows) -> find(rows, request, email)).thenCompose((found) ->
         {
             if (found != null)
             {
@@ -148,44 +154,44 @@ final class Logins
             // The limit also protects the pool, so it is taken before the hash.
             takeCreation(request);
             return passwords.hashNew(request.call(), request.secret())
-                .thenCompose((hash) -> database.write((sql) -> create(sql, request, email, hash)));
+                .thenCompose((hash) -> database.write((rows) -> create(rows, request, email, hash)));
         });
     }
 
     private CompletableFuture<AcceptedLogin> verify(
-        final LoginRequest request, final AccountTables.LinkedAccount found, final CredentialKey key)
+        final LoginRequest request, final AccountRows.LinkedAccount found, final CredentialKey key)
     {
         return passwords.verify(request.call(), found.account(), request.secret())
             .thenCompose((ignored) -> passwords.upgrade(found.account(), request.secret()))
-            .thenCompose((hash) -> database.write((sql) ->
+            .thenCompose((hash) -> database.write((rows) ->
             {
-                final AccountTables.LinkedAccount locked = lockAgain(sql, found, key);
+                final AccountRows.LinkedAccount locked = lockAgain(rows, found, key);
                 if (!locked.account().requirePasswordOf(found.account()).password().equals(hash))
                 {
-                    AccountTables.setPassword(sql, locked.account().id(), hash);
+                    rows.setPassword(locked.account().id(), hash);
                 }
-                return tokens.issue(sql, locked, request.call());
+                return tokens.issue(rows, locked, request.call());
             }));
     }
 
     /** Returns the account of a credential, or null. @param key null for the kind NAME. */
-    private static AccountTables.LinkedAccount find(final Sql sql, final LoginRequest request, final CredentialKey key)
-        throws SQLException
+    private static AccountRows.LinkedAccount find(
+        final AccountRows rows, final LoginRequest request, final CredentialKey key)
     {
         if (key != null)
         {
-            return AccountTables.find(sql, key);
+            return rows.find(key);
         }
-        final AccountRow named = AccountTables.find(sql, request.nameKey());
-        return named == null ? null : AccountTables.find(sql, CredentialKey.ofName(named.id()));
+        final AccountRow named = rows.find(request.nameKey());
+        return named == null ? null : rows.find(CredentialKey.ofName(named.id()));
     }
 
     /** The credential may have been unlinked while the transaction waited for the lock. */
-    private static AccountTables.LinkedAccount lockAgain(
-        final Sql sql, final AccountTables.LinkedAccount found, final CredentialKey key) throws SQLException
+    private static AccountRows.LinkedAccount lockAgain(
+        final AccountRows rows, final AccountRows.LinkedAccount found, final CredentialKey key)
     {
-        final long accountId = AccountTables.lock(sql, found.account().id()).id();
-        final AccountTables.LinkedAccount locked = AccountTables.find(sql, key);
+        final long accountId = rows.lock(found.account().id()).id();
+        final AccountRows.LinkedAccount locked = rows.find(key);
         if (locked == null || locked.account().id() != accountId)
         {
             throw AccountRefusal.overtaken();
@@ -194,15 +200,15 @@ final class Logins
     }
 
     /** Creates an account with its first credential. @param key null for the kind NAME. */
-    private AcceptedLogin create(final Sql sql, final LoginRequest request, final CredentialKey key, final String hash)
-        throws SQLException
+    private AcceptedLogin create(
+        final AccountRows rows, final LoginRequest request, final CredentialKey key, final String hash)
     {
         final boolean isGenerated = request.name().isEmpty();
-        final String name = isGenerated ? generateName() : request.name();
+        final String name = isGenerated ? NAME_PREFIX + randomWord(NAME_SUFFIX_LENGTH) : request.name();
         final NameKey nameKey = isGenerated ? NameKey.ofFolded(NameKey.fold(name)) : request.nameKey();
         // In this order, a name that a repeat of this login has just taken is seen together with its credential.
-        final boolean isTaken = AccountTables.find(sql, nameKey) != null;
-        if (isTaken && isGenerated || find(sql, request, key) != null)
+        final boolean isTaken = rows.find(nameKey) != null;
+        if (isTaken && isGenerated || find(rows, request, key) != null)
         {
             throw AccountRefusal.overtaken();
         }
@@ -210,10 +216,10 @@ final class Logins
         takeCreation(request);
 
         final long nowMs = clock.time();
-        final long id = AccountTables.create(sql, name, nameKey, hash, Digests.of(request.call()), nowMs);
-        final long credentialId = AccountTables.link(sql, id, key == null ? CredentialKey.ofName(id) : key, nowMs);
+        final long id = rows.create(name, nameKey, hash, Digests.of(request.call()), nowMs);
+        final long credentialId = rows.link(id, key == null ? CredentialKey.ofName(id) : key, nowMs);
         return tokens.issue(
-            sql, new AccountTables.LinkedAccount(AccountTables.get(sql, id), credentialId), request.call());
+            rows, new AccountRows.LinkedAccount(rows.get(id), credentialId), request.call());
     }
 
     private void takeCreation(final LoginRequest request)
@@ -225,11 +231,11 @@ final class Logins
         }
     }
 
-    private String generateName()
+    static String randomWord(final int length)
     {
-        final StringBuilder name = new StringBuilder(NAME_PREFIX);
-        random.ints(NAME_SUFFIX_LENGTH, 0, NAME_CHARACTERS.length())
-            .forEach((index) -> name.append(NAME_CHARACTERS.charAt(index)));
-        return name.toString();
+        final StringBuilder word = new StringBuilder();
+        AccountRows.RANDOM.ints(length, 0, NAME_CHARACTERS.length())
+            .forEach((index) -> word.append(NAME_CHARACTERS.charAt(index)));
+        return word.toString();
     }
 }

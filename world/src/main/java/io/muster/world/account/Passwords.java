@@ -1,14 +1,21 @@
 package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Caller;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Hashes and verifies passwords on a bounded pool, within the limits on guessing. */
 final class Passwords implements AutoCloseable
@@ -43,14 +50,14 @@ final class Passwords implements AutoCloseable
     CompletableFuture<String> hashNew(final Caller call, final byte[] password)
     {
         PasswordRules.check(password);
-        return pool.submit(call, hash(newSalt(), password)).thenApply(PasswordHash::toPhc);
+        return pool.submit(call, hash(newSalt(), stored(password))).thenApply(PasswordHash::toPhc);
     }
 
     /** Does the same for an operator. */
     CompletableFuture<String> hashNew(final byte[] password)
     {
         PasswordRules.check(password);
-        return pool.submit(hash(newSalt(), password)).thenApply(PasswordHash::toPhc);
+        return pool.submit(hash(newSalt(), stored(password))).thenApply(PasswordHash::toPhc);
     }
 
     /** Returns the hash to store for a verified password: a new one if the parameters have risen. */
@@ -61,7 +68,7 @@ final class Passwords implements AutoCloseable
             (long)stored.memoryKib() * stored.iterations() < (long)settings.hashMemoryKib * settings.hashIterations;
         // A busy pool must not fail a login whose password is right.
         return !isWeaker ? CompletableFuture.completedFuture(account.password()) :
-            pool.submit(hash(newSalt(), password))
+            pool.submit(hash(newSalt(), stored(password)))
                 .handle((hash, busy) -> hash == null ? account.password() : hash.toPhc());
     }
 
@@ -70,12 +77,12 @@ final class Passwords implements AutoCloseable
     {
         final PasswordHash stored = PasswordHash.parse(account.password());
         failures.check(call);
-        return database.read((sql) -> Guesses.of(sql, account.id(), call, clock.time()).requireNoDelay())
-            .thenCompose((ignored) -> pool.submit(call, hash(stored, password)))
-            .thenCompose((given) -> database.write((sql) ->
+        return database.read((rows) -> Guesses.of(rows, account.id(), call, clock.time()).requireNoDelay())
+            .thenCompose((ignored) -> pool.submit(call, compare(stored, password)))
+            .thenCompose((given) -> database.write((rows) ->
             {
-                AccountTables.lock(sql, account.id()).requirePasswordOf(account);
-                return Guesses.of(sql, account.id(), call, clock.time()).settle(sql, stored, given);
+                rows.lock(account.id()).requirePasswordOf(account);
+                return Guesses.of(rows, account.id(), call, clock.time()).settle(rows, stored, given);
             }))
             .thenAccept((isRight) ->
             {
@@ -90,7 +97,7 @@ final class Passwords implements AutoCloseable
     <T> CompletableFuture<T> refuseUnknown(final Caller call, final String name, final byte[] password)
     {
         failures.check(call);
-        return pool.submit(call, hash(newSalt(), password)).thenApply((ignored) ->
+        return pool.submit(call, compare(newSalt(), password)).thenApply((ignored) ->
         {
             throw wrong(call, Digests.of(Digests.of(name), Digests.of(password)));
         });
@@ -107,6 +114,31 @@ final class Passwords implements AutoCloseable
         final byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         return new PasswordHash(settings.hashMemoryKib, settings.hashIterations, 1, salt, new byte[TAG_BYTES]);
+    }
+
+    /** Devices compose accents differently. A node of release 0.3 verifies only the bytes that it is given. */
+    private byte[] stored(final byte[] password)
+    {
+        return database.level() >= ClusterRules.FAIR_PLAY ? inForm(Normalizer.Form.NFC, password) : password;
+    }
+
+    /** Returns the hash of the form of a password that matches, or else that of its composed form. */
+    private Supplier<PasswordHash> compare(final PasswordHash stored, final byte[] password)
+    {
+        return () ->
+        {
+            final List<PasswordHash> given = Stream.of(
+                inForm(Normalizer.Form.NFC, password), password, inForm(Normalizer.Form.NFD, password))
+                .map(ByteBuffer::wrap).distinct().map((form) -> hash(stored, form.array()).get()).toList();
+            return given.stream().filter(stored::matches).findFirst().orElse(given.get(0));
+        };
+    }
+
+    private static byte[] inForm(final Normalizer.Form form, final byte[] password)
+    {
+        final String text = new String(password, StandardCharsets.UTF_8);
+        return !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), password) ? password :
+            Normalizer.normalize(text, form).getBytes(StandardCharsets.UTF_8);
     }
 
     private Supplier<PasswordHash> hash(final PasswordHash parameters, final byte[] password)

@@ -8,12 +8,9 @@ import io.muster.codecs.world.NameKey;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.world.link.Outbox;
-import io.muster.world.sql.Sql;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.EpochClock;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +47,7 @@ final class Renames
     }
 
     /** Gives a locked account a name as somebody has typed it. */
-    void rename(final Sql sql, final AccountRow account, final String given) throws SQLException
+    void rename(final AccountRows rows, final AccountRow account, final String given)
     {
         final CheckedName name = rules.check(given);
         AccountRefusal.require(name.refusal() == RefusalCode.NONE, name.refusal());
@@ -58,13 +55,11 @@ final class Renames
         {
             return;
         }
-        AccountRefusal.require(sql.has(AccountTables.RENAMES), RefusalCode.RENAME_UNAVAILABLE);
-        final AccountRow holder = AccountTables.find(sql, new NameKey(name.keyHigh(), name.keyLow()));
+        AccountRefusal.require(rows.hasFairPlay(), RefusalCode.RENAME_UNAVAILABLE);
+        final AccountRow holder = rows.find(new NameKey(name.keyHigh(), name.keyLow()));
         AccountRefusal.require(holder == null || holder.id() == account.id(), RefusalCode.NAME_TAKEN);
-        sql.update("UPDATE accounts SET name = ?, name_high = ?, name_low = ? WHERE id = ?",
-            name.text(), name.keyHigh(), name.keyLow(), account.id());
-        sql.update("INSERT INTO account_renames VALUES (?, ?) ON CONFLICT (account_id) " +
-            "DO UPDATE SET renamed_ms = excluded.renamed_ms", account.id(), clock.time());
+        rows.set(account.id(), "name", name.text(), "name_high", name.keyHigh(), "name_low", name.keyLow());
+        rows.addRename(account.id(), clock.time());
     }
 
     /** Sends the commands that have no reply yet. */
@@ -75,9 +70,8 @@ final class Renames
             return CompletableFuture.completedFuture(null);
         }
         // A node learns of the level before the master has accepted its database, which gets no step until then.
-        return database.read((sql) -> !sql.has(AccountTables.RENAMES) ? List.<RenameCommand>of() : sql.list(
-            "SELECT a.*, r.renamed_ms FROM account_renames r JOIN accounts a ON a.id = r.account_id " +
-            "ORDER BY r.renamed_ms DESC LIMIT " + COMMANDS_MAX, (row) -> new RenameCommand(row, clock.time())))
+        return database.read((rows) -> !rows.hasFairPlay() ? List.<RenameCommand>of() :
+            rows.renames(COMMANDS_MAX).stream().map((row) -> new RenameCommand(row, clock.time())).toList())
             .thenAccept(this::enqueue);
     }
 
@@ -101,8 +95,7 @@ final class Renames
         final RenameCommand command = commands.get(commandId);
         if (command != null && command.isFinal)
         {
-            database.write((sql) -> sql.update("DELETE FROM account_renames WHERE account_id = ? AND renamed_ms = ?",
-                command.account.id(), command.renamedMs));
+            database.change((rows) -> rows.removeRename(command.account.id(), command.renamedMs));
         }
         else if (command != null)
         {
@@ -120,10 +113,10 @@ final class Renames
         private volatile boolean isEncoded;
         private boolean isConfirmed;
 
-        RenameCommand(final ResultSet row, final long nowMs) throws SQLException
+        RenameCommand(final AccountRows.Rename row, final long nowMs)
         {
-            account = AccountRow.of(row);
-            renamedMs = row.getLong("renamed_ms");
+            account = row.account();
+            renamedMs = row.renamedMs();
             isFinal = nowMs - renamedMs >= SETTLE_MS;
             commandId = Digests.of(account.id(), renamedMs, Digests.of(account.name()), isFinal ? 1 : 0) >>> 1;
         }

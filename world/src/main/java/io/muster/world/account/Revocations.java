@@ -5,14 +5,12 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Outbox;
-import io.muster.world.sql.Sql;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,10 +24,6 @@ final class Revocations
 {
     /** Commands that wait for a reply. Further rows wait in the database. */
     private static final int COMMANDS_MAX = 1_024;
-
-    /** Each revocation carries the present ban, because a later row replaces an earlier one. */
-    private static final String SELECT =
-        "SELECT r.*, a.ban_until_ms FROM account_revocations r JOIN accounts a ON a.id = r.account_id ";
 
     private final Map<Long, RevokeCommand> commands = new ConcurrentHashMap<>();
     private final AccountDatabase database;
@@ -46,20 +40,17 @@ final class Revocations
     }
 
     /** Raises the key epoch of a locked account. @param code the reason that the player receives. */
-    static void record(final Sql sql, final AccountRow account, final RefusalCode code) throws SQLException
+    static void record(final AccountRows rows, final AccountRow account, final RefusalCode code)
     {
-        sql.update("UPDATE accounts SET key_epoch = ? WHERE id = ?", account.keyEpoch() + 1, account.id());
-        sql.update("INSERT INTO account_revocations VALUES (?, ?, ?) ON CONFLICT (account_id) " +
-            "DO UPDATE SET key_epoch = excluded.key_epoch, code = excluded.code",
-            account.id(), account.keyEpoch() + 1, code.name());
+        rows.set(account.id(), "key_epoch", account.keyEpoch() + 1);
+        rows.addRevocation(account.id(), account.keyEpoch() + 1, code);
     }
 
     /** Sends the revocation of one account at once. If that fails, {@link #sendAll} sends it later. */
     void send(final long accountId)
     {
-        database.read((sql) -> sql.list(
-            SELECT + "WHERE account_id = ?", RevokeCommand::new, accountId))
-            .thenAccept((rows) -> rows.forEach(this::enqueue));
+        database.read((rows) -> Optional.ofNullable(rows.revocation(accountId)))
+            .thenAccept((found) -> found.map(RevokeCommand::new).ifPresent(this::enqueue));
     }
 
     /** Makes the next sweeps send all bans again. */
@@ -78,8 +69,7 @@ final class Revocations
     CompletableFuture<Void> sendAll()
     {
         final Set<Long> finished = new HashSet<>(commands.keySet());
-        return database.read((sql) -> sql.list(
-            SELECT + "ORDER BY account_id LIMIT " + COMMANDS_MAX, RevokeCommand::new))
+        return database.read((rows) -> rows.revocations(COMMANDS_MAX).stream().map(RevokeCommand::new).toList())
             .thenAccept((rows) ->
             {
                 rows.forEach((row) -> finished.remove(row.commandId));
@@ -105,8 +95,7 @@ final class Revocations
         final RevokeCommand command = commands.remove(commandId);
         if (command != null)
         {
-            database.write((sql) -> sql.update("DELETE FROM account_revocations WHERE account_id = ? AND key_epoch = ?",
-                command.accountId, command.keyEpoch));
+            database.change((rows) -> rows.removeRevocation(command.accountId, command.keyEpoch));
         }
     }
 
@@ -120,12 +109,12 @@ final class Revocations
 
         private volatile boolean isEncoded;
 
-        RevokeCommand(final ResultSet row) throws SQLException
+        RevokeCommand(final AccountRows.Revocation row)
         {
-            accountId = row.getLong("account_id");
-            keyEpoch = row.getInt("key_epoch");
-            code = RefusalCode.valueOf(row.getString("code"));
-            banUntilMs = row.getLong("ban_until_ms");
+            accountId = row.accountId();
+            keyEpoch = row.keyEpoch();
+            code = row.code();
+            banUntilMs = row.banUntilMs();
             commandId = Digests.of(accountId, keyEpoch) >>> 1;
         }
 

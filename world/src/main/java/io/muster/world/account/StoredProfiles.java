@@ -4,33 +4,26 @@ import io.muster.codecs.world.NameKey;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.profile.Profile;
 import io.muster.world.profile.Profiles;
-import io.muster.world.sql.SqlDatabase;
 import org.agrona.concurrent.EpochClock;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Reads public profiles from the database of accounts. */
 record StoredProfiles(AccountDatabase database, EpochClock clock) implements Profiles
 {
-    private static final String SELECT =
-        "SELECT id, name, created_ms, ban_until_ms FROM accounts WHERE deleted_ms = 0 AND ";
-
     @Override
     public CompletableFuture<Map<Long, Profile>> byIds(final Collection<Long> accountIds)
     {
-        final List<Object[]> keys = accountIds.stream().distinct().map((id) -> new Object[]{ id }).toList();
-        return keys.isEmpty() ? CompletableFuture.completedFuture(Map.of()) : read((sql) ->
+        return accountIds.isEmpty() ? CompletableFuture.completedFuture(Map.of()) : read((rows) ->
         {
             final Map<Long, Profile> found = new LinkedHashMap<>();
-            sql.forEachKey(SELECT + "id = ?", keys, (row) -> found.put(row.getLong(1), profileOf(row)));
+            rows.findAll(accountIds.stream().distinct().toList()).forEach((row) -> found.put(row.id(), profileOf(row)));
             return found;
         });
     }
@@ -39,11 +32,10 @@ record StoredProfiles(AccountDatabase database, EpochClock clock) implements Pro
     public CompletableFuture<Optional<Profile>> byName(final String name)
     {
         final NameKey key = NameKey.ofFolded(NameKey.fold(Normalizer.normalize(name.strip(), Normalizer.Form.NFKC)));
-        return read((sql) -> Optional.ofNullable(
-            sql.first(SELECT + "name_high = ? AND name_low = ?", this::profileOf, key.high(), key.low())));
+        return read((rows) -> Optional.ofNullable(rows.find(key)).map(this::profileOf));
     }
 
-    private <T> CompletableFuture<T> read(final SqlDatabase.Work<T> work)
+    private <T> CompletableFuture<T> read(final Function<AccountRows, T> work)
     {
         return database.read(work).exceptionallyCompose((error) ->
         {
@@ -52,8 +44,8 @@ record StoredProfiles(AccountDatabase database, EpochClock clock) implements Pro
         });
     }
 
-    private Profile profileOf(final ResultSet row) throws SQLException
+    private Profile profileOf(final AccountRow row)
     {
-        return new Profile(row.getLong(1), row.getString(2), row.getLong(3), row.getLong(4) > clock.time());
+        return new Profile(row.id(), row.name(), row.createdMs(), row.isBanned(clock.time()));
     }
 }

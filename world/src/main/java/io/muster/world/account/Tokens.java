@@ -2,15 +2,12 @@ package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.world.link.Caller;
-import io.muster.world.sql.Sql;
 import org.agrona.concurrent.EpochClock;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.sql.SQLException;
 import java.util.Base64;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -39,7 +36,7 @@ final class Tokens
     }
 
     /** Issues a token for a locked account. */
-    AcceptedLogin issue(final Sql sql, final AccountTables.LinkedAccount linked, final Caller call) throws SQLException
+    AcceptedLogin issue(final AccountRows rows, final AccountRows.LinkedAccount linked, final Caller call)
     {
         final long nowMs = clock.time();
         final AccountRow account = linked.account().requireActive(nowMs);
@@ -48,12 +45,9 @@ final class Tokens
         ByteBuffer.wrap(bytes).putLong(database.id()).putLong(account.id());
         final byte[] token = Base64.getUrlEncoder().encode(bytes);
         final long number = account.logins() + 1;
-        sql.update("UPDATE accounts SET logins = ?, last_login_ms = ? WHERE id = ?", number, nowMs, account.id());
-        sql.update("DELETE FROM account_tokens WHERE account_id = ? AND (number <= ? OR expires_ms <= ?)",
-            account.id(), number - TOKENS_MAX, nowMs);
-        sql.update("INSERT INTO account_tokens VALUES (?, ?, ?, ?, ?, ?, ?)", account.id(), number,
-            Digests.sha256(token), linked.credentialId(), account.keyEpoch(), originOf(account.id(), call),
-            nowMs + lifetimeMs);
+        rows.set(account.id(), "logins", number, "last_login_ms", nowMs);
+        rows.addToken(account.id(), new AccountRows.TokenRow(number, Digests.sha256(token), linked.credentialId(),
+            account.keyEpoch(), originOf(account.id(), call), nowMs + lifetimeMs), number - TOKENS_MAX, nowMs);
         return AcceptedLogin.of(account, call, token, nowMs + lifetimeMs, nowMs);
     }
 
@@ -64,29 +58,26 @@ final class Tokens
             FORM.matcher(new String(token, StandardCharsets.US_ASCII)).matches(), RefusalCode.CREDENTIAL_MALFORMED);
         final ByteBuffer ids = ByteBuffer.wrap(Base64.getUrlDecoder().decode(token));
         final long accountId = ids.getLong(Long.BYTES);
-        return database.read((sql) ->
+        return database.read((rows) ->
         {
             AccountRefusal.require(ids.getLong(0) == database.id(), RefusalCode.TOKEN_FOREIGN);
-            final AccountRow account = AccountTables.find(sql, accountId);
+            final AccountRow account = rows.find(accountId);
             AccountRefusal.require(account == null || !account.isDeleted(), RefusalCode.OWNER_DELETED);
             final long nowMs = clock.time();
-            final Map.Entry<Integer, Long> epochAndExpiry = sql.first("SELECT key_epoch, expires_ms " +
-                "FROM account_tokens WHERE account_id = ? AND hash = ? AND expires_ms > ?",
-                (row) -> Map.entry(row.getInt(1), row.getLong(2)), accountId, Digests.sha256(token), nowMs);
-            AccountRefusal.require(epochAndExpiry != null, RefusalCode.TOKEN_EXPIRED);
+            final AccountRows.TokenRow row = rows.token(accountId, Digests.sha256(token));
+            AccountRefusal.require(row != null && row.expiresMs() > nowMs, RefusalCode.TOKEN_EXPIRED);
             // A ban also revokes the token, but the player must learn the reason.
             account.requireActive(nowMs);
-            AccountRefusal.require(epochAndExpiry.getKey() == account.keyEpoch(), RefusalCode.TOKEN_EXPIRED);
-            return new AcceptedLogin(account, token, epochAndExpiry.getValue(), false);
+            AccountRefusal.require(row.keyEpoch() == account.keyEpoch(), RefusalCode.TOKEN_EXPIRED);
+            return new AcceptedLogin(account, token, row.expiresMs(), false);
         });
     }
 
     /** Returns the digest of the caller's network if a token of the account was issued to that network, or 0. */
-    static long knownOrigin(final Sql sql, final long accountId, final Caller call) throws SQLException
+    static long knownOrigin(final AccountRows rows, final long accountId, final Caller call)
     {
         final long origin = originOf(accountId, call);
-        return sql.first("SELECT 1 FROM account_tokens WHERE account_id = ? AND origin = ?", (row) -> true,
-            accountId, origin) == null ? 0 : origin;
+        return rows.tokens(accountId).stream().anyMatch((token) -> token.origin() == origin) ? origin : 0;
     }
 
     private static long originOf(final long accountId, final Caller call)

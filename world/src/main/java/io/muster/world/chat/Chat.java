@@ -12,6 +12,7 @@ import io.muster.world.store.ListRange;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
+import org.agrona.concurrent.EpochClock;
 
 import java.util.List;
 import java.util.Locale;
@@ -34,10 +35,10 @@ public final class Chat
     private final Store store;
     private final WrittenChannels written;
 
-    public Chat(final Store store, final Outbox outbox)
+    public Chat(final Store store, final Outbox outbox, final EpochClock clock)
     {
         this.store = store;
-        written = new WrittenChannels(store);
+        written = new WrittenChannels(store, clock);
         watchers = new ChannelWatchers(outbox);
     }
 
@@ -65,7 +66,7 @@ public final class Chat
                 final StoredMessage message = StoredMessage.of(outcome.entries().get(0));
                 watchers.onStored(channelId, message, outcome.isChanged());
                 return message;
-            }).thenCompose((message) -> written.note(channelId, message).thenApply((ignored) -> message));
+            }).thenCombine(written.note(channelId, entry.accountId()), (message, noted) -> message);
     }
 
     /** Reads one message. The future fails with CHAT_MESSAGE_UNKNOWN if the channel does not keep it. */

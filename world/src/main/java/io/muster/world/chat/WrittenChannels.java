@@ -8,6 +8,7 @@ import io.muster.world.store.ListKey;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
+import org.agrona.concurrent.EpochClock;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,9 +30,11 @@ public final class WrittenChannels
 
     private final Set<Long> noted = ConcurrentHashMap.newKeySet();
     private final Store store;
+    private final EpochClock clock;
 
-    WrittenChannels(final Store store)
+    WrittenChannels(final Store store, final EpochClock clock)
     {
+        this.clock = clock;
         this.store = store;
     }
 
@@ -45,11 +48,10 @@ public final class WrittenChannels
         return ByteBuffer.wrap(entry.contents()).getLong();
     }
 
-    /** Notes the channel of a stored message. The future fails if the send must be repeated. */
-    CompletableFuture<Void> note(final long channelId, final StoredMessage message)
+    /** Notes the channel of a message, while that is stored. The future fails if the send must be repeated. */
+    CompletableFuture<Void> note(final long channelId, final long accountId)
     {
-        final long accountId = message.entry().accountId();
-        final long id = TextHash.mix(TextHash.mix(TextHash.mix(accountId) + channelId) + message.timeMs() / DAY_MS);
+        final long id = TextHash.mix(TextHash.mix(TextHash.mix(accountId) + channelId) + clock.time() / DAY_MS);
         if (accountId == 0 || ChatChannels.isPersonal(ChatChannels.kindOf(channelId)) || noted.contains(id))
         {
             return CompletableFuture.completedFuture(null);
@@ -58,7 +60,7 @@ public final class WrittenChannels
         final NewEntry entry = new NewEntry(id, ByteBuffer.allocate(Long.BYTES).putLong(channelId).array());
         return store.append(listOf(accountId), RETENTION, List.of(entry)).thenAccept((outcome) ->
         {
-            // The readers have the message, so the sender must get no final refusal.
+            // The readers may have the message, so the sender must get no final refusal.
             if (outcome.code() == RefusalCode.STORE_AWAY)
             {
                 Chat.require(outcome.code());

@@ -1,7 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.Trigger;
-import io.muster.codecs.leaderboard.SeasonSchedule;
+import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Change;
@@ -33,7 +33,8 @@ final class Jobs
     /** Returns the change that stores the next timer of a job. Its value is the schedule, which shows a change. */
     static Change next(final Catalog.Method job, final ServiceEnvironment environment)
     {
-        final long dueMs = SeasonSchedule.of(job.schedule(), job.zone()).nextAfter(environment.clock().time());
+        final long dueMs = ScheduleSpellings.parse(job.schedule(), job.zone())
+            .nextAfter(environment.clock().time());
         return Task.run(environment.nextId(), dueMs, Trigger.JOB, job.name(), scheduleOf(job)).put(dueMs, keyOf(job));
     }
 

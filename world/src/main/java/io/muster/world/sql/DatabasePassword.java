@@ -1,15 +1,28 @@
 package io.muster.world.sql;
 
+import io.muster.node.error.CodedException;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.settings.Settings;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
-/** Reads the password of a database from its file. */
-public final class DatabasePassword
+/** The password of a database or another service: the first line of a file, which may be replaced at any time. */
+public final class DatabasePassword implements Supplier<String>
 {
-    private DatabasePassword()
+    private final String setting;
+    private final String file;
+
+    private volatile String last;
+    private volatile String doubt = "";
+
+    /** Reads the file for the first time, and throws as {@link #read} does. */
+    public DatabasePassword(final String setting, final String file)
     {
+        this.setting = setting;
+        this.file = file;
+        last = read(setting, file);
     }
 
     /**
@@ -28,5 +41,27 @@ public final class DatabasePassword
         SecretFile.doubtOf(setting, Path.of(file), text).ifPresent(Settings::printWarning);
 
         return SecretFile.firstLineOf(text);
+    }
+
+    /** Reads the file again. The last password stays for a pipe, and while the file is missing or empty. */
+    @Override
+    public String get()
+    {
+        try
+        {
+            final Path path = Path.of(file);
+            final String line = Files.isRegularFile(path) ? SecretFile.firstLineOf(SecretFile.text(setting, path)) : "";
+            last = line.isEmpty() ? last : line;
+            doubt = "";
+        }
+        catch (final CodedException ex)
+        {
+            if (!ex.getMessage().equals(doubt))
+            {
+                doubt = ex.getMessage();
+                Settings.printWarning(doubt + "; the earlier password stays in use");
+            }
+        }
+        return last;
     }
 }

@@ -3,7 +3,12 @@ package io.muster.world.sql;
 import io.muster.node.error.ErrorCode;
 
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The address of a database. It never contains a password, so it may be printed and stored. */
 public final class DatabaseUrl
@@ -11,6 +16,9 @@ public final class DatabaseUrl
     private static final int LENGTH_MAX = 1_024;
     private static final String FORMS = "sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER or " +
         "couchbase://HOST/BUCKET?user=USER";
+    /** The forms of libpq and of JDBC, as hosting services hand them out. */
+    private static final Pattern OF_SERVICE =
+        Pattern.compile("(?:jdbc:)?postgres(?:ql)?://(?:([^:/?@\\s]+)@)?([^?]*)(?:\\?(.*))?");
 
     private final Product product;
     private final String text;
@@ -42,8 +50,9 @@ public final class DatabaseUrl
      * @param source the setting or option with the text, for the message.
      * @throws CodedException DATABASE_URL_INVALID.
      */
-    public static DatabaseUrl parse(final String source, final String text)
+    public static DatabaseUrl parse(final String source, final String given)
     {
+        final String text = canonical(given);
         for (final Product product : Product.values())
         {
             if (text.length() <= LENGTH_MAX && text.matches(product.form))
@@ -51,12 +60,25 @@ public final class DatabaseUrl
                 if (text.matches("(?i)\\w+://[^/]*@.*|.*[?&]\\w*password=.*"))
                 {
                     throw ErrorCode.DATABASE_URL_INVALID.exception(
-                        source + " contains credentials; name the user with ?user=, and put the password into a file");
+                        source + " contains credentials; keep the user in the URL, and put the password into a file");
                 }
                 return new DatabaseUrl(product, text);
             }
         }
         throw ErrorCode.DATABASE_URL_INVALID.exception(source + " must have the form " + FORMS);
+    }
+
+    private static String canonical(final String given)
+    {
+        final Matcher parts = OF_SERVICE.matcher(given);
+        if (!parts.matches())
+        {
+            return given;
+        }
+        // A plus sign stands for a space only in a parameter.
+        final String user = parts.group(1) == null ? null : "user=" + parts.group(1).replace("+", "%2B");
+        final String query = Stream.of(user, parts.group(3)).filter(Objects::nonNull).collect(Collectors.joining("&"));
+        return "postgresql://" + parts.group(2) + (user == null && parts.group(3) == null ? "" : "?" + query);
     }
 
     public static DatabaseUrl ofFile(final Path file)
@@ -69,9 +91,17 @@ public final class DatabaseUrl
         return product;
     }
 
-    /** Returns a sentence if other programs read this URL differently. */
+    /**
+     * Returns a sentence if other programs read this URL differently, or if a part of it has no effect.
+     *
+     * @throws CodedException DATABASE_URL_INVALID if such a part was meant to secure the connection.
+     */
     public Optional<String> doubt()
     {
+        if (product == Product.POSTGRESQL)
+        {
+            return new PostgresServer(this).doubt();
+        }
         return Optional.of(text).filter((it) -> it.matches("sqlite:(//[^/]|file:).*"))
             .map((it) -> "all that follows sqlite: is the path, so the file is " + file().toAbsolutePath());
     }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -33,7 +34,7 @@ public final class LocalPostgres implements AutoCloseable
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
     private static final int START_S = 60;
 
-    private final String password = UUID.randomUUID().toString();
+    private final String password;
     private final Thread onExit = new Thread(this::remove);
     private final Path directory;
     private final int port;
@@ -47,6 +48,13 @@ public final class LocalPostgres implements AutoCloseable
      */
     public LocalPostgres()
     {
+        this(null);
+    }
+
+    /** Creates and starts a synchronous standby of a server, or a server of its own for null. */
+    public LocalPostgres(final LocalPostgres primary)
+    {
+        password = primary == null ? UUID.randomUUID().toString() : primary.password;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
         {
             port = socket.getLocalPort();
@@ -59,8 +67,17 @@ public final class LocalPostgres implements AutoCloseable
         Runtime.getRuntime().addShutdownHook(onExit);
         try
         {
-            initialize();
-            start();
+            prepareDirectory();
+            if (primary == null)
+            {
+                await(run("initdb", "-D", "data", "-U", USER, "-A", "scram-sha-256", "--pwfile=" + passwordFile(),
+                    "-E", "UTF8", "--no-locale", "--no-sync"));
+                start();
+            }
+            else
+            {
+                follow(primary);
+            }
         }
         catch (final RuntimeException ex)
         {
@@ -84,7 +101,7 @@ public final class LocalPostgres implements AutoCloseable
             .filter((path) -> Files.isExecutable(path.resolve("initdb"))).findFirst().orElse(null);
     }
 
-    private void initialize()
+    private void prepareDirectory()
     {
         if (!isInstalled())
         {
@@ -103,10 +120,53 @@ public final class LocalPostgres implements AutoCloseable
         {
             throw new UncheckedIOException(ex);
         }
-        if (run("initdb", "-D", "data", "-U", USER, "-A", "scram-sha-256", "--pwfile=" + passwordFile(), "-E", "UTF8",
-            "--no-locale", "--no-sync").onExit().join().exitValue() != 0)
+    }
+
+    private void await(final Process program)
+    {
+        if (program.onExit().join().exitValue() != 0)
         {
             throw failure();
+        }
+    }
+
+    /** Replaces the files of this stopped server by a copy of a primary, whose commits then wait for this server. */
+    public void follow(final LocalPostgres primary)
+    {
+        IoUtil.delete(directory.resolve("data").toFile(), true);
+        await(run("pg_basebackup", "-D", "data", "-R", "-c", "fast", "--no-sync", "-d",
+            "host=127.0.0.1 port=" + primary.port + " user=" + USER + " password=" + password));
+        start();
+        primary.set("synchronous_standby_names", "*");
+        Await.until(START_S, () -> "the standby is synchronous",
+            () -> primary.query("SELECT 1 FROM pg_stat_replication WHERE sync_state = 'sync'"));
+    }
+
+    /** Makes this standby a primary, and waits until it accepts writes. */
+    public void promote()
+    {
+        set("synchronous_standby_names", "");
+        query("SELECT pg_promote()");
+    }
+
+    /** Changes a setting of the running server. */
+    public void set(final String name, final String value)
+    {
+        query("ALTER SYSTEM SET " + name + " = '" + value + "'");
+        query("SELECT pg_reload_conf()");
+    }
+
+    /** Runs a statement. @return true if it has returned a row. */
+    private boolean query(final String text)
+    {
+        try (Connection connection = connect("postgres");
+            Statement statement = connection.createStatement())
+        {
+            return statement.execute(text) && statement.getResultSet().next();
+        }
+        catch (final SQLException ex)
+        {
+            throw SqlErrors.of(url(port, "postgres"), ex, false);
         }
     }
 
@@ -168,21 +228,15 @@ public final class LocalPostgres implements AutoCloseable
     /** Creates an empty database. @param name lower case letters, digits and underscores. */
     public DatabaseUrl createDatabase(final String name)
     {
-        try (Connection connection = connect("postgres"))
-        {
-            new Sql(connection, false).execute("CREATE DATABASE " + name);
-            return url(port, name);
-        }
-        catch (final SQLException ex)
-        {
-            throw SqlErrors.of(url(port, name), ex, false);
-        }
+        query("CREATE DATABASE " + name);
+        return url(port, name);
     }
 
     /** Opens a plain connection to a database. */
     public Connection connect(final String name) throws SQLException
     {
-        return PostgresServer.dataSource(url(port, name), password).getConnection();
+        return new PostgresServer(DatabaseUrl.parse("the URL", url(port, name) + "&targetServerType=any"))
+            .dataSource(() -> password).getConnection();
     }
 
     /** Returns the URL of a database at the server's port, or at that of a proxy. */

@@ -18,6 +18,8 @@ public final class Sql
     private final boolean isSqlite;
     private final Migration migration;
 
+    private int cursors;
+
     /** Converts the present row of a result. */
     @FunctionalInterface
     public interface RowMapper<T>
@@ -126,10 +128,24 @@ public final class Sql
     /** Passes each row of a query to a consumer, and holds only a few rows in memory. */
     public void stream(final String text, final RowConsumer consumer) throws SQLException
     {
-        try (PreparedStatement statement = connection.prepareStatement(text))
+        if (isSqlite)
         {
-            statement.setFetchSize(FETCH_ROWS);
-            consume(statement, consumer);
+            forEach(text, consumer);
+            return;
+        }
+        // The driver's own cursors need a named statement, which would outlive the transaction in a pooler's session.
+        final String cursor = "rows_" + ++cursors;
+        execute("DECLARE " + cursor + " NO SCROLL CURSOR FOR " + text);
+        try (Statement statement = connection.createStatement())
+        {
+            for (int count = FETCH_ROWS; count == FETCH_ROWS;)
+            {
+                final ResultSet rows = statement.executeQuery("FETCH " + FETCH_ROWS + " FROM " + cursor);
+                for (count = 0; rows.next(); count++)
+                {
+                    consumer.accept(rows);
+                }
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.muster.world.sql;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException.Failure;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
@@ -25,9 +27,13 @@ public final class SqlDatabase implements AutoCloseable
     private static final int VALIDATION_MS = 1_000;
 
     private final DatabaseUrl url;
-    private final String password;
+    private final Supplier<String> password;
+    /** Null for SQLite. */
+    private final PostgresServer server;
     private final int connectionsMax;
     private final boolean isSqlite;
+    private final String writeBeginning;
+    private final String readBeginning;
     private final IntSupplier level;
     /** Threads of this process queue here, because SQLite lets a writer wait for the file by polling. */
     private final Lock sqliteWriter = new ReentrantLock(true);
@@ -48,16 +54,17 @@ public final class SqlDatabase implements AutoCloseable
     /** Creates connections that apply no step of a later feature level. */
     public SqlDatabase(final DatabaseUrl url, final String password, final int connectionsMax)
     {
-        this(url, password, connectionsMax, () -> Schema.FIRST_LEVEL);
+        this(url, () -> password, connectionsMax, () -> Schema.FIRST_LEVEL);
     }
 
     /**
-     * @param password       empty for none.
+     * @param password       returns the present password, which is empty for none.
      * @param connectionsMax the number of threads that use the database at the same time.
      * @param level          returns the feature level in force, on any thread. Its steps precede the next transaction.
      * @throws CodedException DATABASE_URL_INVALID if the URL is not one of an SQL database.
      */
-    public SqlDatabase(final DatabaseUrl url, final String password, final int connectionsMax, final IntSupplier level)
+    public SqlDatabase(
+        final DatabaseUrl url, final Supplier<String> password, final int connectionsMax, final IntSupplier level)
     {
         if (url.product() == DatabaseUrl.Product.COUCHBASE)
         {
@@ -68,6 +75,9 @@ public final class SqlDatabase implements AutoCloseable
         this.connectionsMax = connectionsMax;
         this.level = level;
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
+        server = isSqlite ? null : new PostgresServer(url);
+        writeBeginning = isSqlite ? "BEGIN IMMEDIATE" : server.beginning(true);
+        readBeginning = isSqlite ? "BEGIN" : server.beginning(false);
     }
 
     public DatabaseUrl url()
@@ -194,10 +204,39 @@ public final class SqlDatabase implements AutoCloseable
                 final DatabaseException error = SqlErrors.of(url, ex, false);
                 if (error.failure() != Failure.CONTENDED || attempt == ATTEMPTS_MAX)
                 {
-                    throw error;
+                    throw dropConnectionsAfter(error);
                 }
             }
+            catch (final DatabaseException ex)
+            {
+                throw dropConnectionsAfter(ex);
+            }
         }
+    }
+
+    /**
+     * After a failover, the connections of the pool lead to a dead server or to a standby, which accepts reads. A pool
+     * without connections is replaced, since its pauses between attempts to connect grow to five seconds.
+     */
+    private synchronized DatabaseException dropConnectionsAfter(final DatabaseException error)
+    {
+        if (!isSqlite && pool != null && !isClosed && !error.isRejected() && error.failure() != Failure.CONTENDED)
+        {
+            final HikariPoolMXBean connections = pool.getHikariPoolMXBean();
+            if (connections.getTotalConnections() == 0 && connections.getThreadsAwaitingConnection() == 0)
+            {
+                // Closing waits for an attempt to connect.
+                final Thread closer = new Thread(pool::close, "database-close");
+                closer.setDaemon(true);
+                closer.start();
+                pool = null;
+            }
+            else
+            {
+                connections.softEvictConnections();
+            }
+        }
+        return error;
     }
 
     private <T> T transact(final Connection connection, final boolean isWrite, final Work<T> work) throws SQLException
@@ -206,11 +245,7 @@ public final class SqlDatabase implements AutoCloseable
         boolean isCommitted = false;
         try
         {
-            if (isSqlite || !isWrite)
-            {
-                sql.execute(!isSqlite ? "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY" :
-                    isWrite ? "BEGIN IMMEDIATE" : "BEGIN");
-            }
+            sql.execute(isWrite ? writeBeginning : readBeginning);
             final T result = work.run(sql);
             requireSameFile();
             commit(connection, sql, isWrite);
@@ -299,7 +334,7 @@ public final class SqlDatabase implements AutoCloseable
 
     private DataSource dataSource()
     {
-        return isSqlite ? SqliteFile.dataSource(url.file()) : PostgresServer.dataSource(url, password);
+        return isSqlite ? SqliteFile.dataSource(url.file()) : server.dataSource(password);
     }
 
     @Override

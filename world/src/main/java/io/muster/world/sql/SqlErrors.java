@@ -65,7 +65,9 @@ final class SqlErrors
     private static Failure ofPostgres(final SQLException error)
     {
         final String state = String.valueOf(error.getSQLState());
-        if (state.startsWith("28") || "08004".equals(state) && String.valueOf(error.getMessage()).contains("password"))
+        // PgBouncer has the state 08P01 for all its errors.
+        if (state.startsWith("28") ||
+            (state + error.getMessage()).matches("(?s)08004.*password.*|08P01.*authentication failed.*"))
         {
             return Failure.PASSWORD_WRONG;
         }

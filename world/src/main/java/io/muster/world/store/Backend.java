@@ -31,6 +31,24 @@ interface Backend extends AutoCloseable
     /** Returns the number of threads that should write at the same time. */
     int writers();
 
+    /** Returns the number of threads that should read at the same time. */
+    default int readers()
+    {
+        return Shard.READERS;
+    }
+
+    /**
+     * True if owners are on several servers, which fail one by one. Operations then run alone, and the failure of an
+     * operation says nothing about other owners.
+     */
+    default boolean isDistributed()
+    {
+        return false;
+    }
+
+    /** Deletes what has expired in one slot. The store visits all slots in turn. */
+    void purge(int slot, long nowMs);
+
     /**
      * Runs operations of different owners. For each one, it loads at least the rows of {@link Operation#query}, calls
      * {@link Operation#apply}, and stores the changes of those rows, atomically and durably. If another node has

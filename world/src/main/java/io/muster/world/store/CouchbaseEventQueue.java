@@ -3,6 +3,7 @@ package io.muster.world.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.world.couchbase.CouchbaseBucket;
 
 import java.time.Duration;
 import java.util.ArrayList;

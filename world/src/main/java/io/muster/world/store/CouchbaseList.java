@@ -3,9 +3,14 @@ package io.muster.world.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.world.couchbase.CouchbaseBucket;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
 
 import static io.muster.world.store.OwnerJson.number;
 
@@ -20,6 +25,7 @@ final class CouchbaseList
 {
     /** A copy outlives its entry by this time, so that the clocks of the servers need not be exact. */
     private static final Duration MARGIN = Duration.ofDays(1);
+    private static final int ERASED_AT_ONCE = 256;
 
     private final ListRows latest = new ListRows();
     private final CouchbaseBucket bucket;
@@ -124,48 +130,67 @@ final class CouchbaseList
         return json == null ? null : entryOf(json);
     }
 
-    /** Copies the committed entries and deletes those that an earlier change has dropped. Then applies a change. */
-    void prepare(final ListChanges changes, final long nowMs)
+    /**
+     * Applies a change, and adds the writes that must precede its commit: they copy the committed entries, and delete
+     * the copies that an earlier change has dropped.
+     */
+    void prepare(final ListChanges changes, final long nowMs, final List<Runnable> writes)
     {
+        final long copied = revision++;
         for (final ListEntry entry : latest.entries.values())
         {
             final Duration lifetime = entry.expiresMs() == Retention.FOR_EVER ? Duration.ZERO :
                 MARGIN.plusMillis(Math.max(0, entry.expiresMs() - nowMs));
             // A copy with another id is from a history that the owner has lost by a restore.
-            bucket.copy(entryKey(entry.number()), jsonOf(entry).put("revision", revision), lifetime,
-                (existing) -> number(existing, "id") == entry.id() && number(existing, "revision") >= revision);
-            bucket.copy(idKey(entry.id()), JsonNodeFactory.instance.objectNode().put("number", entry.number()),
-                lifetime, (existing) -> number(existing, "number") == entry.number());
+            writes.add(() -> bucket.copy(entryKey(entry.number()), jsonOf(entry).put("revision", copied), lifetime,
+                (existing) -> number(existing, "id") == entry.id() && number(existing, "revision") >= copied));
+            writes.add(() -> bucket.copy(
+                idKey(entry.id()), JsonNodeFactory.instance.objectNode().put("number", entry.number()), lifetime,
+                (existing) -> number(existing, "number") == entry.number()));
         }
-        removeCopiesBelow(latest.head.first());
-        revision++;
+        writes.addAll(removalsBelow(latest.head.first()));
         latest.entries.clear();
         latest.merge(changes);
     }
 
-    /** Drops the entries of the owner's document, and keeps the numbers by which a repeat finds the copies. */
-    void dropEntries()
+    /** Returns the time at which the first of the entries in the owner's document expires. */
+    long firstExpiryMs()
     {
-        latest.entries.clear();
+        return latest.entries.values().stream().mapToLong(ListEntry::expiresMs).min().orElse(Retention.FOR_EVER);
+    }
+
+    /** Drops the entries of the owner's document that expire until a time. The numbers stay. */
+    void dropEntries(final long untilMs)
+    {
+        latest.entries.values().removeIf((entry) -> entry.expiresMs() <= untilMs);
     }
 
     /** Deletes the copies of an erased list. */
     void removeCopies()
     {
-        removeCopiesBelow(latest.head.last() + 1);
+        while (firstCopy <= latest.head.last())
+        {
+            bucket.inParallel(removalsBelow(Math.min(firstCopy + ERASED_AT_ONCE, latest.head.last() + 1)));
+        }
     }
 
-    private void removeCopiesBelow(final long end)
+    /** A crash may leave the document of an id alone, which has only the number of a dropped entry. */
+    private List<Runnable> removalsBelow(final long end)
     {
-        for (; firstCopy < end; firstCopy++)
+        final List<Runnable> removals = new ArrayList<>();
+        final List<String> keys = LongStream.range(firstCopy, end).mapToObj(this::entryKey).toList();
+        bucket.getAll(keys).stream().filter(Objects::nonNull).forEach((json) ->
         {
-            final JsonNode json = bucket.get(entryKey(firstCopy)).json();
-            if (json != null)
+            final long id = number(json, "id");
+            // The id may have been appended again since its entry was dropped.
+            if (latest.entries.values().stream().noneMatch((entry) -> entry.id() == id))
             {
-                bucket.remove(idKey(number(json, "id")));
-                bucket.remove(entryKey(firstCopy));
+                removals.add(() -> bucket.remove(idKey(id)));
             }
-        }
+            removals.add(() -> bucket.remove(entryKey(number(json, "number"))));
+        });
+        firstCopy = Math.max(firstCopy, end);
+        return removals;
     }
 
     /** Numbers with 64 significant bits are texts, because tools that read JSON would round them. */

@@ -2,6 +2,7 @@ package io.muster.world.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.world.couchbase.CouchbaseBucket;
 import io.muster.world.sql.DatabaseException;
 
 import java.time.Duration;
@@ -10,9 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 
 /**
  * Runs one operation on the documents of its owner in Couchbase.
@@ -29,12 +28,13 @@ final class CouchbaseOwner
     /** Marks of seats, operators and match nodes that a write leaves in the owner's document beside its own. */
     static final int MARKS_KEPT = 32;
 
-    /** Lost compare-and-sets after which the operation fails as in an outage, and its sender repeats it. */
-    private static final int ATTEMPTS_MAX = 64;
     private static final String UNQUEUED = "unqueued";
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** The time with which the owner is in the index of expiring entries. */
+    private static final String PURGE_MS = "purgeMs";
+    private static final String IS_HOLDER = "isHolder";
 
     private final Map<String, CouchbaseList> lists = new TreeMap<>();
+    private final CouchbaseBackend backend;
     private final CouchbaseBucket bucket;
     private final CouchbaseEventQueue events;
     private final Operation<?> operation;
@@ -45,37 +45,56 @@ final class CouchbaseOwner
     private long cas;
     /** The pages that have left the owner's document. For a tombstone: all pages that may exist. */
     private long pages;
+    private long purgeMs;
+    private boolean isHolder;
     private boolean hasMovedMarks;
     private boolean hasCopiedEntries;
     private long firstPageCopied = Long.MAX_VALUE;
 
-    CouchbaseOwner(final CouchbaseBucket bucket, final CouchbaseEventQueue events, final Operation<?> operation)
+    CouchbaseOwner(final CouchbaseBackend backend, final Operation<?> operation)
     {
-        this.events = events;
-        this.bucket = bucket;
+        this.backend = backend;
         this.operation = operation;
+        events = backend.events;
+        bucket = backend.bucket;
     }
 
     void run()
     {
-        for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++)
+        CouchbaseBucket.untilUndisturbed("owner " + operation.owner, () ->
         {
             load();
             final OwnerChanges changes = operation.apply(rows);
-            if (changes == null || save(changes))
-            {
-                if (rows.head.isErased() && operation.kind.isWrite())
-                {
-                    removePages();
-                    removeListEntries();
-                }
-                queueEvents();
-                return;
-            }
-            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(attempt * PAUSE_NS));
+            return changes == null || save(changes);
+        });
+        if (rows.head.isErased() && operation.kind.isWrite())
+        {
+            removePages();
+            removeListEntries();
         }
-        throw new DatabaseException(
-            DatabaseException.Failure.CONTENDED, "other nodes keep changing owner " + operation.owner, null);
+        queueEvents();
+    }
+
+    /** Drops the expired entries that an owner's document holds. If a write is first, the next round tries again. */
+    static void purge(final CouchbaseBucket bucket, final long owner, final long nowMs)
+    {
+        final CouchbaseBucket.Versioned stored = bucket.get(keyOf(owner));
+        final ObjectNode json = (ObjectNode)stored.json();
+        long nextMs = Long.MAX_VALUE;
+        for (final Map.Entry<String, JsonNode> part : json.path("lists").properties())
+        {
+            final CouchbaseList list = new CouchbaseList(bucket, new ListKey(owner, part.getKey()), part.getValue());
+            list.dropEntries(nowMs);
+            part.setValue(list.toJson());
+            nextMs = Math.min(nextMs, list.firstExpiryMs());
+        }
+        bucket.set(keyOf(owner), stored.cas(),
+            nextMs == Long.MAX_VALUE ? json.without(PURGE_MS) : json.put(PURGE_MS, nextMs));
+    }
+
+    static long purgeMsOf(final JsonNode json)
+    {
+        return json.path(PURGE_MS).asLong(Long.MAX_VALUE);
     }
 
     /** A write is confirmed only after this step, so its repeat finishes the step after a crash. */
@@ -107,6 +126,8 @@ final class CouchbaseOwner
         rows = json == null ? new OwnerRows() : OwnerJson.rowsOf(json);
         pages = json == null ? 0 : json.required("pages").asLong();
         hasMovedMarks = json != null && json.required("hasMovedMarks").asBoolean();
+        purgeMs = json == null ? Long.MAX_VALUE : purgeMsOf(json);
+        isHolder = json != null && json.path(IS_HOLDER).asBoolean();
         unqueued.clear();
         unqueued.addAll(unqueuedOf(json));
         lists.clear();
@@ -158,37 +179,62 @@ final class CouchbaseOwner
         }
     }
 
+    /** All that the compare-and-set relies on is written side by side, so an operation waits for two writes. */
     private boolean save(final OwnerChanges changes)
     {
+        final List<Runnable> preparations = new ArrayList<>();
         if (changes.head().isErased())
         {
             pages = rows.head.entries() / PAGE_ENTRIES;
-            lists.values().forEach(CouchbaseList::dropEntries);
+            lists.values().forEach((list) -> list.dropEntries(Long.MAX_VALUE));
         }
         else
         {
-            movePage();
-            moveMarks();
+            movePage(preparations);
+            moveMarks(preparations);
         }
         if (changes.list() != null)
         {
             hasCopiedEntries = true;
             lists.computeIfAbsent(changes.list().name(), (name) -> listOf(name, null))
-                .prepare(changes.list(), operation.nowMs);
+                .prepare(changes.list(), operation.nowMs, preparations);
         }
-        if (DueNames.firstMsOf(changes.documents()) < DueNames.firstMsOf(rows.documents))
-        {
-            new CouchbaseDue(bucket).enter(operation.owner, DueNames.firstMsOf(changes.documents()));
-        }
+        enterIndexes(changes, preparations);
+        bucket.inParallel(preparations);
         rows.merge(changes);
-        final ObjectNode json = OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks);
+        final ObjectNode json = OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks)
+            .put(IS_HOLDER, isHolder);
+        if (purgeMs != Long.MAX_VALUE)
+        {
+            json.put(PURGE_MS, purgeMs);
+        }
         lists.forEach((name, list) -> json.withObjectProperty("lists").set(name, list.toJson()));
         unqueued.addAll(events.outlets.eventsOf(operation.owner, changes.entries()));
         unqueued.forEach((event) -> json.withArrayProperty(UNQUEUED).add(event));
         return bucket.set(ownerKey(), cas, json);
     }
 
-    private void movePage()
+    private void enterIndexes(final OwnerChanges changes, final List<Runnable> preparations)
+    {
+        final long dueMs = DueNames.firstMsOf(changes.documents());
+        if (dueMs < DueNames.firstMsOf(rows.documents))
+        {
+            preparations.add(() -> backend.due.enter(operation.owner, dueMs));
+        }
+        final long expiryMs = lists.values().stream().mapToLong(CouchbaseList::firstExpiryMs).min().orElse(purgeMs);
+        if (expiryMs < purgeMs)
+        {
+            purgeMs = expiryMs;
+            preparations.add(() -> backend.expiring.enter(operation.owner, expiryMs));
+        }
+        if (!isHolder && changes.head().entries() > 0)
+        {
+            isHolder = true;
+            preparations.add(() -> backend.holders.add(operation.owner));
+        }
+    }
+
+    private void movePage(final List<Runnable> preparations)
     {
         if (rows.ledger.size() >= PAGE_ENTRIES)
         {
@@ -196,19 +242,20 @@ final class CouchbaseOwner
             final JsonNode json = OwnerJson.of(page);
             firstPageCopied = Math.min(firstPageCopied, pages);
             // An existing page is replaced, since after a restore it may be from a history that the owner has lost.
-            bucket.copy(pageKey(pages++), json, Duration.ZERO, (existing) -> false);
+            final String key = pageKey(pages++);
+            preparations.add(() -> bucket.copy(key, json, Duration.ZERO, (existing) -> false));
             page.clear();
         }
     }
 
-    private void moveMarks()
+    private void moveMarks(final List<Runnable> preparations)
     {
         for (final Mark mark : rows.marks.values().stream().filter((it) -> !it.isOfPlayer())
             .sorted(Comparator.comparingLong(Mark::timeMs).reversed()).skip(MARKS_KEPT).toList())
         {
             // A slow node must not replace a mark by an earlier one of the same writer.
-            bucket.copy(markKey(mark.writer()), OwnerJson.of(mark), Duration.ofMillis(Mark.KEPT_MS),
-                (existing) -> OwnerJson.markOf(existing).number() >= mark.number());
+            preparations.add(() -> bucket.copy(markKey(mark.writer()), OwnerJson.of(mark),
+                Duration.ofMillis(Mark.KEPT_MS), (existing) -> OwnerJson.markOf(existing).number() >= mark.number()));
             rows.marks.remove(mark.writer());
             hasMovedMarks = true;
         }
@@ -221,10 +268,8 @@ final class CouchbaseOwner
     private void removePages()
     {
         final long first = operation.kind == Operation.Kind.ERASE ? 0 : Math.min(firstPageCopied, pages - 1);
-        for (long page = Math.max(0, first); page < pages; page++)
-        {
-            bucket.remove(pageKey(page));
-        }
+        bucket.inParallel(LongStream.range(Math.max(0, first), pages)
+            .<Runnable>mapToObj((page) -> () -> bucket.remove(pageKey(page))).toList());
     }
 
     /** A change that has lost its compare-and-set to the erasure may have copied entries after their deletion. */
@@ -254,7 +299,12 @@ final class CouchbaseOwner
 
     private String pageKey(final long page)
     {
-        return "muster:ledger:" + operation.owner + ":" + page;
+        return pageKeyOf(operation.owner, page);
+    }
+
+    static String pageKeyOf(final long owner, final long page)
+    {
+        return "muster:ledger:" + owner + ":" + page;
     }
 
     private String markKey(final long writer)

@@ -168,7 +168,7 @@ public final class DatabaseStore implements Store
 
     synchronized void updateGauge()
     {
-        shardsAway.set(shards.all().stream().filter((it) -> it.availability() == Shard.Availability.AWAY).count());
+        shardsAway.set(shards.all().stream().filter(Shard::isAway).count());
     }
 
     void onFatal(final Throwable error)
@@ -278,7 +278,7 @@ public final class DatabaseStore implements Store
         final DatabaseUrl parsed = DatabaseUrl.parse("the URL of the shard", url);
         return operate(() ->
         {
-            final int number = new ShardAdder(first(), settings.password()).add(parsed);
+            final int number = new ShardAdder(first(), settings.password().get()).add(parsed);
             readShardList();
             return number;
         });
@@ -291,6 +291,7 @@ public final class DatabaseStore implements Store
      */
     public MoveProgress moveSlots()
     {
+        first();
         return operate(mover::moveNext);
     }
 
@@ -301,11 +302,7 @@ public final class DatabaseStore implements Store
      */
     public LedgerAudit audit()
     {
-        if (isCouchbase())
-        {
-            throw ErrorCode.AUDIT_UNAVAILABLE.exception("the store cannot list the owners in " + settings.url());
-        }
-        return operate(() ->
+        return operate(() -> isCouchbase() ? ((CouchbaseBackend)shards.get(0).backend).audit() :
             new LedgerAuditor().audit(shards.all().stream().map((shard) -> (SqlBackend)shard.backend).toList()));
     }
 
@@ -317,7 +314,10 @@ public final class DatabaseStore implements Store
         }
         try
         {
-            readShardList();
+            if (!isCouchbase())
+            {
+                readShardList();
+            }
             return task.get();
         }
         catch (final DatabaseException ex)
@@ -340,7 +340,7 @@ public final class DatabaseStore implements Store
     {
         return new StoreStatus(storeId, router.lanes.operations(), shards.slotsToMove(),
             shards.all().stream().map((shard) -> new StoreStatus.ShardStatus(shard.number, shard.url.toString(),
-            shard.availability() == Shard.Availability.AWAY, shard.problem(), shards.slotsOf(shard.number),
+            shard.isAway(), shard.problem(), shards.slotsOf(shard.number),
             shard.statistics.status())).toList(), log.slowOperations());
     }
 
@@ -356,7 +356,7 @@ public final class DatabaseStore implements Store
         {
             final String number = Integer.toString(shard.number);
             text.metric("muster_store_shard_away", "1 while a shard cannot be used")
-                .add(shard.availability() == Shard.Availability.AWAY ? 1 : 0, "shard", number);
+                .add(shard.isAway() ? 1 : 0, "shard", number);
             text.metric("muster_store_shard_slots", "slots of a shard")
                 .add(shards.slotsOf(shard.number), "shard", number);
             shard.statistics.writeTo(text, number);

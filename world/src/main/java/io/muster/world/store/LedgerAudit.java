@@ -1,5 +1,7 @@
 package io.muster.world.store;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +11,15 @@ import java.util.Map;
  *
  * @param mismatches the number of balances that differ from the sum of their postings, and of owners that lack entries.
  * @param examples   the first of these.
+ * @param isComplete false if owners may be missing: in Couchbase, those that release 0.3 has written last.
  */
 public record LedgerAudit(
-    long owners, long entries, Map<String, AssetTotals> assets, long mismatches, List<String> examples)
+    long owners,
+    long entries,
+    Map<String, AssetTotals> assets,
+    long mismatches,
+    List<String> examples,
+    @JsonProperty("isComplete") boolean isComplete)
 {
     /**
      * The sums of an asset over all owners. Deleted owners do not count.

@@ -5,7 +5,6 @@ import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.Sql;
 
 import java.math.BigInteger;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -13,8 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
-/** Compares the balances of SQL shards with their ledgers while they are written, a few slots in each snapshot. */
+/** Compares balances with their ledgers while they are written: a few slots of SQL, or one owner, at a time. */
 final class LedgerAuditor
 {
     private static final int SLOTS_PER_SNAPSHOT = 16;
@@ -47,7 +48,31 @@ final class LedgerAuditor
         {
             throw ErrorCode.STORE_AWAY.exception("slot " + audited.nextClearBit(0) + " is in no known shard");
         }
-        return new LedgerAudit(owners, entries, assets, mismatches, examples);
+        return result(true);
+    }
+
+    synchronized LedgerAudit result(final boolean isComplete)
+    {
+        return new LedgerAudit(owners, entries, assets, mismatches, examples, isComplete);
+    }
+
+    /** Adds an owner. Any thread may call this method. @param older the entries that the rows lack. */
+    void audit(final long owner, final OwnerRows rows, final Stream<LedgerEntry> older)
+    {
+        final Map<Holding, LedgerAudit.AssetTotals> holdings = new HashMap<>();
+        final AtomicLong count = new AtomicLong();
+        Stream.concat(older, rows.ledger.stream()).forEach((entry) ->
+        {
+            add(holdings, new Holding(owner, entry.asset()), entry.delta(), 0);
+            count.incrementAndGet();
+        });
+        rows.balances.forEach((asset, amount) -> add(holdings, new Holding(owner, asset), 0, amount));
+        synchronized (this)
+        {
+            entries += count.get();
+            checkEntries(owner, count.get(), rows.head.entries());
+            checkHoldings(holdings);
+        }
     }
 
     private Void auditSlots(final Sql sql, final int shard, final int from) throws SQLException
@@ -69,18 +94,25 @@ final class LedgerAuditor
         final Map<Long, Long> counts = new HashMap<>();
         sql.stream("SELECT owner, asset, delta FROM store_ledger" + where, (row) ->
         {
-            add(holdings, row, Math.max(0, row.getLong(3)), Math.max(0, -row.getLong(3)), 0);
+            add(holdings, new Holding(row.getLong(1), row.getString(2)), row.getLong(3), 0);
             counts.merge(row.getLong(1), 1L, Long::sum);
             entries++;
         });
         sql.stream("SELECT owner, asset, amount FROM store_balances" + where,
-            (row) -> add(holdings, row, 0, 0, row.getLong(3)));
-        sql.stream("SELECT owner, entries FROM store_owners" + where + " AND NOT is_erased", (row) ->
-        {
-            owners++;
-            final long count = counts.getOrDefault(row.getLong(1), 0L);
-            check(count == row.getLong(2), row.getLong(1), count + " of " + row.getLong(2) + " entries");
-        });
+            (row) -> add(holdings, new Holding(row.getLong(1), row.getString(2)), 0, row.getLong(3)));
+        sql.stream("SELECT owner, entries FROM store_owners" + where + " AND NOT is_erased",
+            (row) -> checkEntries(row.getLong(1), counts.getOrDefault(row.getLong(1), 0L), row.getLong(2)));
+        checkHoldings(holdings);
+    }
+
+    private void checkEntries(final long owner, final long found, final long expected)
+    {
+        owners++;
+        check(found == expected, owner, found + " of " + expected + " entries");
+    }
+
+    private void checkHoldings(final Map<Holding, LedgerAudit.AssetTotals> holdings)
+    {
         holdings.forEach((holding, totals) ->
         {
             assets.merge(holding.asset, totals, LedgerAudit.AssetTotals::plus);
@@ -90,15 +122,10 @@ final class LedgerAuditor
     }
 
     private static void add(
-        final Map<Holding, LedgerAudit.AssetTotals> holdings,
-        final ResultSet row,
-        final long minted,
-        final long sunk,
-        final long held) throws SQLException
+        final Map<Holding, LedgerAudit.AssetTotals> holdings, final Holding holding, final long delta, final long held)
     {
-        holdings.merge(new Holding(row.getLong(1), row.getString(2)), new LedgerAudit.AssetTotals(
-            BigInteger.valueOf(minted), BigInteger.valueOf(sunk), BigInteger.valueOf(held)),
-            LedgerAudit.AssetTotals::plus);
+        holdings.merge(holding, new LedgerAudit.AssetTotals(BigInteger.valueOf(Math.max(0, delta)),
+            BigInteger.valueOf(Math.max(0, -delta)), BigInteger.valueOf(held)), LedgerAudit.AssetTotals::plus);
     }
 
     private void check(final boolean isRight, final long owner, final String finding)

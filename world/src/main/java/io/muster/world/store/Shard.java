@@ -3,6 +3,7 @@ package io.muster.world.store;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.PartialOutage;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.EpochClock;
 
@@ -25,6 +26,7 @@ final class Shard implements AutoCloseable
     private static final int GROUP_WEIGHT_MAX = 256;
     private static final int WEIGHT_BYTES = 16 << 10;
     private static final int READ_WEIGHT = 8;
+    private static final int ERASERS = 2;
     private static final long CLOSE_MS_MAX = 2_000;
 
     final int number;
@@ -34,6 +36,9 @@ final class Shard implements AutoCloseable
 
     private final BlockingQueue<Operation<?>> writes = new LinkedBlockingQueue<>();
     private final BlockingQueue<Operation<?>> reads = new LinkedBlockingQueue<>();
+    /** A distributed backend deletes document by document, which must not occupy the writers. */
+    private final BlockingQueue<Operation<?>> erasures = new LinkedBlockingQueue<>();
+    private final PartialOutage partialOutage = new PartialOutage();
     private final List<Thread> workers = new ArrayList<>();
     private final Router router;
     private final StoreLog log;
@@ -77,15 +82,21 @@ final class Shard implements AutoCloseable
     /** @param onFailure receives what ends a thread, such as a lack of memory; its lanes would wait for ever. */
     synchronized void start(final Runnable keep, final ErrorHandler onFailure)
     {
-        for (int i = 0; i < backend.writers() + READERS; i++)
-        {
-            final BlockingQueue<Operation<?>> queue = i < READERS ? reads : writes;
-            workers.add(daemon("store-" + number + (i < READERS ? "-reader" : "-writer"), () -> work(queue)));
-        }
+        addWorkers(backend.readers(), "reader", reads);
+        addWorkers(backend.writers(), "writer", writes);
+        addWorkers(backend.isDistributed() ? ERASERS : 0, "eraser", erasures);
         keeper = daemon("store-" + number + "-keeper", keep);
         workers.add(keeper);
         workers.forEach((thread) -> thread.setUncaughtExceptionHandler((same, error) -> onFailure.onError(error)));
         workers.forEach(Thread::start);
+    }
+
+    private void addWorkers(final int count, final String role, final BlockingQueue<Operation<?>> queue)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            workers.add(daemon("store-" + number + "-" + role, () -> work(queue)));
+        }
     }
 
     Availability availability()
@@ -93,10 +104,24 @@ final class Shard implements AutoCloseable
         return availability;
     }
 
+    /** True if the shard is away for all its owners, or for some of them. */
+    boolean isAway()
+    {
+        return availability == Availability.AWAY || partialOutage.reason() != null;
+    }
+
     /** Returns the reason why the shard is away, or null. */
     String problem()
     {
-        return problem;
+        return problem != null ? problem : partialOutage.reason();
+    }
+
+    void endPartialOutage()
+    {
+        if (partialOutage.ends())
+        {
+            log.print("shard " + number + " of the store is back");
+        }
     }
 
     /** True if a write has succeeded since the shard was last opened. */
@@ -140,7 +165,8 @@ final class Shard implements AutoCloseable
 
     void offer(final Operation<?> operation)
     {
-        (operation.kind.isWrite() ? writes : reads).add(operation);
+        final boolean isErasure = operation.kind == Operation.Kind.ERASE && backend.isDistributed();
+        (isErasure ? erasures : operation.kind.isWrite() ? writes : reads).add(operation);
         if (availability != Availability.UP)
         {
             failWaiting();
@@ -152,6 +178,7 @@ final class Shard implements AutoCloseable
         final List<Operation<?>> waiting = new ArrayList<>();
         writes.drainTo(waiting);
         reads.drainTo(waiting);
+        erasures.drainTo(waiting);
         waiting.forEach(this::failAsAway);
     }
 
@@ -170,7 +197,7 @@ final class Shard implements AutoCloseable
                 final List<Operation<?>> group = new ArrayList<>();
                 int weight = 0;
                 for (Operation<?> next = queue.take(); next != null;
-                    next = weight < GROUP_WEIGHT_MAX ? queue.poll() : null)
+                    next = weight < GROUP_WEIGHT_MAX && !backend.isDistributed() ? queue.poll() : null)
                 {
                     group.add(next);
                     weight += next.kind.hasChanges() ? 1 + next.bytes() / WEIGHT_BYTES : READ_WEIGHT;
@@ -227,7 +254,14 @@ final class Shard implements AutoCloseable
     {
         if (error instanceof DatabaseException failure && !failure.isRejected())
         {
-            onAway(failure.getMessage());
+            if (backend.isDistributed())
+            {
+                onPartlyAway(failure.getMessage());
+            }
+            else
+            {
+                onAway(failure.getMessage());
+            }
             group.forEach(this::failAsAway);
         }
         else if (group.size() > 1)
@@ -239,6 +273,18 @@ final class Shard implements AutoCloseable
             statistics.count(group.get(0).kind, "rejected");
             log.onRejected(number, group.get(0), error);
             router.onDone(group.get(0), true);
+        }
+    }
+
+    /** The saves of a holder may have been among the failures, so the time for giving it up starts again. */
+    private void onPartlyAway(final String reason)
+    {
+        reachableSinceMs = clock.time();
+        if (availability == Availability.UP && partialOutage.begins(reason))
+        {
+            statistics.outages.increment();
+            log.print(ErrorCode.STORE_AWAY.code() + " shard " + number + " of the store is away for some operations: " +
+                reason);
         }
     }
 

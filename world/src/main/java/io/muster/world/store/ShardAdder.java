@@ -17,7 +17,7 @@ final class ShardAdder
 
     /** The URL comes through the admin API, and other parameters let the driver load classes or write files. */
     private static final String PARAMETER = "(user|sslmode|sslrootcert|sslcert|sslkey|currentSchema|targetServerType|" +
-        "connectTimeout|socketTimeout|options)=[^&]*";
+        "connectTimeout|connect_timeout|socketTimeout|options|prepareThreshold|channelBinding|channel_binding)=[^&]*";
 
     private final SqlBackend first;
     private final String password;

@@ -85,6 +85,11 @@ final class ShardKeeper implements Runnable
                 follow(backend);
             }
             shard.backend.check();
+            shard.endPartialOutage();
+            if (++periods % PURGE_PERIODS == 0)
+            {
+                shard.backend.purge(periods / PURGE_PERIODS & SlotTable.SLOTS - 1, store.clock.time());
+            }
             if (id != 0)
             {
                 shard.onUp();
@@ -120,12 +125,6 @@ final class ShardKeeper implements Runnable
         else if (hasLeavingSlots && System.nanoTime() - revisionSinceNs >= PERIOD_NS / 2)
         {
             finishMove(backend);
-        }
-        if (++periods % PURGE_PERIODS == 0)
-        {
-            final int slot = periods / PURGE_PERIODS & SlotTable.SLOTS - 1;
-            backend.purgeMarks(slot, store.clock.time());
-            backend.purgeLists(slot, store.clock.time());
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** One shard in SQLite or PostgreSQL. A group of operations is one transaction. */
 final class SqlBackend implements Backend
@@ -34,7 +35,7 @@ final class SqlBackend implements Backend
     /** @param id from the list of shards; 0 for the first shard. */
     SqlBackend(
         final DatabaseUrl url,
-        final String password,
+        final Supplier<String> password,
         final int number,
         final long id,
         final EventOutlets outlets,
@@ -163,6 +164,13 @@ final class SqlBackend implements Backend
         return database.read((sql) -> !sql.has(StoreSchema.DUE) ? List.of() : sql.list(
             "SELECT owner FROM store_documents WHERE collection = '.muster' AND name < ? ORDER BY name LIMIT ?",
             (row) -> row.getLong(1), DueNames.digitsOf(beforeMs), ownersMax));
+    }
+
+    @Override
+    public void purge(final int slot, final long nowMs)
+    {
+        purgeMarks(slot, nowMs);
+        purgeLists(slot, nowMs);
     }
 
     /** Deletes the expired marks of one slot. An index on their time would slow down every write. */

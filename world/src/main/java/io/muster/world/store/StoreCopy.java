@@ -93,7 +93,8 @@ public final class StoreCopy implements AutoCloseable
     public LedgerAudit audit()
     {
         final List<SqlBackend> backends = IntStream.range(0, targets.size()).mapToObj((number) ->
-            new SqlBackend(targets.get(number), password, number, 0, EventOutlets.NONE, () -> Schema.FIRST_LEVEL))
+            new SqlBackend(targets.get(number), () -> password, number, 0, EventOutlets.NONE,
+                () -> Schema.FIRST_LEVEL))
             .toList();
         try
         {

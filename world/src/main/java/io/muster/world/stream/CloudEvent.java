@@ -12,16 +12,35 @@ import java.util.Map;
 /**
  * An event in the form of CloudEvents 1.0.
  *
- * @param source   with the sequence, identifies the event.
- * @param sequence rises within a source.
- * @param key      events of one source and key arrive in their order.
+ * @param source       with the sequence, identifies the event.
+ * @param sequence     rises within a source.
+ * @param key          events of one source and key arrive in their order.
+ * @param isRestorable true if the sequence goes back when a backup is restored. The id then has the time as well.
  */
-record CloudEvent(String source, long sequence, long timeMs, EventType type, String key, Map<String, Object> data)
+record CloudEvent(
+    String source,
+    long sequence,
+    long timeMs,
+    EventType type,
+    String key,
+    Map<String, Object> data,
+    boolean isRestorable)
 {
     static final ObjectMapper JSON = new ObjectMapper();
 
     /** The sequence is a text that must sort like the number. */
     private static final int SEQUENCE_DIGITS = 19;
+
+    CloudEvent(
+        final String source,
+        final long sequence,
+        final long timeMs,
+        final EventType type,
+        final String key,
+        final Map<String, Object> data)
+    {
+        this(source, sequence, timeMs, type, key, data, false);
+    }
 
     /** Returns the notice of the lost events that had the numbers just before the notice's own. */
     static CloudEvent ofGap(
@@ -43,7 +62,7 @@ record CloudEvent(String source, long sequence, long timeMs, EventType type, Str
             out.writeStringField("specversion", "1.0");
             out.writeStringField("type", type.type());
             out.writeStringField("source", source);
-            out.writeStringField("id", id);
+            out.writeStringField("id", isRestorable ? id + "-" + timeMs : id);
             out.writeStringField("sequence", id);
             out.writeStringField("time", Instant.ofEpochMilli(timeMs).toString());
             out.writeStringField("partitionkey", key);

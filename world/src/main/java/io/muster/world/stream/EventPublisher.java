@@ -1,5 +1,6 @@
 package io.muster.world.stream;
 
+import io.muster.node.link.ClusterRules;
 import io.muster.world.feed.FeedEntry;
 import org.agrona.concurrent.EpochClock;
 
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * Takes the events of a world node, and hands them to the store in batches and in their order. A batch is repeated
@@ -30,6 +32,7 @@ public final class EventPublisher
     private final EpochClock clock;
     private final Runnable wake;
 
+    private volatile IntSupplier level = () -> 0;
     private Batch open = new Batch();
     private Batch closed = new Batch();
     private CompletableFuture<Void> attempt;
@@ -61,6 +64,18 @@ public final class EventPublisher
         this.source = source;
         this.clock = clock;
         this.wake = wake;
+    }
+
+    /** Sets the source of the feature level in force. */
+    public void followLevel(final IntSupplier inForce)
+    {
+        level = inForce;
+    }
+
+    /** A node of release 0.3 may repeat an event, and gives it an id without a time. */
+    private boolean hasTimedIds()
+    {
+        return level.getAsInt() >= ClusterRules.FAIR_PLAY;
     }
 
     /** True if the node has a sink. */
@@ -99,7 +114,8 @@ public final class EventPublisher
     {
         if (isOn())
         {
-            add(new CloudEvent(MASTER, entry.number(), entry.timeMs(), type, key, type.data(values)));
+            add(new CloudEvent(MASTER, entry.number(), entry.timeMs(), type, key, type.data(values),
+                hasTimedIds()));
         }
 
         return DONE;
@@ -120,7 +136,7 @@ public final class EventPublisher
     public synchronized CompletableFuture<Void> emitOnce(
         final String ownSource, final long timeMs, final EventType type, final String key, final Object... values)
     {
-        add(new CloudEvent(ownSource, 1, timeMs, type, key, type.data(values)));
+        add(new CloudEvent(ownSource, 1, timeMs, type, key, type.data(values), hasTimedIds()));
         return stored();
     }
 

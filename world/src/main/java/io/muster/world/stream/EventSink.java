@@ -13,12 +13,13 @@ interface EventSink extends AutoCloseable
     String target();
 
     /**
-     * Delivers events, each a line of JSON, and returns when the receiver has all of them for good. Events with the
+     * Delivers the first events, each a line of JSON, and returns when the receiver has them for good. Events with the
      * same key arrive in their order. Blocks for a bounded time.
      *
+     * @return the number of delivered events, at least 1.
      * @throws IOException if some events may be missing. The same events then come again.
      */
-    void send(List<String> events) throws IOException;
+    int send(List<String> events) throws IOException;
 
     /** Notes that another node may ship the stream before the next call. */
     default void pause()

@@ -17,6 +17,7 @@ public enum EventType
     ACCOUNT_RENAMED("muster.account.renamed.v1", "accountId", "by"),
     CREDENTIAL_LINKED("muster.account.linked.v1", "accountId", "credentialId", "kind", "by"),
     CREDENTIAL_UNLINKED("muster.account.unlinked.v1", "accountId", "credentialId", "kind", "by"),
+    EMAIL_VERIFIED("muster.account.email-verified.v1", "accountId"),
     PASSWORD_CHANGED("muster.account.password-changed.v1", "accountId", "by"),
     ACCOUNT_LOGGED_OUT("muster.account.logged-out.v1", "accountId", "by"),
     ACCOUNT_DELETED("muster.account.deleted.v1", "accountId"),

@@ -59,7 +59,7 @@ final class FileSink implements EventSink
     }
 
     @Override
-    public void send(final List<String> events) throws IOException
+    public int send(final List<String> events) throws IOException
     {
         final long nowMs = clock.time();
         if (file == null || nowMs / HOUR_MS > beganMs / HOUR_MS || bytes >= FILE_BYTES_MAX)
@@ -74,6 +74,7 @@ final class FileSink implements EventSink
         DurableFiles.append(present, text);
         file = present;
         bytes += text.length();
+        return events.size();
     }
 
     private void begin(final long nowMs) throws IOException

@@ -6,6 +6,7 @@ import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkBytes;
@@ -71,6 +72,7 @@ final class KinesisSink implements EventSink
         {
             case ENVIRONMENT -> EnvironmentVariableCredentialsProvider.create();
             case PROFILE -> ProfileCredentialsProvider.create();
+            case WEB_IDENTITY -> WebIdentityTokenFileCredentialsProvider.create();
             case CONTAINER -> ContainerCredentialsProvider.builder().build();
             case INSTANCE -> InstanceProfileCredentialsProvider.create();
         };
@@ -89,7 +91,7 @@ final class KinesisSink implements EventSink
     }
 
     @Override
-    public void send(final List<String> events) throws IOException
+    public int send(final List<String> events) throws IOException
     {
         final Map<String, StringBuilder> byKey = new LinkedHashMap<>();
         for (final String event : events)
@@ -107,6 +109,7 @@ final class KinesisSink implements EventSink
             {
                 putAll(records.subList(first, Math.min(records.size(), first + RECORDS_MAX)));
             }
+            return events.size();
         }
         catch (final SdkException ex)
         {
@@ -121,6 +124,11 @@ final class KinesisSink implements EventSink
         while (true)
         {
             final List<PutRecordsResultEntry> results = put(left);
+            if (results.size() != left.size())
+            {
+                throw new IOException("the reply has " + results.size() + " results for " + left.size() + " records");
+            }
+
             final List<PutRecordsRequestEntry> refused =
                 IntStream.range(0, left.size()).filter((i) -> results.get(i).errorCode() != null)
                     .mapToObj(left::get).toList();

@@ -5,6 +5,8 @@ import io.muster.world.sql.DatabaseException;
 import io.muster.world.store.EventQueue;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,18 +30,38 @@ final class Shipper
     static final long REST_MS = 1_000;
     private static final int IDLE_PAUSES_MAX = 25;
     static final long RETRY_MAX_MS = 5_000;
+    /** Different reasons of one outage that the log gets. The status always has the latest. */
+    private static final int REASONS_LOGGED_MAX = 8;
 
     private final EventSink sink;
     private final Supplier<List<EventQueue>> queues;
     private final long queueBytesMax;
     private final Consumer<String> warnings;
     private final Map<EventQueue, EventQueue.Backlog> backlogs = new ConcurrentHashMap<>();
+    private final Map<EventQueue, Batch> unconfirmed = new HashMap<>();
 
     private long retryMs = IDLE_MS;
     private long idlePauses;
+    private int reasonsLogged;
     private volatile long delivered;
     private volatile long failures;
     private volatile String problem;
+
+    /** Rows on their way. A repeat takes no further rows, so that the receiver recognizes the request. */
+    private static final class Batch
+    {
+        private final List<EventQueue.EventRow> rows;
+        private final int eventCount;
+
+        private List<String> left;
+
+        Batch(final List<EventQueue.EventRow> rows)
+        {
+            this.rows = rows;
+            left = rows.stream().flatMap((row) -> row.events().stream()).toList();
+            eventCount = left.size();
+        }
+    }
 
     /** @param queues returns those of the shards that are up. */
     Shipper(
@@ -91,16 +113,37 @@ final class Shipper
                 return false;
             }
 
-            final List<String> events = rows.stream().flatMap((row) -> row.events().stream()).toList();
-            sink.send(events);
-            onDelivered(events.size());
-            queue.remove(sink.name(), rows);
-            return events.size() >= BUSY_EVENTS;
+            // Rows are missing if another node has shipped them, or if the database has lost them in a failover.
+            final Batch batch = unconfirmed.compute(queue, (same, earlier) ->
+                earlier != null && new HashSet<>(rows).containsAll(earlier.rows) ? earlier : new Batch(rows));
+            while (!batch.left.isEmpty())
+            {
+                final int count = send(batch.left);
+                batch.left = batch.left.subList(count, batch.left.size());
+                onDelivered(count);
+            }
+
+            queue.remove(sink.name(), batch.rows);
+            unconfirmed.remove(queue);
+            return batch.rows.size() < rows.size() || batch.eventCount >= BUSY_EVENTS;
         }
         catch (final DatabaseException ignored)
         {
             // The store reports its own outages.
             return false;
+        }
+    }
+
+    /** A library may throw anything at a strange reply, and the next node to ship would get the same reply. */
+    private int send(final List<String> events) throws IOException
+    {
+        try
+        {
+            return sink.send(events);
+        }
+        catch (final RuntimeException | LinkageError | StackOverflowError ex)
+        {
+            throw new IOException(ex.getClass().getSimpleName() + ": " + ex.getMessage(), ex);
         }
     }
 
@@ -112,6 +155,7 @@ final class Shipper
         }
 
         problem = null;
+        reasonsLogged = 0;
         retryMs = IDLE_MS;
         idlePauses = 0;
         delivered += count;
@@ -121,7 +165,8 @@ final class Shipper
     {
         final String reason = failure.getClass() == IOException.class ? failure.getMessage() :
             failure.getClass().getSimpleName() + ": " + failure.getMessage();
-        if (problem == null)
+        // The text of a reason may contain the id of a request, which differs each time.
+        if (problem == null || !problem.equals(reason) && ++reasonsLogged < REASONS_LOGGED_MAX)
         {
             warnings.accept(ErrorCode.SINK_AWAY.code() + " the sink " + sink.name() + " (" + sink.target() +
                 ") is away, and its events wait in the store: " + reason);
@@ -135,6 +180,7 @@ final class Shipper
     long pause()
     {
         sink.pause();
+        unconfirmed.clear();
         problem = null;
         return idlePauseMs();
     }

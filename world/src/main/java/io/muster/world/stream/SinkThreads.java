@@ -71,7 +71,8 @@ public final class SinkThreads implements EventIntake, AutoCloseable
         return new CloudEvent("/muster/ledger/" + key, entry.entry(), entry.timeMs(), EventType.LEDGER_POSTED, key,
             EventType.LEDGER_POSTED.data(guildId == 0 ? owner : null, EventType.unlessZero(guildId), entry.entry(),
                 entry.asset(), entry.delta(), entry.balance(), entry.counterAccount(), entry.reason(),
-                EventType.unlessZero(Math.max(0, entry.instanceId())), EventType.unlessZero(entry.callId()))).toJson();
+                EventType.unlessZero(Math.max(0, entry.instanceId())), EventType.unlessZero(entry.callId())), true)
+            .toJson();
     }
 
     /**

@@ -18,7 +18,7 @@ public final class StreamSettings
     /** The sources of credentials for Kinesis. */
     enum KinesisCredentials
     {
-        ENVIRONMENT, PROFILE, CONTAINER, INSTANCE
+        ENVIRONMENT, PROFILE, CONTAINER, INSTANCE, WEB_IDENTITY
     }
 
     final long queueBytesMax;
@@ -26,6 +26,7 @@ public final class StreamSettings
     private final long keptNs;
     private final URI webhook;
     private final String secretFile;
+    private final int bodyBytesMax;
     private final String stream;
     private final String region;
     private final URI endpoint;
@@ -40,6 +41,8 @@ public final class StreamSettings
         webhook = urlOf(settings, "events.webhook.url", "URL to which events are posted; empty: no such sink");
         secretFile = settings.text(WebhookSink.SECRET_SETTING, "",
             "file with the secrets that sign the requests of the webhook, in Base64, one on each line");
+        bodyBytesMax = (int)settings.bytes("events.webhook.bodyMax", "1m", "1k", "1m",
+            "size of a request of the webhook; the node halves it by itself after the status 413");
         stream = settings.text("events.kinesis.stream", "", "name of a stream of Amazon Kinesis; empty: no such sink");
         region = settings.text("events.kinesis.region", "", "region of that stream, such as eu-west-1");
         endpoint = urlOf(settings, "events.kinesis.endpoint", "URL of Kinesis; empty: that of the region");
@@ -99,8 +102,8 @@ public final class StreamSettings
 
         if (webhook != null)
         {
-            sinks.add(
-                new WebhookSink(webhook, SecretFile.lines(WebhookSink.SECRET_SETTING, Path.of(secretFile)), clock));
+            sinks.add(new WebhookSink(
+                webhook, SecretFile.lines(WebhookSink.SECRET_SETTING, Path.of(secretFile)), bodyBytesMax, clock));
         }
 
         if (!stream.isEmpty())

@@ -24,6 +24,7 @@ final class WebhookSink implements EventSink
 
     private static final String SECRET_PREFIX = "whsec_";
     private static final int SECRET_BYTES_MIN = 24;
+    private static final int TOO_LARGE = 413;
     private static final String ALGORITHM = "HmacSHA256";
     private static final HttpCaller HTTP = HttpCaller.of(10_000).withReplyBytesMax(1 << 20);
 
@@ -31,12 +32,16 @@ final class WebhookSink implements EventSink
     private final List<SecretKeySpec> keys;
     private final EpochClock clock;
 
+    /** Falls when the receiver refuses a body as too large. A single event is sent whatever its size. */
+    private int bodyBytesMax;
+
     /**
      * @param secrets each gives a signature, so that a receiver can change to a new secret at its own time.
      * @throws io.muster.node.error.CodedException CONFIG_MALFORMED without a secret, or for a short one.
      */
-    WebhookSink(final URI url, final List<String> secrets, final EpochClock clock)
+    WebhookSink(final URI url, final List<String> secrets, final int bodyBytesMax, final EpochClock clock)
     {
+        this.bodyBytesMax = bodyBytesMax;
         this.url = url;
         this.clock = clock;
         keys = secrets.stream().filter((line) -> !line.isEmpty()).map(WebhookSink::keyOf).toList();
@@ -85,19 +90,50 @@ final class WebhookSink implements EventSink
     }
 
     @Override
-    public void send(final List<String> events) throws IOException
+    public int send(final List<String> events) throws IOException
     {
-        final byte[] body = ("[" + String.join(",", events) + "]").getBytes(StandardCharsets.UTF_8);
+        while (true)
+        {
+            final int count = countThatFits(events);
+            final byte[] body =
+                ("[" + String.join(",", events.subList(0, count)) + "]").getBytes(StandardCharsets.UTF_8);
+            final int status = post(body);
+            if (status / 100 == 2)
+            {
+                return count;
+            }
+            if (status != TOO_LARGE || count == 1)
+            {
+                throw new IOException("the reply has the status " + status +
+                    (status == TOO_LARGE ? " for a single event of " + body.length + " bytes" : ""));
+            }
+            bodyBytesMax = body.length / 2;
+        }
+    }
+
+    private int countThatFits(final List<String> events)
+    {
+        int count = 0;
+        for (int bytes = 1; count < events.size(); count++)
+        {
+            bytes += events.get(count).getBytes(StandardCharsets.UTF_8).length + 1;
+            if (bytes > bodyBytesMax)
+            {
+                break;
+            }
+        }
+        return Math.max(1, count);
+    }
+
+    /** Returns the status of the reply. The id follows from the body, so a repeat has the same id on every node. */
+    private int post(final byte[] body) throws IOException
+    {
         final String id = UUID.nameUUIDFromBytes(body).toString();
         final String timestamp = Long.toString(TimeUnit.MILLISECONDS.toSeconds(clock.time()));
         final String signatures =
             keys.stream().map((key) -> sign(key, id + "." + timestamp + ".", body)).collect(Collectors.joining(" "));
-        final int status = HTTP.send(url.toString(), Map.of("Content-Type", "application/cloudevents-batch+json",
+        return HTTP.send(url.toString(), Map.of("Content-Type", "application/cloudevents-batch+json",
             "webhook-id", id, "webhook-timestamp", timestamp, "webhook-signature", signatures), body).status();
-        if (status / 100 != 2)
-        {
-            throw new IOException("the reply has the status " + status);
-        }
     }
 
     private static String sign(final SecretKeySpec key, final String prefix, final byte[] body)

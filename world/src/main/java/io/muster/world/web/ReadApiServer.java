@@ -104,7 +104,7 @@ public final class ReadApiServer implements AutoCloseable
                 connectionsByNetwork.compute(network, (key, count) -> count == 1 ? null : count - 1);
             });
             channel.pipeline().addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, HEADER_BYTES_MAX),
-                new ReadConnection(api, settings.proxies, clock));
+                new ReadConnection(api, settings, clock));
         }
     }
 }

@@ -22,6 +22,7 @@ public final class ReadApiSettings
     final int addressConnectionsMax;
     final int connectionsMax;
     final long cacheNs;
+    final long idleNs;
 
     public ReadApiSettings(final Settings settings)
     {
@@ -42,6 +43,8 @@ public final class ReadApiSettings
             "readApi.addressConnectionsMax", 64, 1, 65_536, "connections of one address; ignored behind proxies");
         connectionsMax = settings.count("readApi.connectionsMax", 512, 1, 65_536, "connections of all addresses");
         cacheNs = settings.durationNs("readApi.cacheTime", "1s", "0s", "3600s", "time for which a reply is reused");
+        idleNs = settings.durationNs("readApi.idleTimeout", "75s", "1s", "3600s",
+            "time for which a connection stays open after a reply; keep it above that of a load balancer");
         origins.forEach((origin) -> settings.require(ORIGIN.matcher(origin).matches(),
             "readApi.corsOrigins: '" + origin + "' is not an origin such as https://example.com, without a path"));
     }

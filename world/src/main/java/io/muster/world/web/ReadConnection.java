@@ -19,20 +19,22 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Date;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /** One HTTP connection. Its requests are served one after another, so at most one reply waits for a slow reader. */
 final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
 {
-    /** A connection on which no reply is completed for so long is closed: it is idle, or sends or reads too slowly. */
-    private static final int IDLE_S = 20;
+    /** The time for the first request, and for each reply. A connection that sends or reads more slowly is closed. */
+    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(20);
     /** Requests that wait for earlier ones. A further request closes the connection. */
     private static final int WAITING_MAX = 16;
 
     private final Queue<WaitingRequest> waiting = new ArrayDeque<>();
     private final ReadApi api;
     private final int proxies;
+    private final long idleNs;
     private final NanoClock clock;
 
     private ScheduledFuture<?> deadline;
@@ -42,22 +44,28 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
     {
     }
 
-    ReadConnection(final ReadApi api, final int proxies, final NanoClock clock)
+    ReadConnection(final ReadApi api, final ReadApiSettings settings, final NanoClock clock)
     {
         this.api = api;
-        this.proxies = proxies;
+        proxies = settings.proxies;
+        idleNs = settings.idleNs;
         this.clock = clock;
     }
 
     @Override
     public void handlerAdded(final ChannelHandlerContext context)
     {
-        startDeadline(context);
+        // A load balancer opens connections before it needs them.
+        startDeadline(context, proxies > 0 ? idleNs : SLOW_NS);
     }
 
-    private void startDeadline(final ChannelHandlerContext context)
+    private void startDeadline(final ChannelHandlerContext context, final long afterNs)
     {
-        deadline = context.executor().schedule(() -> context.close(), IDLE_S, TimeUnit.SECONDS);
+        if (deadline != null)
+        {
+            deadline.cancel(false);
+        }
+        deadline = context.executor().schedule(() -> context.close(), afterNs, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -105,6 +113,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
     private void serveNext(final ChannelHandlerContext context)
     {
         final WaitingRequest next = waiting.element();
+        startDeadline(context, SLOW_NS);
         api.replyTo(next.request, clock.nanoTime()).thenAcceptAsync((reply) ->
             context.writeAndFlush(responseOf(reply, next.isKeptAlive))
             .addListener((written) -> onWritten(context, written.isSuccess() && next.isKeptAlive)), context.executor());
@@ -115,7 +124,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
         final FullHttpResponse response = new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), Unpooled.wrappedBuffer(reply.body()));
         reply.headers().forEach(response.headers()::set);
-        response.headers().set("X-Content-Type-Options", "nosniff")
+        response.headers().set("X-Content-Type-Options", "nosniff").set("Date", new Date())
             .set("Connection", isKeptAlive ? "keep-alive" : "close");
         if (reply.body().length > 0)
         {
@@ -132,8 +141,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
             return;
         }
         waiting.remove();
-        deadline.cancel(false);
-        startDeadline(context);
+        startDeadline(context, idleNs);
         if (!waiting.isEmpty())
         {
             serveNext(context);

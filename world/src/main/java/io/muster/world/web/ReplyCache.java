@@ -3,6 +3,7 @@ package io.muster.world.web;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Recent and unfinished replies. Equal calls share one read, so a popular page costs the masters little. */
@@ -10,6 +11,7 @@ final class ReplyCache
 {
     /** Replies that are kept. The oldest is dropped first. */
     private static final int REPLIES_MAX = 256;
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<ReadCall, CachedReply> replies = new LinkedHashMap<>();
     private final long keptNs;
@@ -30,7 +32,9 @@ final class ReplyCache
         final CachedReply cached = replies.get(call);
         if (cached != null && nowNs - cached.startNs < keptNs && !cached.reply.isCompletedExceptionally())
         {
-            return cached.reply;
+            // Rounded up, so that a cache in front of this node never keeps the reply beyond its time.
+            final long ageS = (nowNs - cached.startNs + SECOND_NS - 1) / SECOND_NS;
+            return cached.reply.thenApply((reply) -> reply.with("Age", Long.toString(ageS)));
         }
         final CompletableFuture<ReadReply> reply = read.apply(call);
         replies.remove(call);

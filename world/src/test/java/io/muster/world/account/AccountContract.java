@@ -9,8 +9,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
 import io.muster.codecs.world.NameKey;
 import io.muster.codecs.world.Owners;
-import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
+import io.muster.node.Await;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.account.AccountNode.Revoked;
 import io.muster.world.chat.Chat;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -87,10 +87,15 @@ abstract class AccountContract
     /** Returns the settings of an empty database. */
     abstract Map<String, String> newDatabase();
 
+    AccountFixture newFixture()
+    {
+        return new AccountFixture(newDatabase());
+    }
+
     @BeforeEach
     void startNode()
     {
-        world = new AccountFixture(newDatabase());
+        world = newFixture();
         node = world.start();
         operator = node.accounts.operations();
     }
@@ -498,39 +503,6 @@ abstract class AccountContract
     }
 
     @Test
-    void shouldRestateEachBanInForceOnceFromLevelSixOn()
-    {
-        world.sql((sql) ->
-        {
-            for (long id = 1; id <= BanScan.BANS_MAX + 2; id++)
-            {
-                sql.update("INSERT INTO accounts (id, name, password, created_ms, created_call, ban_until_ms) " +
-                    "VALUES (?, '', '', 0, 0, ?)", id, id == 1 ? world.nowMs.get() : Long.MAX_VALUE);
-            }
-
-            return null;
-        });
-        assertEquals(List.of(), node.sweep().bans);
-
-        node.finalizeUpgrade();
-        assertEquals(LongStream.rangeClosed(2, BanScan.BANS_MAX + 2).boxed().toList(),
-            node.sweep().sweep().sweep().bans.stream().map((it) -> it.get(0)).toList());
-    }
-
-    @Test
-    void shouldRestateOnRequestOnlyTheBanOfABannedAccount()
-    {
-        final long ada = expect(NONE, world.device("phone", "Ada")).accountId();
-        final long bob = expect(NONE, world.device("tablet", "Bob")).accountId();
-        node.finalizeUpgrade().sweep();
-        world.sql((sql) -> sql.update("UPDATE accounts SET ban_until_ms = ? WHERE id = ?", Long.MAX_VALUE, ada));
-
-        LongStream.of(bob, ada, 404).forEach((id) -> node.accounts.messages().restateBan(id).join());
-
-        assertEquals(List.of(List.of(ada, Long.MAX_VALUE)), node.sweep().bans);
-    }
-
-    @Test
     void shouldHoldTheCredentialsOfABannedAccountAfterItsDeletionUntilTheBanEnds()
     {
         final Answer ada = expect(NONE, world.device("phone", "Ada"));
@@ -796,7 +768,7 @@ abstract class AccountContract
     void shouldExportTheOwnMessagesOfEachSharedChannelThatStillExists()
     {
         final long id = expect(NONE, world.device("phone", "Ada")).accountId();
-        final Chat chat = new Chat(world.store, new Outbox(() -> {}));
+        final Chat chat = new Chat(world.store, new Outbox(() -> {}), () -> 0);
         for (final String channel : List.of("named:#5", "guild:7", "guild:8", "party:9", "sent:" + id))
         {
             LongStream.range(0, 3).forEach((i) -> chat.post(ChatChannels.parse(channel), i,
@@ -812,14 +784,82 @@ abstract class AccountContract
     }
 
     @Test
-    void shouldRefuseLoginsWhileTheDatabaseIsAwayAndRecover()
+    void shouldResetAPasswordOnceByTheMailedCodeAndEndAllTokens()
     {
-        final Answer ada = expect(NONE, world.signUp("Ada"));
-        final List<String> tables = List.of("accounts", "muster_schema");
-        tables.forEach((it) -> world.sql((sql) -> sql.update("ALTER TABLE " + it + " RENAME TO away_" + it)));
-        expectOutage(ada);
-        tables.forEach((it) -> world.sql((sql) -> sql.update("ALTER TABLE away_" + it + " RENAME TO " + it)));
-        expectRecovery(ada);
+        node = world.start("mail.url", "print").finalizeUpgrade();
+        final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", "ada@example.org", PASSWORD));
+        expect(RefusalCode.MAIL_SENT, world.forgot(" ADA@example.org"));
+        final String code = mailedCode(1);
+        assertFalse(world.dump().contains(code.substring(0, 5)));
+
+        expect(RefusalCode.PASSWORD_WEAK, world.reset("ada@example.org", code, "password"));
+        expect(RefusalCode.MAIL_CODE_WRONG, world.reset("bob@example.org", code, NEW_PASSWORD));
+        final Outbox.Encoding reset = world.reset("ada@example.org", " " + code.toLowerCase(Locale.ROOT), NEW_PASSWORD);
+        assertEquals(ada.accountId(), expect(NONE, reset).accountId());
+        assertEquals(1, expect(NONE, reset).keyEpoch());
+
+        expect(RefusalCode.MAIL_CODE_WRONG, world.reset("ada@example.org", code, NEW_PASSWORD));
+        expect(RefusalCode.TOKEN_EXPIRED, world.token(ada));
+        expect(NONE, world.login(EMAIL, false, "", "ada@example.org", NEW_PASSWORD));
+        assertTrue(node.accounts.operations().describe(ada.accountId()).join().isEmailVerified());
+    }
+
+    @Test
+    void shouldVerifyOnlyTheAddressToWhichTheCodeWasMailed()
+    {
+        node = world.start("mail.url", "print").finalizeUpgrade();
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        final Answer linked = expect(NONE, world.link(ada, EMAIL, "ada@example.org", PASSWORD));
+        expect(NONE, world.verify(ada, null));
+        expect(NONE, world.unlink(ada, linked.credentials().stream().filter((it) -> it.kind() == EMAIL).findFirst()
+            .orElseThrow()));
+        expect(NONE, world.link(ada, EMAIL, "bob@example.org", PASSWORD));
+
+        expect(RefusalCode.MAIL_CODE_WRONG, world.verify(ada, mailedCode(1)));
+        expect(NONE, world.verify(ada, null));
+        expect(NONE, world.verify(ada, mailedCode(2)));
+
+        assertTrue(node.accounts.operations().describe(ada.accountId()).join().isEmailVerified());
+        assertEquals(1, node.events.stream().filter((it) -> it.contains("email-verified")).count());
+    }
+
+    @Test
+    void shouldAcceptAPasswordHoweverItsAccentsAreComposed()
+    {
+        final String composed = "cr\u00E8me br\u00FBl\u00E9e 77";
+        final String decomposed = Normalizer.normalize(composed, Normalizer.Form.NFD);
+        final String mixed = "cre\u0300me br\u00FBl\u00E9e 77";
+        // Before feature level 6 a hash is that of the given bytes, as in release 0.3.
+        expect(NONE, world.login(NAME, true, "Ada", "", decomposed));
+        expect(NONE, world.login(NAME, true, "Bob", "", mixed));
+        node.finalizeUpgrade();
+        expect(NONE, world.login(NAME, true, "Eve", "", mixed));
+
+        List.of("Ada", "Eve").forEach((name) ->
+            List.of(composed, decomposed, mixed).forEach((form) -> expect(NONE, world.password(name, form))));
+        expect(NONE, world.password("Bob", mixed));
+        expect(RefusalCode.CREDENTIAL_WRONG, world.password("Ada", "creme brulee 77"));
+    }
+
+    @Test
+    void shouldListEachAccountOnceByPages()
+    {
+        final Set<Long> created = IntStream.range(0, 7)
+            .mapToObj((i) -> expect(NONE, world.device("phone " + i, "")).accountId()).collect(Collectors.toSet());
+
+        final List<Account> first = operator.list(0, 4).join();
+        final List<Account> rest = operator.list(first.get(3).id(), 4).join();
+
+        assertEquals(List.of(4, 3), List.of(first.size(), rest.size()));
+        assertEquals(
+            created, Stream.concat(first.stream(), rest.stream()).map(Account::id).collect(Collectors.toSet()));
+    }
+
+    /** Waits for the printed mail with a number, from 1. */
+    String mailedCode(final int number)
+    {
+        Await.until(60, () -> "mail " + number, () -> node.warnings.size() >= number);
+        return node.warnings.get(number - 1).replaceFirst(".* (\\w{5}-\\w{5}) .*", "$1");
     }
 
     void expectOutage(final Answer login)
@@ -841,13 +881,6 @@ abstract class AccountContract
         expect(NONE, world.token(login));
         assertTrue(node.warnings.get(0).startsWith("M0520"), node.warnings::toString);
         assertEquals("the database of accounts is back", node.warnings.get(node.warnings.size() - 1));
-    }
-
-    @Test
-    void shouldRefuseANewerSchema()
-    {
-        world.sql((sql) -> sql.update("UPDATE muster_schema SET version = 99"));
-        assertEquals(ErrorCode.DATABASE_TOO_NEW, assertThrows(CodedException.class, world::start).error());
     }
 
     Answer expect(final RefusalCode code, final Outbox.Encoding request)

@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangePasswordEncoder;
 import io.muster.codecs.ConfirmCredentialEncoder;
 import io.muster.codecs.CredentialKind;
@@ -9,7 +10,9 @@ import io.muster.codecs.EndTokenEncoder;
 import io.muster.codecs.LinkCredentialEncoder;
 import io.muster.codecs.LogOutEverywhereEncoder;
 import io.muster.codecs.RenameAccountEncoder;
+import io.muster.codecs.ResetStep;
 import io.muster.codecs.UnlinkCredentialEncoder;
+import io.muster.codecs.VerifyEmailEncoder;
 import io.muster.world.account.AccountNode.Answer;
 import io.muster.world.link.Outbox;
 import io.muster.world.sql.DatabasePassword;
@@ -29,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** World nodes on one database of accounts, a clock that stands still, and the messages of players. */
-final class AccountFixture implements AutoCloseable
+class AccountFixture implements AutoCloseable
 {
     static final String PASSWORD = "correct horse battery";
     static final long LOOPBACK = 0x7F00_0001L;
@@ -56,13 +59,13 @@ final class AccountFixture implements AutoCloseable
         return Map.of("accounts.url", "sqlite:" + directory.resolve("accounts.db"));
     }
 
-    /** Starts a node. @param settings names below {@code accounts} and values in turn. */
+    /** Starts a node. @param settings names of mail or below {@code accounts}, and values in turn. */
     AccountNode start(final String... settings)
     {
         final Map<String, String> values = new HashMap<>(database);
         for (int i = 0; i < settings.length; i += 2)
         {
-            values.put("accounts." + settings[i], settings[i + 1]);
+            values.put((settings[i].startsWith("mail.") ? "" : "accounts.") + settings[i], settings[i + 1]);
         }
         final AccountNode node = new AccountNode(values, store, nowMs::get);
         nodes.add(node);
@@ -108,6 +111,27 @@ final class AccountFixture implements AutoCloseable
     Outbox.Encoding login(final CredentialKind kind, final boolean mayCreate, final String... texts)
     {
         return AccountNode.authenticate(++lastId, network, kind, mayCreate, texts);
+    }
+
+    Outbox.Encoding forgot(final String address)
+    {
+        return AccountNode.authenticate(++lastId, network, CredentialKind.EMAIL, ResetStep.ASK, "", address, "");
+    }
+
+    Outbox.Encoding reset(final String address, final String code, final String password)
+    {
+        return AccountNode.authenticate(
+            ++lastId, network, CredentialKind.EMAIL, ResetStep.FINISH, "", address, code + "\n" + password);
+    }
+
+    /** @param code null to ask for a code. */
+    Outbox.Encoding verify(final Answer login, final String code)
+    {
+        final long callId = ++lastId;
+        final byte[] bytes = code == null ? new byte[0] : code.getBytes(StandardCharsets.UTF_8);
+        return AccountNode.call(login, network, (buffer, header) -> new VerifyEmailEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).callId(callId)
+            .asksForCode(code == null ? BooleanType.TRUE : BooleanType.FALSE).putCode(bytes, 0, bytes.length).limit());
     }
 
     Outbox.Encoding device(final String device, final String name)

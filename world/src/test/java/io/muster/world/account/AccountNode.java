@@ -17,6 +17,7 @@ import io.muster.codecs.PlayerCallEncoder;
 import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RenameUserDecoder;
+import io.muster.codecs.ResetStep;
 import io.muster.codecs.RestateBanDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SlotsChangedEncoder;
@@ -234,11 +235,20 @@ final class AccountNode implements WorldBackend, EventIntake
     static Outbox.Encoding authenticate(
         final long id, final long network, final CredentialKind kind, final boolean mayCreate, final String... texts)
     {
+        return authenticate(id, network, kind, mayCreate ? null : ResetStep.NONE, texts);
+    }
+
+    /** @param reset null for a login that may create an account. */
+    static Outbox.Encoding authenticate(
+        final long id, final long network, final CredentialKind kind, final ResetStep reset, final String... texts)
+    {
+        final boolean mayCreate = reset == null;
         final NameKey key = NameKey.ofFolded(NameKey.fold(texts[0]));
         final byte[] secret = texts[2].getBytes(StandardCharsets.UTF_8);
         return (buffer, encoder) -> new AuthenticateEncoder().wrapAndApplyHeader(buffer, 0, encoder).connectionId(id)
             .callId(id).nameKeyHigh(key.high()).nameKeyLow(key.low()).networkHigh(network).networkLow(0)
-            .nodeId(SESSION_NODE).kind(kind).mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE).name(texts[0])
+            .nodeId(SESSION_NODE).kind(kind).mayCreate(mayCreate ? BooleanType.TRUE : BooleanType.FALSE)
+            .reset(mayCreate ? ResetStep.NONE : reset).name(texts[0])
             .subject(texts[1]).putSecret(secret, 0, secret.length).limit();
     }
 

@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSSigner;
@@ -23,6 +24,7 @@ import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.world.link.Outbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -313,6 +315,41 @@ class ExternalLoginsTest
         pages.put(STEAM_PATH, "{\"response\":{\"error\":{\"errorcode\":101,\"errordesc\":\"Invalid ticket\"}}}");
         expectSteam(TOKEN_FOREIGN, TICKET);
         expectSteam(GUESSES_TOO_MANY, TICKET);
+    }
+
+    @Test
+    void shouldAskSteamOnceForALoginAndItsRepeatsAndLogTheReasonOfARefusal() throws IOException
+    {
+        startWithSteam();
+        pages.put(STEAM_PATH, steamUser(false));
+        final Outbox.Encoding login = world.login(CredentialKind.STEAM, true, "", "", TICKET);
+        final long id = node.ask(login).accountId();
+        pages.put(STEAM_PATH, "{\"response\":{\"error\":{\"errorcode\":101,\"errordesc\":\"Invalid ticket\"}}}");
+
+        assertEquals(id, node.ask(login).accountId());
+        expectSteam(TOKEN_FOREIGN, TICKET);
+
+        assertEquals(List.of("a ticket of Steam was refused with TOKEN_FOREIGN: Steam replies with the error 101 " +
+            "Invalid ticket"), node.warnings);
+    }
+
+    @Test
+    void shouldLogWhyATokenIsRefusedAndAcceptTheTypesOfTheSettings() throws Exception
+    {
+        startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET));
+        final SignedJWT access = new SignedJWT(
+            new JWSHeader.Builder(JWSAlgorithm.HS256).type(new JOSEObjectType("at+jwt")).build(), claims().build());
+        access.sign(new MACSigner(SECRET));
+
+        expect(TOKEN_FOREIGN, access.serialize());
+        expect(TOKEN_FOREIGN, mac(claims().audience("unlogged")));
+        world.nowMs.addAndGet(10_000);
+        expect(TOKEN_FOREIGN, mac(claims().audience("other\ngame")));
+
+        assertEquals(List.of("types lacks its type at+jwt", "audience does not cover its audience [other?game]"),
+            node.warnings.stream().map((line) -> line.replaceFirst(".*accounts.issuer.studio.", "")).toList());
+        startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "types", "JWT, at+jwt");
+        expect(NONE, access.serialize());
     }
 
     @Test

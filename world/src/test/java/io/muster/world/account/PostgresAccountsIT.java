@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 @Tag("databases")
-class PostgresAccountsIT extends AccountContract
+class PostgresAccountsIT extends SqlAccountContract
 {
     private static LocalPostgres postgres;
     private static int databases;
@@ -92,5 +94,47 @@ class PostgresAccountsIT extends AccountContract
             assertThrows(CodedException.class, () -> world.start("passwordFile", file.toString()));
         assertEquals(ErrorCode.DATABASE_PASSWORD_WRONG, error.error());
         assertFalse(error.report().contains("hunter2"));
+    }
+
+    /** The name of a managed database may lead to the standby for a while, which accepts the reads of a probe. */
+    @Test
+    void shouldStayAwayWhileTheServerOnlyReadsAndReturnWithIt()
+    {
+        final AccountNode.Answer ada = expect(RefusalCode.NONE, world.signUp("Ada"));
+        postgres.set("default_transaction_read_only", "on");
+        try
+        {
+            Await.until(60, () -> "a refusal",
+                () -> node.ask(world.device("phone", "")).code() == RefusalCode.ACCOUNTS_AWAY);
+            node.sweep().sweep();
+            expectOutage(ada);
+        }
+        finally
+        {
+            postgres.set("default_transaction_read_only", "off");
+        }
+        expectRecovery(ada);
+        expect(RefusalCode.NONE, world.device("phone", ""));
+        assertEquals(2, node.warnings.size(), node.warnings::toString);
+    }
+
+    @Test
+    void shouldUseARotatedPasswordForNewConnections(@TempDir final Path directory) throws Exception
+    {
+        final Path file = Files.writeString(Files.createTempFile(directory, "password", ""), "first");
+        final String url = postgres.createDatabase("rotated").toString().replace("user=muster", "user=rotated");
+        try (Connection admin = postgres.connect("rotated"); Statement sql = admin.createStatement())
+        {
+            sql.execute("CREATE ROLE rotated LOGIN SUPERUSER PASSWORD 'first'");
+            node = world.start("url", url, "passwordFile", file.toString());
+            final AccountNode.Answer ada = expect(RefusalCode.NONE, world.signUp("Ada"));
+
+            sql.execute("ALTER ROLE rotated PASSWORD 'second'");
+            sql.execute("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'rotated'");
+            expectOutage(ada);
+            Files.writeString(file, "second\n");
+
+            expectRecovery(ada);
+        }
     }
 }

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.Map;
 
-class SqliteAccountsTest extends AccountContract
+class SqliteAccountsTest extends SqlAccountContract
 {
     @TempDir
     Path directory;

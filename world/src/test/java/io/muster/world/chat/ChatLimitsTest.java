@@ -24,7 +24,7 @@ class ChatLimitsTest
     private final Outbox outbox = new Outbox(() -> {});
     private final ChannelWatchers watchers = new ChannelWatchers(outbox);
     private final PrivateMessages messages =
-        new PrivateMessages(new Chat(store, outbox), new FriendLists(store), Profiles.NONE);
+        new PrivateMessages(new Chat(store, outbox, () -> 0), new FriendLists(store), Profiles.NONE);
 
     @Test
     void shouldIgnoreWatchesBeyondTheLimitUntilAbandonedWatchesHaveEnded()

@@ -31,7 +31,7 @@ class ChatPacketsTest
 
     private final MemoryStore store = new MemoryStore(() -> 1);
     private final Outbox outbox = new Outbox(() -> {});
-    private final Chat chat = new Chat(store, outbox);
+    private final Chat chat = new Chat(store, outbox, () -> 0);
     private final ChatPackets packets = new ChatPackets(chat, outbox, new FriendLists(store), Profiles.NONE,
         (accountId, text) -> CompletableFuture.completedFuture(new CheckedText(RefusalCode.NONE, text)));
 

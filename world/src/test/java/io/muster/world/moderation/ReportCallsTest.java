@@ -39,7 +39,7 @@ class ReportCallsTest
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemoryStore store = new MemoryStore(() -> 1);
     private final Outbox outbox = new Outbox(() -> {});
-    private final Chat chat = new Chat(store, outbox);
+    private final Chat chat = new Chat(store, outbox, () -> 0);
     private final ReportQueue queue = new ReportQueue(store, EventPublisher.OFF);
     private final ReportCalls calls = new ReportCalls(queue, chat, outbox);
 

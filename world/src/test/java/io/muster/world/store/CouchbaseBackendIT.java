@@ -1,12 +1,16 @@
 package io.muster.world.store;
 
+import com.couchbase.mock.memcached.MemcachedServer;
 import com.couchbase.mock.memcached.protocol.CommandCode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.SlotTable;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
+import io.muster.world.couchbase.MockBucket;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.sql.Schema;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,11 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -121,7 +128,7 @@ class CouchbaseBackendIT
 
         store.erase(OWNER).join();
 
-        assertEquals(Set.of("muster:store", OWNER_KEY), bucket.documents().keySet());
+        assertEquals(Set.of("muster:store", OWNER_KEY), keysBesideIndexes());
         assertFalse(bucket.documents().get(OWNER_KEY).contains("coins"));
     }
 
@@ -135,7 +142,7 @@ class CouchbaseBackendIT
 
         assertEquals(RefusalCode.OWNER_DELETED, store.write(grant(1, 3, 1)).join().code());
 
-        assertEquals(Set.of("muster:store", OWNER_KEY), bucket.documents().keySet());
+        assertEquals(Set.of("muster:store", OWNER_KEY), keysBesideIndexes());
     }
 
     @Test
@@ -257,12 +264,110 @@ class CouchbaseBackendIT
     }
 
     @Test
-    void shouldRefuseShardsAndAudits()
+    void shouldRefuseShards()
     {
         final DatabaseStore store = open();
 
         assertRefused(ErrorCode.STORE_SHARDS_ITSELF, () -> store.addShard(bucket.url().toString()));
-        assertRefused(ErrorCode.AUDIT_UNAVAILABLE, store::audit);
+        assertRefused(ErrorCode.STORE_SHARDS_ITSELF, store::moveSlots);
+    }
+
+    @Test
+    void shouldAuditAllOwnersAndFindAMissingPageAndAWrongBalance()
+    {
+        final DatabaseStore store = open();
+        LongStream.rangeClosed(1, 8).forEach((number) -> applied(store, grant(1, number, 25)));
+        LongStream.range(100, 150).forEach((owner) -> applied(store, grantTo(owner)));
+        store.erase(149).join();
+
+        final LedgerAudit sound = store.audit();
+        bucket.put("muster:ledger:7:1", "{\"ledger\":[]}");
+        bucket.put("muster:owner:100", bucket.documents().get("muster:owner:100").replace("coins\":1", "coins\":9"));
+
+        assertEquals(List.of(50L, 249L, 0L), List.of(sound.owners(), sound.entries(), sound.mismatches()));
+        assertTrue(sound.isComplete());
+        assertEquals(Set.of("owner 7 has 136 of 200 entries", "owner 7 has 200 coins, but postings of 136",
+            "owner 100 has 9 coins, but postings of 1"), Set.copyOf(store.audit().examples()));
+    }
+
+    @Test
+    void shouldSayThatTheAuditOfAReleasedBucketMayLackOwners()
+    {
+        bucket.put("muster:store", "{\"schema\":1,\"id\":5}");
+        bucket.put(OWNER_KEY, CouchbaseOwner.empty().toString());
+        final DatabaseStore store = open();
+        applied(store, grant(1, 1, 3));
+
+        assertEquals(3, store.audit().entries());
+        assertFalse(store.audit().isComplete());
+    }
+
+    @Test
+    void shouldDropTheLastMessageOfAChannelWhenItExpiresAndKeepItsNumbers()
+    {
+        final DatabaseStore store = open();
+        final ListKey list = new ListKey(OWNER, "chat");
+        final Retention day = new Retention(10, TimeUnit.DAYS.toMillis(1));
+        store.append(list, day, List.of(new NewEntry(1, "goodbye".getBytes(StandardCharsets.UTF_8)))).join();
+        final Backend backend = store.shards.get(0).backend;
+
+        backend.purge(SlotTable.slotOf(OWNER), System.currentTimeMillis());
+        assertTrue(bucket.documents().get(OWNER_KEY).contains("Z29vZGJ5ZQ"));
+        for (int round = 0; round < 2; round++)
+        {
+            backend.purge(SlotTable.slotOf(OWNER), System.currentTimeMillis() + day.keptMs());
+        }
+
+        assertFalse(bucket.documents().toString().contains("Z29vZGJ5ZQ"));
+        assertEquals("{}", bucket.documents().get("muster:expiring:" + SlotTable.slotOf(OWNER) % 1_024));
+        assertEquals(
+            2, store.append(list, day, List.of(new NewEntry(2, new byte[1]))).join().entries().get(0).number());
+    }
+
+    @Test
+    void shouldServeTheOwnersOfTheOtherServersWhileOneIsAway() throws Exception
+    {
+        bucket.close();
+        bucket = new MockBucket(2);
+        final DatabaseStore store = open();
+        LongStream.range(100, 140).forEach((owner) -> applied(store, grantTo(owner)));
+        final MemcachedServer failed = bucket.serverOf("muster:store");
+
+        failed.shutdown();
+
+        for (long owner = 100; owner < 140; owner++)
+        {
+            assertEquals(bucket.serverOf("muster:owner:" + owner) == failed ? RefusalCode.STORE_AWAY : RefusalCode.NONE,
+                store.read(owner, 0, null).join().code());
+            store.shards.get(0).backend.check();
+        }
+        assertTrue(store.status().shards().get(0).isAway());
+        failed.startup();
+        Await.until(60, () -> "all owners are back", () -> LongStream.range(100, 140)
+            .allMatch((owner) -> store.read(owner, 0, null).join().code() == RefusalCode.NONE));
+        Await.until(60, () -> "the outage ends", () -> !store.status().shards().get(0).isAway());
+    }
+
+    @Test
+    void shouldSayWhyAServerCannotBeReached()
+    {
+        final DatabaseUrl url = DatabaseUrl.parse("url", bucket.url().toString().replace("couchbase:", "couchbases:"));
+        try (Backend backend = new CouchbaseBackend(url, () -> "any", EventOutlets.NONE, StoreSchema.SCHEMA, () -> 5))
+        {
+            Await.until(60, () -> "the message has a cause", () -> assertThrows(DatabaseException.class, backend::open)
+                .getMessage().contains("the last attempt to connect ended with"));
+        }
+    }
+
+    private Set<String> keysBesideIndexes()
+    {
+        return bucket.documents().keySet().stream().filter((key) -> !key.startsWith("muster:holders:"))
+            .collect(Collectors.toSet());
+    }
+
+    private static Write grantTo(final long owner)
+    {
+        return new Write(owner, 1, 1, 0, 0, false, List.of(Change.add("coins", 1, "")));
     }
 
     @Test
@@ -309,7 +414,7 @@ class CouchbaseBackendIT
 
     private CouchbaseBackend backendOf(final Schema schema, final IntSupplier level)
     {
-        return new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD, EventOutlets.NONE, schema, level);
+        return new CouchbaseBackend(bucket.url(), () -> MockBucket.PASSWORD, EventOutlets.NONE, schema, level);
     }
 
     private static boolean reaches(final Backend backend)

@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.world.couchbase.MockBucket;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -2,6 +2,7 @@ package io.muster.world.store;
 
 import io.muster.node.Await;
 import io.muster.node.status.Counters;
+import io.muster.world.couchbase.MockBucket;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.sql.LocalPostgres;
 import org.junit.jupiter.api.Tag;

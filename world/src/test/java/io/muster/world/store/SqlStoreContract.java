@@ -100,7 +100,7 @@ abstract class SqlStoreContract extends StoreContract
             sql.first("SELECT * FROM things", sql.has(named) ? (row) -> row.getString("name") : (row) -> "none");
         final AtomicInteger level = new AtomicInteger(5);
         final DatabaseUrl url = newDatabase();
-        try (SqlDatabase node = new SqlDatabase(url, password(), 1, level::get);
+        try (SqlDatabase node = new SqlDatabase(url, this::password, 1, level::get);
             SqlDatabase second = new SqlDatabase(url, password(), 1);
             SqlDatabase older = new SqlDatabase(url, password(), 1))
         {
@@ -194,7 +194,7 @@ abstract class SqlStoreContract extends StoreContract
         final DatabaseStore node = node(newDatabase());
         node.write(writeOf(WRITER, 1, Change.add("coins", 5, ""), Change.add("coins", -2, ""))).join();
         assertEquals(new LedgerAudit(1, 2, Map.of("coins", new LedgerAudit.AssetTotals(
-            BigInteger.valueOf(5), BigInteger.TWO, BigInteger.valueOf(3))), 0, List.of()), node.audit());
+            BigInteger.valueOf(5), BigInteger.TWO, BigInteger.valueOf(3))), 0, List.of(), true), node.audit());
         assertEquals(0, valueOf(sqlOf(node), "SELECT sum(amount) FROM store_postings"));
         assertEquals(3, valueOf(sqlOf(node), "SELECT sum(amount) FROM store_postings WHERE account = 'owner'"));
 
@@ -322,7 +322,8 @@ abstract class SqlStoreContract extends StoreContract
     {
         final BigInteger coins = BigInteger.valueOf(OWNERS * rounds);
         assertEquals(new LedgerAudit(OWNERS, OWNERS * rounds,
-            Map.of("coins", new LedgerAudit.AssetTotals(coins, BigInteger.ZERO, coins)), 0, List.of()), node.audit());
+            Map.of("coins", new LedgerAudit.AssetTotals(coins, BigInteger.ZERO, coins)), 0, List.of(), true),
+            node.audit());
     }
 
     static Write grant(final long to, final long number)

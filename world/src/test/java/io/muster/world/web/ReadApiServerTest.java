@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ReadApiServerTest
 {
@@ -58,6 +59,16 @@ class ReadApiServerTest
 
         assertEquals(List.of("200", "404", "429"), statusesOf(replies));
         assertFalse(replies.contains("/v1/counts"), replies);
+    }
+
+    @Test
+    void shouldDateEachReplyAndGiveTheAgeOfAReusedOne() throws IOException
+    {
+        final String[] replies =
+            exchange(request("HEAD /", "192.0.2.1") + request("HEAD /", "192.0.2.2")).split("\r\n\r\n");
+
+        assertTrue(replies[0].matches("(?s).*Date: \\w{3}, .* GMT.*") && !replies[0].contains("Age:"), replies[0]);
+        assertTrue(replies[1].contains("Age: 0"), replies[1]);
     }
 
     @Test

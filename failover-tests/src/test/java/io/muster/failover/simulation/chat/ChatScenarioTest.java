@@ -69,7 +69,8 @@ class ChatScenarioTest
     {
         joinLobby();
 
-        new Chat(store.rows(), new Outbox(() -> {})).post(ChatChannels.parse("Lobby"), 1, ChatEntry.ofStudio("last"));
+        new Chat(store.rows(), new Outbox(() -> {}), () -> 0)
+            .post(ChatChannels.parse("Lobby"), 1, ChatEntry.ofStudio("last"));
 
         feature.settle();
         assertEquals(1, bob.positions.get(LOBBY));
@@ -112,7 +113,7 @@ class ChatScenarioTest
         }));
         Stream.of("one", "two", "three").forEach((text) -> await(ada.chat.send(LOBBY, text)));
 
-        new Chat(store.rows(), new Outbox(() -> {})).remove(ChatChannels.parse("lobby"), 2).join();
+        new Chat(store.rows(), new Outbox(() -> {}), () -> 0).remove(ChatChannels.parse("lobby"), 2).join();
 
         world.await("Convergence", 10_000, () -> removed.equals(List.of(2L)), "no notice");
         final ChatPage first = await(bob.chat.history(LOBBY, PlayerChat.NEWEST, 2));

@@ -169,7 +169,7 @@ class SanctionedCallsTest implements PlayerFacet
 
     private void post(final SimulatedPlayer author)
     {
-        new Chat(store.rows(), new Outbox(() -> {}))
+        new Chat(store.rows(), new Outbox(() -> {}), () -> 0)
             .post(LOBBY, 1, new ChatEntry(ChatEntryKind.TEXT, store.accountOf(author), author.userId(), 0, "rude"));
         world.run(100);
     }

@@ -5,7 +5,7 @@ import io.muster.codecs.RefusalCode;
 /** The number of refusals by code, for the status page only: not replicated, and not in snapshots. */
 public final class RefusalCounts
 {
-    private static final int CODES_MAX = 512;
+    private static final int CODES_MAX = 1_024;
 
     private static final RefusalCode[] CODES = new RefusalCode[CODES_MAX];
 

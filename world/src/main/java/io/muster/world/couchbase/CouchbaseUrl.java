@@ -1,4 +1,4 @@
-package io.muster.world.store;
+package io.muster.world.couchbase;
 
 import com.couchbase.client.core.msg.kv.DurabilityLevel;
 import io.muster.node.error.ErrorCode;
@@ -9,11 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 
 /**
- * The parts of {@code couchbase://HOSTS/BUCKET?user=USER&durability=LEVEL}.
+ * The parts of {@code couchbase://HOSTS/BUCKET?user=USER&durability=LEVEL&collection=SCOPE.COLLECTION}.
  *
  * @param connectionString for the SDK: the hosts, and all other parameters of the URL.
  */
-record CouchbaseUrl(String connectionString, String bucket, String user, DurabilityLevel durability)
+record CouchbaseUrl(
+    String connectionString, String bucket, String scope, String collection, String user, DurabilityLevel durability)
 {
     /** @throws io.muster.node.error.CodedException DATABASE_URL_INVALID. */
     static CouchbaseUrl of(final DatabaseUrl url)
@@ -22,6 +23,7 @@ record CouchbaseUrl(String connectionString, String bucket, String user, Durabil
         final int slash = parts[0].lastIndexOf('/');
         final StringJoiner others = new StringJoiner("&", "?", "").setEmptyValue("");
         String user = "";
+        String collection = "_default._default";
         DurabilityLevel durability = DurabilityLevel.MAJORITY_AND_PERSIST_TO_ACTIVE;
         for (final String parameter : parts.length == 1 ? new String[0] : parts[1].split("&"))
         {
@@ -34,6 +36,10 @@ record CouchbaseUrl(String connectionString, String bucket, String user, Durabil
             {
                 durability = durabilityOf(url, value);
             }
+            else if (parameter.startsWith("collection="))
+            {
+                collection = value;
+            }
             else
             {
                 others.add(parameter);
@@ -43,7 +49,12 @@ record CouchbaseUrl(String connectionString, String bucket, String user, Durabil
         {
             throw ErrorCode.DATABASE_URL_INVALID.exception(url + " lacks the parameter user");
         }
-        return new CouchbaseUrl(parts[0].substring(0, slash) + others, parts[0].substring(slash + 1), user, durability);
+        if (!collection.matches("[\\w%-]+\\.[\\w%-]+"))
+        {
+            throw ErrorCode.DATABASE_URL_INVALID.exception(url + ": collection must have the form SCOPE.COLLECTION");
+        }
+        return new CouchbaseUrl(parts[0].substring(0, slash) + others, parts[0].substring(slash + 1),
+            collection.split("\\.")[0], collection.split("\\.")[1], user, durability);
     }
 
     private static String decode(final DatabaseUrl url, final String value)

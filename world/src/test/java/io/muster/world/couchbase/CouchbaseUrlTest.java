@@ -1,4 +1,4 @@
-package io.muster.world.store;
+package io.muster.world.couchbase;
 
 import com.couchbase.client.core.msg.kv.DurabilityLevel;
 import io.muster.node.error.CodedException;
@@ -16,20 +16,21 @@ class CouchbaseUrlTest
     @Test
     void shouldWaitForReplicasAndTheDiskByDefault()
     {
-        assertEquals(new CouchbaseUrl("couchbase://db", "game", "a@b", DurabilityLevel.MAJORITY_AND_PERSIST_TO_ACTIVE),
-            parse("couchbase://db/game?user=a%40b"));
+        assertEquals(new CouchbaseUrl("couchbase://db", "game", "_default", "_default", "a@b",
+            DurabilityLevel.MAJORITY_AND_PERSIST_TO_ACTIVE), parse("couchbase://db/game?user=a%40b"));
     }
 
     @Test
     void shouldLeaveOtherParametersToTheSdk()
     {
-        assertEquals(
-            new CouchbaseUrl("couchbases://a,b?security.trustCertificate=/ca.pem", "g", "u", DurabilityLevel.MAJORITY),
-            parse("couchbases://a,b/g?durability=majority&security.trustCertificate=/ca.pem&user=u"));
+        assertEquals(new CouchbaseUrl(
+            "couchbases://a,b?security.trustCertificate=/ca.pem", "g", "eu", "store", "u", DurabilityLevel.MAJORITY),
+            parse("couchbases://a,b/g?durability=majority&security.trustCertificate=/ca.pem&user=u&collection=eu.store")
+        );
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "", "?user=", "?user=%z", "?user=u&durability=most" })
+    @ValueSource(strings = { "", "?user=", "?user=%z", "?user=u&durability=most", "?user=u&collection=store" })
     void shouldRefuseWrongParameters(final String parameters)
     {
         assertEquals(ErrorCode.DATABASE_URL_INVALID,

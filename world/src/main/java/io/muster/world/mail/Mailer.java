@@ -1,0 +1,153 @@
+package io.muster.world.mail;
+
+import io.muster.node.error.ErrorCode;
+import io.muster.node.status.Counters;
+import org.agrona.concurrent.EpochClock;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.io.IOException;
+import java.net.IDN;
+import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Sends mail in the background, and repeats a mail for as long as it is of use. A mail is lost with its node; the
+ * player then asks for another.
+ */
+public final class Mailer implements AutoCloseable
+{
+    /** Mails that wait. */
+    private static final int WAITING_MAX = 10_000;
+    private static final int THREADS = 4;
+    private static final long FIRST_PAUSE_MS = 1_000;
+    private static final long PAUSE_MS_MAX = 30_000;
+    private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
+    /** Nothing in such an address has a meaning in a header or in a command of SMTP. */
+    private static final Pattern PLAIN_ADDRESS =
+        Pattern.compile("[\\w#$&'*+/=^{}~-]+(\\.[\\w#$&'*+/=^{}~-]+)*@[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
+
+    private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(THREADS, (task) ->
+    {
+        final Thread thread = new Thread(task, "mail");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final AtomicBoolean isAway = new AtomicBoolean();
+    private final MailSettings settings;
+    private final SmtpClient smtp;
+    private final EpochClock clock;
+    private final Consumer<String> lines;
+    private final AtomicCounter sent;
+    private final AtomicCounter failed;
+    private final AtomicCounter away;
+
+    private long hour;
+    private int takenInHour;
+
+    /** @throws io.muster.node.error.CodedException if a file of the settings cannot be used. */
+    public Mailer(
+        final MailSettings settings, final EpochClock clock, final Counters counters, final Consumer<String> lines)
+    {
+        this.settings = settings;
+        this.clock = clock;
+        this.lines = lines;
+        smtp = settings.server == null ? null : new SmtpClient(settings);
+        sent = counters.counter("mails_sent_total", "mails that the mail server has taken");
+        failed = counters.counter("mails_failed_total", "mails that were refused, expired, or exceeded mail.hourlyMax");
+        away = counters.counter("mail_away", "1 while the mail server takes no mail");
+    }
+
+    /** Returns an address with its domain in ASCII, or empty if mail cannot safely be sent to it. */
+    public static Optional<String> deliverable(final String address)
+    {
+        final int domain = address.lastIndexOf('@') + 1;
+        try
+        {
+            return Optional.of(address.substring(0, domain) + IDN.toASCII(address.substring(domain)))
+                .filter(PLAIN_ADDRESS.asMatchPredicate());
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return Optional.empty();
+        }
+    }
+
+    public boolean isOn()
+    {
+        return !settings.url.isEmpty();
+    }
+
+    /** Counts a mail that is about to be sent. @return false if the node has reached one of its limits. */
+    public synchronized boolean admits()
+    {
+        takenInHour = hour == clock.time() / HOUR_MS ? takenInHour + 1 : 1;
+        hour = clock.time() / HOUR_MS;
+        if (takenInHour == settings.hourlyMax + 1)
+        {
+            lines.accept("this node has reached mail.hourlyMax, and sends no mail until the next full hour");
+        }
+        final boolean hasRoom = takenInHour <= settings.hourlyMax && threads.getQueue().size() < WAITING_MAX;
+        failed.getAndAdd(hasRoom ? 0 : 1);
+        return hasRoom;
+    }
+
+    /** @param address from {@link #deliverable}. */
+    public void send(final String address, final MailText text, final long expiresMs)
+    {
+        if (smtp == null)
+        {
+            lines.accept("mail to " + address + ": " + text.subject() + ": " + text.body().replaceAll("\\s+", " "));
+        }
+        else
+        {
+            threads.execute(() -> attempt(address, text, expiresMs, FIRST_PAUSE_MS));
+        }
+    }
+
+    private void attempt(final String address, final MailText text, final long expiresMs, final long pauseMs)
+    {
+        try
+        {
+            (smtp.send(address, text) ? sent : failed).increment();
+            away.set(0);
+            if (isAway.getAndSet(false))
+            {
+                lines.accept("the mail server is back");
+            }
+        }
+        catch (final IOException ex)
+        {
+            away.set(1);
+            if (!isAway.getAndSet(true))
+            {
+                lines.accept(ErrorCode.MAIL_AWAY.exception(settings.url + ": " + ex.getMessage()).getMessage());
+            }
+            repeat(address, text, expiresMs, pauseMs);
+        }
+        catch (final SmtpClient.RecipientBusy ex)
+        {
+            repeat(address, text, expiresMs, pauseMs);
+        }
+    }
+
+    private void repeat(final String address, final MailText text, final long expiresMs, final long pauseMs)
+    {
+        if (clock.time() + pauseMs >= expiresMs)
+        {
+            failed.increment();
+            return;
+        }
+        threads.schedule(() -> attempt(address, text, expiresMs, Math.min(2 * pauseMs, PAUSE_MS_MAX)),
+            pauseMs, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void close()
+    {
+        threads.shutdownNow();
+    }
+}
