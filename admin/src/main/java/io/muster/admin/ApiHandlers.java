@@ -103,6 +103,15 @@ final class ApiHandlers
         {
             return (request) -> records.page(request, table, hiddenFrom(request, hidden));
         }
+        if (model.containsKey("x-world-call"))
+        {
+            return world.handlerOf(WorldCall.valueOf(model.getJsonObject("x-world-call").getString("name")));
+        }
+        if (model.containsKey("x-cluster-call"))
+        {
+            final ClusterCall call = ClusterCall.valueOf(model.getJsonObject("x-cluster-call").getString("name"));
+            return (request) -> ApiReply.of(cluster.call(call, request.arguments(), request.requester()));
+        }
         final String id = model.getString("operationId");
         return switch (id)
         {
@@ -121,7 +130,7 @@ final class ApiHandlers
             case "getCaller" -> this::caller;
             case "checkOperation" -> (request) -> operations.check(request, model.getJsonObject("x-kind-needs"));
             case "addShard" -> world::addShard;
-            default -> WorldCall.of(id).map(world::handlerOf).orElseGet(() -> readerOf(id).andThen(ApiReply::of));
+            default -> readerOf(id).andThen(ApiReply::of);
         };
     }
 
@@ -142,14 +151,8 @@ final class ApiHandlers
             case "beginCheck" -> versions::beginCheck;
             case "getCheck" -> versions::check;
             case "listInstanceMoves" -> (request) -> recordings.movesOfInstance(request.parameters());
-            default -> callerOf(ClusterCall.of(id)
-                .orElseThrow(() -> new IllegalStateException("the operation " + id + " has no handler")));
+            default -> throw new IllegalStateException("the operation " + id + " has no handler");
         };
-    }
-
-    private Function<ApiRequest, JsonNode> callerOf(final ClusterCall call)
-    {
-        return (request) -> cluster.call(call, request.arguments());
     }
 
     ApiReply caller(final ApiRequest request)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.world.Requester;
 
 import java.util.Map;
 
@@ -26,6 +27,11 @@ record ApiRequest(Caller caller, String via, Map<String, String> parameters, Str
     boolean flag(final String name)
     {
         return Boolean.parseBoolean(parameters.get(name));
+    }
+
+    Requester requester()
+    {
+        return new Requester(caller.name(), "via=" + via + " role=" + caller.role().word(), key);
     }
 
     /** Returns the id in the path. */

@@ -1,8 +1,6 @@
 package io.muster.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.world.Requester;
 import io.muster.console.cluster.world.ShardAddition;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.cluster.world.WorldCalls;
@@ -17,13 +15,13 @@ record WorldEndpoints(WorldCalls calls)
 {
     Function<ApiRequest, ApiReply> handlerOf(final WorldCall call)
     {
-        return (request) -> ApiReply.of(calls.call(call, argumentsOf(request), requesterOf(request)));
+        return (request) -> ApiReply.of(calls.call(call, argumentsOf(request), request.requester()));
     }
 
     /** Replies when the operation has begun. A thread of its own moves the slots. */
     ApiReply addShard(final ApiRequest request)
     {
-        final ShardAddition addition = calls.shardAddition(request.body(), requesterOf(request));
+        final ShardAddition addition = calls.shardAddition(request.body(), request.requester());
         final Operation begun = addition.begin();
         OperationCalls.runInBackground(begun, () -> addition.run((line) -> {}));
         return OperationCalls.replyOf(begun);
@@ -32,12 +30,9 @@ record WorldEndpoints(WorldCalls calls)
     /** Returns the body with the parameters, of which world nodes expect some as numbers. */
     private static ObjectNode argumentsOf(final ApiRequest request)
     {
-        final ObjectNode arguments =
-            request.body().isObject() ? request.body().deepCopy() : JsonNodeFactory.instance.objectNode();
+        final ObjectNode arguments = request.arguments();
         Stream.of("id", "season", "around", "limit", "after").filter(request.parameters()::containsKey)
             .forEach((name) -> arguments.put(name, numberOf(request, name)));
-        Stream.of("board", "channel", "name", "cursor", "all").filter(request.parameters()::containsKey)
-            .forEach((name) -> arguments.put(name, request.parameter(name, "")));
         return arguments;
     }
 
@@ -49,11 +44,5 @@ record WorldEndpoints(WorldCalls calls)
             throw ErrorCode.API_REQUEST_INVALID.exception(name + " must be a whole number");
         }
         return Long.parseLong(text);
-    }
-
-    private static Requester requesterOf(final ApiRequest request)
-    {
-        return new Requester(request.caller().name(),
-            "via=" + request.via() + " role=" + request.caller().role().word(), request.key());
     }
 }

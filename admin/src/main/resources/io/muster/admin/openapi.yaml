@@ -5,7 +5,8 @@ info:
   summary: Reads and changes a running cluster.
   description: |
     All requests need a token: `Authorization: Bearer TOKEN`. `x-role` is the role that an endpoint requires; admin
-    includes all roles, and each role includes viewer; `a|b` allows both. Viewers, deployers and backends do not receive the columns in `x-hidden-from-viewer`.
+    includes all roles, and each role includes viewer; `a|b` allows both. Viewers, deployers and backends do not receive
+    the columns in `x-hidden-from-viewer`. Replies may get further fields in later releases.
     Errors are `application/problem+json` with a code of Muster, such as M0314.
 paths:
   /v1/openapi.yaml:
@@ -21,6 +22,7 @@ paths:
       operationId: getCluster
       summary: The leader, and the numbers of nodes, users and instances.
       x-role: viewer
+      x-cluster-call: {name: SUMMARY}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -29,6 +31,7 @@ paths:
       operationId: listMasters
       summary: The state of each master.
       x-role: viewer
+      x-cluster-call: {name: MASTERS}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -102,6 +105,7 @@ paths:
       operationId: getCrash
       summary: The crash of an instance, with `stackTrace` and, if it has a journal, the command `replay`.
       x-role: operator
+      x-cluster-call: {name: CRASH}
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
@@ -403,6 +407,7 @@ paths:
       operationId: listSettings
       summary: Settings of the cluster and of its processes, with ranges and purposes.
       x-role: operator
+      x-cluster-call: {name: SETTINGS}
       parameters:
         - name: all
           in: query
@@ -470,6 +475,7 @@ paths:
       operationId: listProcesses
       summary: The name, kind and id of each master, and of each node in admin.hostsFile.
       x-role: viewer
+      x-cluster-call: {name: PROCESSES}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -491,6 +497,7 @@ paths:
       operationId: listGames
       summary: The game types that the game nodes in admin.hostsFile run.
       x-role: viewer
+      x-cluster-call: {name: GAMES}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -499,6 +506,7 @@ paths:
       operationId: listSnapshots
       summary: The newest snapshot of each master that replies.
       x-role: viewer
+      x-cluster-call: {name: SNAPSHOTS}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -507,6 +515,7 @@ paths:
       operationId: getUpgrade
       summary: The feature level of the cluster, and the release and the version of each process.
       x-role: viewer
+      x-cluster-call: {name: UPGRADE}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -515,6 +524,7 @@ paths:
       operationId: checkUpgrade
       summary: Checks the preconditions of the operation finalize. `isNeeded` is false if it would change nothing.
       x-role: operator
+      x-cluster-call: {name: CHECK_UPGRADE}
       parameters:
         - name: version
           in: path
@@ -534,6 +544,7 @@ paths:
       operationId: revokeKeys
       summary: Makes the keys of a user invalid, and disconnects the user.
       x-role: operator
+      x-cluster-call: {name: REVOKE_KEYS, audit: CHANGE_TOKEN}
       parameters:
         - name: user
           in: path
@@ -561,6 +572,7 @@ paths:
       operationId: revokeAllKeys
       summary: Makes the keys of all users invalid. Everybody stays connected.
       x-role: admin
+      x-cluster-call: {name: REVOKE_ALL_KEYS, audit: CHANGE_TOKEN}
       parameters:
         - {$ref: "#/components/parameters/key"}
       responses:
@@ -579,6 +591,7 @@ paths:
       operationId: putArea
       summary: Creates an area, which needs a game and a capacity, or changes the given fields.
       x-role: admin
+      x-cluster-call: {name: PUT_AREA, audit: CHANGE_SETTING}
       parameters:
         - name: area
           in: path
@@ -602,6 +615,7 @@ paths:
                 layersMax: {type: integer, minimum: 1, maximum: 4096}
                 idleMs: {type: integer, minimum: 0, description: The time after which an empty layer closes.}
                 parameters: {type: object, maxProperties: 16, description: Numbers and words; null removes one.}
+                reason: {$ref: "#/components/schemas/Reason"}
             examples:
               town: {value: {game: realm, capacity: 50}}
       responses:
@@ -612,6 +626,7 @@ paths:
       operationId: deleteArea
       summary: Deletes an area. Its layers close when they are empty.
       x-role: admin
+      x-cluster-call: {name: DELETE_AREA, audit: CHANGE_SETTING}
       parameters:
         - name: area
           in: path
@@ -628,6 +643,7 @@ paths:
       operationId: listVersions
       summary: The versions of the games with their instances, players and crashes, newest first.
       x-role: viewer
+      x-cluster-call: {name: VERSIONS}
       responses: *records
     post:
       operationId: uploadVersion
@@ -691,12 +707,14 @@ paths:
       operationId: listQueues
       summary: Each queue on each match node, with its ranges and waiting times.
       x-role: viewer
+      x-cluster-call: {name: QUEUES}
       responses: *records
   /v1/tickets:
     get:
       operationId: listTickets
       summary: The waiting players with their attributes, oldest first, and their number as `total`.
       x-role: operator
+      x-cluster-call: {name: TICKETS}
       parameters:
         - name: queue
           in: query
@@ -709,6 +727,7 @@ paths:
       operationId: explainMatch
       summary: Explains the waiting or recently ended ticket of a user, or a recent match.
       x-role: operator
+      x-cluster-call: {name: EXPLAIN}
       parameters:
         - name: id
           in: path
@@ -793,12 +812,37 @@ paths:
           schema: {type: string, enum: [users, instances, nodes, operations]}
         - {$ref: "#/components/parameters/where"}
       responses: *record
+  /v1/accounts:
+    get:
+      operationId: listAccounts
+      summary: A page of all accounts. With SQLite and PostgreSQL the newest come first.
+      x-role: operator
+      x-world-call: {name: ACCOUNTS, page: /accounts/list}
+      parameters:
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses: *records
+  /v1/account-names:
+    get:
+      operationId: listAccountNames
+      summary: The names of accounts. Unknown and deleted accounts are left out.
+      x-role: operator
+      x-world-call: {name: NAMES, page: /accounts/names}
+      parameters:
+        - name: ids
+          in: query
+          required: true
+          description: At most 100 ids, separated by commas.
+          schema: {type: string, pattern: "^[0-9]{1,18}(,[0-9]{1,18}){0,99}$"}
+          example: "1"
+      responses: *records
   /v1/accounts/search:
     post:
       operationId: findAccounts
       summary: Finds accounts by id, name, e-mail address, or the subject of an issuer or of Steam.
       description: Changes nothing. It is a POST, since proxies log URLs.
       x-role: operator
+      x-world-call: {name: FIND, page: /accounts/find}
       x-changes-nothing: true
       requestBody:
         required: true
@@ -821,6 +865,7 @@ paths:
       operationId: getAccount
       summary: An account with its masked credentials, ban, balances and ratings, and its user while it is online.
       x-role: operator
+      x-world-call: {name: SHOW, page: /accounts/show}
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
@@ -831,6 +876,7 @@ paths:
       operationId: listDocuments
       summary: All documents of an account. Each has `text` if it is UTF-8, and otherwise `base64`.
       x-role: operator
+      x-world-call: {name: DOCUMENTS, page: /accounts/documents}
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
@@ -841,6 +887,7 @@ paths:
       operationId: removeDocument
       summary: Removes a document of an account from a public collection.
       x-role: operator
+      x-world-call: {name: REMOVE_DOCUMENT, page: /accounts/remove_document, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -866,6 +913,7 @@ paths:
       operationId: putDocument
       summary: Replaces a document of an account with a text, unless it has another version or a game has loaded it.
       x-role: operator
+      x-world-call: {name: PUT_DOCUMENT, page: /accounts/put_document, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -896,6 +944,7 @@ paths:
         The call is applied once for each account and Idempotency-Key, and a repetition gets the first reply. The reply
         has `outcome`: applied with `result`, or refused with `code`. After a problem, repeat the request with its key.
       x-role: operator|backend
+      x-world-call: {name: CALL, page: /services/call}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -920,6 +969,7 @@ paths:
       operationId: callClusterService
       summary: Calls a method of a service without an account, as callService does.
       x-role: operator|backend
+      x-world-call: {name: CLUSTER_CALL, page: /services/call}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -943,6 +993,7 @@ paths:
       operationId: listServices
       summary: The methods of the services, each with its `calls`, its `meanMs`, and its `results` by code.
       x-role: viewer
+      x-world-call: {name: SERVICES, page: /services/list}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -951,6 +1002,7 @@ paths:
       operationId: listFriends
       summary: The other accounts by `id`, each with its `relation`, which is friend, incoming, outgoing or blocked.
       x-role: operator
+      x-world-call: {name: FRIENDS, page: /accounts/friends}
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
@@ -961,6 +1013,7 @@ paths:
       operationId: listLedger
       summary: The movements of an account's currency and items, newest first.
       x-role: operator
+      x-world-call: {name: LEDGER, page: /accounts/ledger}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/limit"}
@@ -976,6 +1029,7 @@ paths:
         All amounts are applied or none, and once for each Idempotency-Key, whichever token sends it. The number of an
         order is a good key.
       x-role: operator
+      x-world-call: {name: GRANT, page: /accounts/grant, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1006,6 +1060,7 @@ paths:
       operationId: banAccount
       summary: Logs an account out, and refuses its logins. The player is shown the reason and the end.
       x-role: operator
+      x-world-call: {name: BAN, page: /accounts/ban, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1030,6 +1085,7 @@ paths:
       operationId: unbanAccount
       summary: Ends a ban.
       x-role: operator
+      x-world-call: {name: UNBAN, page: /accounts/unban, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1052,6 +1108,7 @@ paths:
       operationId: logOutAccount
       summary: Logs an account out everywhere, and revokes its tokens.
       x-role: operator
+      x-world-call: {name: LOGOUT, page: /accounts/logout, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1064,6 +1121,7 @@ paths:
       operationId: resetPassword
       summary: Gives an account a random password, and logs it out everywhere. Only this reply contains the password.
       x-role: admin
+      x-world-call: {name: PASSWORD, page: /accounts/password, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1087,6 +1145,7 @@ paths:
       operationId: renameAccount
       summary: Gives an account another name. The player stays logged in.
       x-role: operator
+      x-world-call: {name: RENAME, page: /accounts/rename, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1111,6 +1170,7 @@ paths:
       operationId: unlinkCredential
       summary: Removes a credential other than the last one, and logs the account out everywhere.
       x-role: admin
+      x-world-call: {name: UNLINK, page: /accounts/unlink, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1135,6 +1195,7 @@ paths:
       operationId: exportAccount
       summary: Returns all data of an account, and records that in the audit. Credentials are not masked.
       x-role: admin
+      x-world-call: {name: EXPORT, page: /accounts/export, audit: EXPORT_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1147,6 +1208,7 @@ paths:
       operationId: deleteAccount
       summary: Deletes an account with its credentials, documents, balances and ledger, for good.
       x-role: admin
+      x-world-call: {name: DELETE, page: /accounts/delete, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1159,6 +1221,7 @@ paths:
       operationId: listLeaderboards
       summary: All leaderboards, each with the season that runs.
       x-role: viewer
+      x-world-call: {name: LEADERBOARD_LIST, page: /leaderboard/list}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1167,6 +1230,7 @@ paths:
       operationId: getLeaderboard
       summary: A leaderboard with the season that runs.
       x-role: viewer
+      x-world-call: {name: LEADERBOARD_SHOW, page: /leaderboard/show}
       parameters:
         - {$ref: "#/components/parameters/board"}
       responses:
@@ -1177,6 +1241,7 @@ paths:
       operationId: listScores
       summary: At most 100 entries of a season, in the order of their ranks.
       x-role: viewer
+      x-world-call: {name: LEADERBOARD_ENTRIES, page: /leaderboard/entries}
       parameters:
         - {$ref: "#/components/parameters/board"}
         - {$ref: "#/components/parameters/limit"}
@@ -1200,6 +1265,7 @@ paths:
       operationId: listSeasons
       summary: The closed seasons that the store has, the latest first.
       x-role: viewer
+      x-world-call: {name: LEADERBOARD_SEASONS, page: /leaderboard/seasons}
       parameters:
         - {$ref: "#/components/parameters/board"}
       responses:
@@ -1210,6 +1276,7 @@ paths:
       operationId: putLeaderboard
       summary: Creates a leaderboard, or changes the given fields. An empty text removes the schedule or the rewards.
       x-role: admin
+      x-world-call: {name: LEADERBOARD_PUT, page: /leaderboard/put, audit: CHANGE_LEADERBOARD}
       parameters:
         - {$ref: "#/components/parameters/board"}
         - {$ref: "#/components/parameters/key"}
@@ -1238,6 +1305,7 @@ paths:
       operationId: writeScore
       summary: Applies a score, once for each Idempotency-Key.
       x-role: operator
+      x-world-call: {name: LEADERBOARD_SCORE, page: /leaderboard/score, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/board"}
         - {$ref: "#/components/parameters/key"}
@@ -1264,6 +1332,7 @@ paths:
       operationId: strikeScore
       summary: Removes the entry of an account from the season that runs. The audit keeps the entry.
       x-role: operator
+      x-world-call: {name: LEADERBOARD_STRIKE, page: /leaderboard/strike, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/board"}
         - {$ref: "#/components/parameters/key"}
@@ -1288,6 +1357,7 @@ paths:
       operationId: closeSeason
       summary: Closes the season now, and grants its rewards.
       x-role: admin
+      x-world-call: {name: LEADERBOARD_CLOSE, page: /leaderboard/close, audit: CHANGE_LEADERBOARD}
       parameters:
         - {$ref: "#/components/parameters/board"}
         - {$ref: "#/components/parameters/key"}
@@ -1311,6 +1381,7 @@ paths:
       summary: Deletes a leaderboard with all its seasons.
       description: If a game declares the leaderboard, the next start of a game node creates it again.
       x-role: admin
+      x-world-call: {name: LEADERBOARD_DELETE, page: /leaderboard/delete, audit: CHANGE_LEADERBOARD}
       parameters:
         - {$ref: "#/components/parameters/board"}
         - {$ref: "#/components/parameters/key"}
@@ -1333,6 +1404,7 @@ paths:
       operationId: muteAccount
       summary: Refuses the chat messages of an account. The player is shown the reason and the end.
       x-role: operator
+      x-world-call: {name: MUTE, page: /accounts/mute, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1358,6 +1430,7 @@ paths:
       operationId: unmuteAccount
       summary: Lifts the mutes of an account.
       x-role: operator
+      x-world-call: {name: UNMUTE, page: /accounts/unmute, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1381,6 +1454,7 @@ paths:
       operationId: notifyAccount
       summary: Sends a notification to an account, once for each Idempotency-Key. It waits for an offline player.
       x-role: operator
+      x-world-call: {name: NOTIFY, page: /accounts/notify, audit: CHANGE_ACCOUNT}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1404,6 +1478,7 @@ paths:
       operationId: announce
       summary: Sends a notification to all players, once for each Idempotency-Key.
       x-role: operator
+      x-world-call: {name: ANNOUNCE, page: /moderation/announce, audit: MODERATE}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -1440,6 +1515,7 @@ paths:
       operationId: listReports
       summary: The chat messages that players have reported, oldest first.
       x-role: operator
+      x-world-call: {name: REPORTS, page: /moderation/reports}
       parameters:
         - {name: all, in: query, description: Lists closed reports too., schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/limit"}
@@ -1452,6 +1528,7 @@ paths:
       operationId: closeReport
       summary: Records the decision about a report, and changes nothing else.
       x-role: operator
+      x-world-call: {name: CLOSE_REPORT, page: /moderation/close, audit: MODERATE}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1476,6 +1553,7 @@ paths:
       operationId: listAssets
       summary: The assets that games and operators have defined, and whether each is tradable.
       x-role: operator
+      x-world-call: {name: ASSET_LIST, page: /assets/list}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1484,6 +1562,7 @@ paths:
       operationId: putAsset
       summary: Decides if players may move an asset under `master.strict`.
       x-role: admin
+      x-world-call: {name: ASSET_PUT, page: /assets/put, audit: CHANGE_SETTING}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -1508,6 +1587,7 @@ paths:
       operationId: findGuilds
       summary: A page of the guilds whose names begin with a text.
       x-role: operator
+      x-world-call: {name: GUILDS, page: /guilds/guilds}
       parameters:
         - {name: name, in: query, description: "The beginning, in any case.", schema: {type: string, maxLength: 32}}
         - {name: cursor, in: query, description: The value `next` of a page., schema: {type: string, maxLength: 40}}
@@ -1519,6 +1599,7 @@ paths:
       operationId: getGuild
       summary: A guild with its ranks, members and balances.
       x-role: operator
+      x-world-call: {name: GUILD, page: /guilds/guild}
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
@@ -1529,6 +1610,7 @@ paths:
       operationId: listGuildAudit
       summary: The changes of a guild, newest first, 50 on a page.
       x-role: operator
+      x-world-call: {name: GUILD_AUDIT, page: /guilds/guild_audit}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/after"}
@@ -1540,6 +1622,7 @@ paths:
       operationId: renameGuild
       summary: Gives a guild another name.
       x-role: operator
+      x-world-call: {name: GUILD_RENAME, page: /guilds/guild_rename, audit: CHANGE_GUILD}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1564,6 +1647,7 @@ paths:
       operationId: clearGuildTexts
       summary: Empties the description of a guild, and resets the names of its ranks.
       x-role: operator
+      x-world-call: {name: GUILD_CLEAR, page: /guilds/guild_clear, audit: CHANGE_GUILD}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1586,6 +1670,7 @@ paths:
       operationId: listGuildDocuments
       summary: All documents of a guild, in the form of those of an account.
       x-role: operator
+      x-world-call: {name: GUILD_DOCUMENTS, page: /guilds/guild_documents}
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
@@ -1596,6 +1681,7 @@ paths:
       operationId: removeGuildDocument
       summary: Removes a document of a guild.
       x-role: operator
+      x-world-call: {name: GUILD_REMOVE_DOCUMENT, page: /guilds/guild_remove_document, audit: CHANGE_GUILD}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1620,6 +1706,7 @@ paths:
       operationId: disbandGuild
       summary: Ends a guild. Its assets go to its leader.
       x-role: operator
+      x-world-call: {name: DISBAND, page: /guilds/disband, audit: CHANGE_GUILD}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1642,6 +1729,7 @@ paths:
       operationId: kickGuildMember
       summary: Removes a member. A leader gets a successor.
       x-role: operator
+      x-world-call: {name: EXPEL, page: /guilds/expel, audit: CHANGE_GUILD}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1666,6 +1754,7 @@ paths:
       operationId: setGuildLeader
       summary: Makes a member the leader.
       x-role: operator
+      x-world-call: {name: APPOINT, page: /guilds/appoint, audit: CHANGE_GUILD}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1690,6 +1779,7 @@ paths:
       operationId: listChatMessages
       summary: The messages of a chat channel, newest first. A page has at most 256.
       x-role: operator
+      x-world-call: {name: CHAT_HISTORY, page: /chat/history}
       parameters:
         - name: channel
           in: query
@@ -1707,6 +1797,7 @@ paths:
       operationId: removeChatMessage
       summary: Deletes the text of a chat message, for its readers and in the history.
       x-role: operator
+      x-world-call: {name: CHAT_REMOVE, page: /chat/remove, audit: MODERATE}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -1731,6 +1822,7 @@ paths:
       operationId: getStore
       summary: Shards, statistics and slow operations of the store, and the spool of each game node.
       x-role: viewer
+      x-world-call: {name: STATUS, page: /store/status}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1739,6 +1831,7 @@ paths:
       operationId: getEventStream
       summary: The sinks of the event stream, the events that wait for each, and the world node that ships them.
       x-role: viewer
+      x-world-call: {name: EVENTS, page: /events/status}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1747,6 +1840,7 @@ paths:
       operationId: auditLedger
       summary: Compares every balance with the ledger. It reads the whole ledger.
       x-role: operator
+      x-world-call: {name: AUDIT, page: /store/audit}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1755,6 +1849,7 @@ paths:
       operationId: listOwedGrants
       summary: At most 100 rewards and guild assets that their accounts cannot take yet, the oldest first.
       x-role: operator
+      x-world-call: {name: OWED, page: /store/owed}
       parameters:
         - {$ref: "#/components/parameters/limit"}
         - name: after
@@ -1769,6 +1864,7 @@ paths:
       operationId: listParkedOwners
       summary: Accounts whose writes wait in a spool, because the store has refused the first one for good.
       x-role: operator
+      x-world-call: {name: PARKED}
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1777,6 +1873,7 @@ paths:
       operationId: retryParkedOwner
       summary: Sends the refused write of a parked owner again.
       x-role: operator
+      x-world-call: {name: RETRY, audit: CHANGE_SPOOL}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}
@@ -1789,6 +1886,7 @@ paths:
       operationId: skipParkedWrite
       summary: Drops the refused write of a parked owner, so that its later writes continue.
       x-role: admin
+      x-world-call: {name: SKIP, audit: CHANGE_SPOOL}
       parameters:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/key"}

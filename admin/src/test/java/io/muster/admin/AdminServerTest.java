@@ -8,8 +8,6 @@ import io.muster.admin.access.StreamLimit;
 import io.muster.admin.access.TokenFile;
 import io.muster.console.cluster.AdminClient;
 import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
-import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.local.PortBlock;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
@@ -43,15 +41,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -301,18 +295,6 @@ class AdminServerTest
             }
         }
         assertTrue(get("/v1/checks/promote").body().contains("promote needs the field target"));
-    }
-
-    @Test
-    void shouldHaveTheEndpointOfEveryCallOfACluster() throws Exception
-    {
-        final JsonNode paths = new ObjectMapper().readTree(get("/v1/openapi.json").body()).path("paths");
-        final Function<String, String> idOf = (route) -> paths.path(route.split(" ")[1])
-            .path(route.split(" ")[0].toLowerCase(Locale.ROOT)).path("operationId").asText();
-        Stream.of(ClusterCall.values())
-            .forEach((call) -> assertEquals(Optional.of(call), ClusterCall.of(idOf.apply(call.route()))));
-        Stream.of(WorldCall.values())
-            .forEach((call) -> assertEquals(Optional.of(call), WorldCall.of(idOf.apply(call.route()))));
     }
 
     @Test

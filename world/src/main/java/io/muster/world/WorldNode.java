@@ -133,7 +133,8 @@ public final class WorldNode implements Node
         stream.start(agent::isShipper, onFailure);
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
-        new AccountPages(accounts.operations(), new ReportingStore(store, outbox), events).addTo(commands);
+        new AccountPages(accounts.operations(), accounts.messages().profiles(), new ReportingStore(store, outbox),
+            events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
             () -> outbox.rules().hasFairPlay()).addTo(commands);
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),

@@ -5,6 +5,7 @@ import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.remote.ListingOptions;
+import io.muster.console.world.ReasonOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,13 +52,16 @@ public final class AreaCommand implements MusterCommand
         @Mixin
         private ClusterOption options;
 
+        @Mixin
+        private ReasonOption reason;
+
         @Parameters(paramLabel = "NAME", description = "name of the area")
         private String name;
 
         @Override
         public Integer call()
         {
-            options.cluster().call(ClusterCall.DELETE_AREA, Cluster.arguments().put("area", name));
+            options.cluster().call(ClusterCall.DELETE_AREA, reason.addTo(Cluster.arguments().put("area", name)));
             parent.spec.commandLine().getOut().println("The area " + name + " is deleted.");
             return 0;
         }

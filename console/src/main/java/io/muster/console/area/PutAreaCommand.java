@@ -10,6 +10,7 @@ import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.console.world.ReasonOption;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.UnitParser;
 import picocli.CommandLine.Command;
@@ -38,6 +39,9 @@ final class PutAreaCommand implements MusterCommand
 
     @Mixin
     private ClusterOption options;
+
+    @Mixin
+    private ReasonOption reason;
 
     @Parameters(paramLabel = "NAME", description = "1 to 12 of a-z 0-9 - _ .")
     private String name;
@@ -75,7 +79,7 @@ final class PutAreaCommand implements MusterCommand
             .put("reserve", reserve).put("policy", policy).put("layersMax", layersMax)
             .put("idleMs", idleS == null ? null : TimeUnit.SECONDS.toMillis(idleS)).removeNulls();
         parameters.forEach((key, value) -> area.withObjectProperty("parameters").set(key, valueOf(key, value)));
-        final JsonNode result = options.cluster().call(ClusterCall.PUT_AREA, area);
+        final JsonNode result = options.cluster().call(ClusterCall.PUT_AREA, reason.addTo(area));
         spec.commandLine().getOut().println("The area " + name + " is defined.");
         result.optional("definition").ifPresent(spec.commandLine().getOut()::println);
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TargetKind;
+import io.muster.console.cluster.world.AuditedChanges;
 import io.muster.console.cluster.world.Requester;
 import io.muster.console.cluster.world.ShardAddition;
 import io.muster.console.cluster.world.WorldCall;
@@ -37,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ public final class DirectCluster implements Cluster
     private static final ObjectMapper JSON = new ObjectMapper();
     /** The length of a list whose caller gives no limit. */
     private static final int ROWS = 100;
+    private static final int SUMMARY_BYTES_MAX = 160;
     private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
     private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
 
@@ -116,6 +119,28 @@ public final class DirectCluster implements Cluster
 
     @Override
     public JsonNode call(final ClusterCall call, final ObjectNode arguments)
+    {
+        return call(call, arguments, requester(null));
+    }
+
+    /** Returns the reply to a call. The audit records a change, and names a user by its id only. */
+    public JsonNode call(final ClusterCall call, final ObjectNode arguments, final Requester requester)
+    {
+        if (call.auditOrNull() == null)
+        {
+            return carryOut(call, arguments);
+        }
+
+        final OperationTarget target = !arguments.has("user") ? OperationTarget.CLUSTER :
+            new OperationTarget(TargetKind.USER, targets().userId(arguments.path("user").asText()));
+        final String summary = call.name().toLowerCase(Locale.ROOT) + " " + arguments.path("area").asText();
+        return new AuditedChanges(operations).record(
+            OperationRequest.of(call.auditOrNull(), target, arguments.path("reason").asText()).withBy(requester.name())
+            .withParameters(OperationText.shorten(OperationText.printable(summary.strip()), SUMMARY_BYTES_MAX) + " " +
+            requester.channel()), () -> (ObjectNode)carryOut(call, arguments.deepCopy().without("reason")));
+    }
+
+    private JsonNode carryOut(final ClusterCall call, final ObjectNode arguments)
     {
         final long id = arguments.path("id").asLong();
         return switch (call)

@@ -20,6 +20,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -34,6 +35,8 @@ public final class OperationClient implements Operations
 {
     /** The longest silence of an executor before another process may continue its operation. */
     static final int LEASE_MS = 15_000;
+    /** Nothing renews this lease, which outlasts the attempts with several world nodes. */
+    private static final int BRIEF_LEASE_MS = 60_000;
     static final long APPLIED_MS = 5_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -82,6 +85,40 @@ public final class OperationClient implements Operations
     {
         final OperationExecutor execution = new OperationExecutor(this, begun);
         return notice.during(execution::toString, () -> execution.run(steps));
+    }
+
+    /**
+     * Records short steps with two requests to the masters. The steps must be harmless if another process runs them for
+     * the same key.
+     *
+     * @return the id of the operation; empty if its key has been used, it was refused, or its end is not recorded.
+     * @throws CodedException NOBODY_LEADS, RESULT_UNKNOWN, or the failure of the steps.
+     */
+    public OptionalLong runBriefly(final OperationRequest request, final Supplier<String> steps)
+    {
+        final JsonNode begun =
+            send("/operations?" + request.query() + "&leaseMs=" + BRIEF_LEASE_MS + "&executor=" + executor());
+        if (!begun.path("state").asText().equals("running"))
+        {
+            return OptionalLong.empty();
+        }
+
+        final long id = begun.path("id").asLong();
+        try
+        {
+            return end(id, "done", steps.get()) ? OptionalLong.of(id) : OptionalLong.empty();
+        }
+        catch (final RuntimeException ex)
+        {
+            end(id, "failed", ex.getMessage());
+            throw ex;
+        }
+    }
+
+    private boolean end(final long id, final String state, final String result)
+    {
+        return report(id, "&state=" + state + "&phase=" + OperationRequest.encode(OperationExecutor.phaseOf(result)))
+            .filter((reply) -> reply.path("code").asText().equals("NONE")).isPresent();
     }
 
     /** Does the same as {@link #run} for steps that show their progress themselves. */

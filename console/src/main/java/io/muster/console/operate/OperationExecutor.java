@@ -158,8 +158,13 @@ final class OperationExecutor implements OperationProgress
     @Override
     public synchronized void phase(final String text)
     {
-        phase = OperationText.shorten(text == null ? "" : text.replaceAll("\\p{IsControl}+", " "), PHASE_BYTES_MAX);
+        phase = phaseOf(text);
         isChanged = true;
+    }
+
+    static String phaseOf(final String text)
+    {
+        return OperationText.shorten(text == null ? "" : text.replaceAll("\\p{IsControl}+", " "), PHASE_BYTES_MAX);
     }
 
     @Override

@@ -32,6 +32,12 @@ public record OperationRequest(
     /** Queries accept numbers of up to 18 digits. */
     private static final long KEY_MAX = 1_000_000_000_000_000_000L;
 
+    /** Loaded late, since a SecureRandom delays commands that only read. */
+    private static final class Keys
+    {
+        static final SecureRandom RANDOM = new SecureRandom();
+    }
+
     /** Returns a request by the user of this process, with a new key and a timeout of an hour. */
     public static OperationRequest of(final OperationKind kind, final OperationTarget target, final String reason)
     {
@@ -47,7 +53,7 @@ public record OperationRequest(
 
     static long newKey()
     {
-        return new SecureRandom().nextLong(1, KEY_MAX);
+        return Keys.RANDOM.nextLong(1, KEY_MAX);
     }
 
     public OperationRequest withParameters(final String newParameters)

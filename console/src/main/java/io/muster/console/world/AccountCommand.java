@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         LedgerCommand.class, RenameAccountCommand.class, UnlinkCommand.class, RemoveDocumentCommand.class,
         GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ResetPasswordCommand.class,
         ExportAccountCommand.class, DeleteAccountCommand.class, MuteCommand.class, UnmuteCommand.class,
-        SetFieldCommand.class
+        SetFieldCommand.class, ListAccountsCommand.class
     },
     exitCodeList = {
         "0:done",

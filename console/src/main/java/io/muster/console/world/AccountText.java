@@ -16,6 +16,7 @@ import static io.muster.console.world.WorldText.time;
 final class AccountText
 {
     private static final int PREVIEW_BYTES_MAX = 60;
+    private static final String COLUMNS = "id name state created=@createdMs lastLogin=@lastLoginMs";
 
     private AccountText()
     {
@@ -27,7 +28,17 @@ final class AccountText
         {
             out.println("No account matches. Give a whole id, name, e-mail address or external subject.");
         }
-        table(out, page.path("items"), "id name state created=@createdMs lastLogin=@lastLoginMs");
+        table(out, page.path("items"), COLUMNS);
+    }
+
+    static void list(final JsonNode page, final PrintWriter out)
+    {
+        if (page.path("items").isEmpty())
+        {
+            out.println("There are no accounts.");
+        }
+        table(out, page.path("items"), COLUMNS);
+        page.optional("next").ifPresent((next) -> out.println("For more accounts add: --after " + next.asText()));
     }
 
     static void account(final JsonNode account, final PrintWriter out)

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import picocli.CommandLine.Option;
 
 /** The reason for a change, which the audit shows. */
-final class ReasonOption
+public final class ReasonOption
 {
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "",
         description = "recorded in the audit, at most 160 bytes; put no personal data into it")
     private String reason;
 
-    ObjectNode addTo(final ObjectNode arguments)
+    public ObjectNode addTo(final ObjectNode arguments)
     {
         return reason.isEmpty() ? arguments : arguments.put("reason", reason);
     }

@@ -10,14 +10,17 @@ import io.muster.node.error.ErrorCode;
 import io.muster.world.account.Account;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.account.AccountState;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
 import io.muster.world.stream.EventType;
 
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import static io.muster.world.operator.OperatorPages.await;
 
@@ -25,13 +28,18 @@ import static io.muster.world.operator.OperatorPages.await;
 public final class AccountPages
 {
     private static final int PASSWORD_BYTES = 10;
+    private static final int PAGE = 100;
+    private static final int PAGE_MAX = 1_000;
 
     private final AccountOperations accounts;
+    private final Profiles profiles;
     private final Holdings holdings;
     private final EventPublisher events;
 
-    public AccountPages(final AccountOperations accounts, final Store store, final EventPublisher events)
+    public AccountPages(
+        final AccountOperations accounts, final Profiles profiles, final Store store, final EventPublisher events)
     {
+        this.profiles = profiles;
         this.events = events;
         this.accounts = accounts;
         holdings = new Holdings(store);
@@ -40,6 +48,8 @@ public final class AccountPages
     public void addTo(final OperatorPages pages)
     {
         pages.add("/accounts/find", this::find);
+        pages.add("/accounts/list", this::list);
+        pages.add("/accounts/names", this::names);
         pages.add("/accounts/show", this::show);
         pages.add("/accounts/documents", (arguments) -> holdings.documents(livingId(arguments)));
         pages.add("/accounts/friends", (arguments) -> holdings.friends(livingId(arguments)));
@@ -58,9 +68,34 @@ public final class AccountPages
 
     private ObjectNode find(final JsonNode arguments)
     {
+        return pageOf(await(accounts.find(arguments.path("text").asText())));
+    }
+
+    private ObjectNode list(final JsonNode arguments)
+    {
+        final long limit = arguments.path("limit").asLong(PAGE);
+        if (limit < 1 || limit > PAGE_MAX)
+        {
+            throw ErrorCode.OPTION_INVALID.exception("the limit is from 1 to " + PAGE_MAX + ", not " + limit);
+        }
+        final List<Account> found = await(accounts.list(arguments.path("after").asLong(), (int)limit + 1));
+        return found.size() <= limit ? pageOf(found) :
+            pageOf(found.subList(0, (int)limit)).put("next", Long.toString(found.get((int)limit - 1).id()));
+    }
+
+    private static ObjectNode pageOf(final List<Account> found)
+    {
         final ObjectNode page = JsonNodeFactory.instance.objectNode();
-        page.putArray("items").addAll(
-            await(accounts.find(arguments.path("text").asText())).stream().map(AccountPages::jsonOf).toList());
+        page.putArray("items").addAll(found.stream().map(AccountPages::jsonOf).toList());
+        return page;
+    }
+
+    private ObjectNode names(final JsonNode arguments)
+    {
+        final ObjectNode page = JsonNodeFactory.instance.objectNode();
+        final ArrayNode items = page.putArray("items");
+        await(profiles.byIds(Stream.of(arguments.path("ids").asText().split(",")).map(Long::valueOf).toList()))
+            .forEach((id, profile) -> items.addObject().put("id", id).put("name", profile.name()));
         return page;
     }
 

@@ -38,7 +38,7 @@ final class Shipper
     private final long queueBytesMax;
     private final Consumer<String> warnings;
     private final Map<EventQueue, EventQueue.Backlog> backlogs = new ConcurrentHashMap<>();
-    private final Map<EventQueue, Batch> unconfirmed = new HashMap<>();
+    private final Map<EventQueue, Delivery> unconfirmed = new HashMap<>();
 
     private long retryMs = IDLE_MS;
     private long idlePauses;
@@ -48,14 +48,14 @@ final class Shipper
     private volatile String problem;
 
     /** Rows on their way. A repeat takes no further rows, so that the receiver recognizes the request. */
-    private static final class Batch
+    private static final class Delivery
     {
         private final List<EventQueue.EventRow> rows;
         private final int eventCount;
 
         private List<String> left;
 
-        Batch(final List<EventQueue.EventRow> rows)
+        Delivery(final List<EventQueue.EventRow> rows)
         {
             this.rows = rows;
             left = rows.stream().flatMap((row) -> row.events().stream()).toList();
@@ -114,8 +114,8 @@ final class Shipper
             }
 
             // Rows are missing if another node has shipped them, or if the database has lost them in a failover.
-            final Batch batch = unconfirmed.compute(queue, (same, earlier) ->
-                earlier != null && new HashSet<>(rows).containsAll(earlier.rows) ? earlier : new Batch(rows));
+            final Delivery batch = unconfirmed.compute(queue, (same, earlier) ->
+                earlier != null && new HashSet<>(rows).containsAll(earlier.rows) ? earlier : new Delivery(rows));
             while (!batch.left.isEmpty())
             {
                 final int count = send(batch.left);

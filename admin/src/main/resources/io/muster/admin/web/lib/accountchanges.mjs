@@ -3,6 +3,7 @@
 import { call, changed, expireReads, nowMs, read, world } from './api.mjs';
 import { ask } from './dialog.mjs';
 import { html } from './html.mjs';
+import { expireNames, nameOf as knownName } from './names.mjs';
 import { select } from './parts.mjs';
 import { toast } from './toast.mjs';
 
@@ -14,14 +15,15 @@ export const field = (name, label, more) => html`<label class="field ${WIDE_FIEL
     <input name="${name}" autocomplete="off" ${more}></label>`;
 export const quoted = text => /^[\w=+.-]+$/.test(text) ? text : `'${text.replaceAll('\'', '\'\\\'\'')}'`;
 const endOf = hours => hours ? Math.round(nowMs() + hours * HOUR_MS) : undefined;
-const nameOf = id => read('/v1/accounts/' + id, 5_000).data?.name || 'account ' + id;
+const nameOf = id => read('/v1/accounts/' + id, 5_000).data?.name || knownName(id) || 'account ' + id;
 
 async function post({ title, path, body, onDone }, key)
 {
     let reply = {};
     toast(() => ({ title, ...reportOf(reply, body.assets && key) }));
     reply = await call('POST', path, body, { 'Idempotency-Key': key });
-    expireReads('/v1/accounts/');
+    expireReads('/v1/accounts');
+    expireNames();
     expireReads(path.split('/', 3).join('/'));
     if (reply.data)
     {

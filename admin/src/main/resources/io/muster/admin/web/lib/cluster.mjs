@@ -1,6 +1,7 @@
 // Queries about the latest state of the cluster.
 
 import { hasRole, isLive, read, world } from './api.mjs';
+import { nameOf } from './names.mjs';
 
 export const masters = () => world.cluster.processes.filter(process => process.kind === 'master');
 export const processOf = name => world.cluster.processes.find(process => process.name === name);
@@ -16,7 +17,8 @@ export const nodes = () => world.cluster.processes.filter(process => process.kin
     .sort((a, b) => isDown(b) - isDown(a) || isInService(a) - isInService(b));
 
 /** The log knows nodes by their ids only. */
-export const targetOf = operation => operation.target.replace(/^node-(\d+)$/, (_, id) => nodeName(Number(id)));
+export const targetOf = operation => operation.target.replace(/^node-(\d+)$/, (_, id) => nodeName(Number(id)))
+    .replace(/^account-(\d+)$/, (target, id) => nameOf(id) ?? target);
 export const titleOf = operation => `${operation.kind} ${targetOf(operation)}`.trim();
 
 /** Returns the reason why an action that needs a role is not available, or null. */

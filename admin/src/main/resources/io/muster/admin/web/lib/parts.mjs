@@ -5,6 +5,7 @@ import { nodeName, obstacle } from './cluster.mjs';
 import { capitalized } from './format.mjs';
 import { html } from './html.mjs';
 import { icon, shape } from './icons.mjs';
+import { nameOf } from './names.mjs';
 import { here, href, opening, route } from './route.mjs';
 
 const STATES = {
@@ -24,7 +25,8 @@ export const link = (target, label, kind) => html`<a ${kind && html`class="${kin
 export const nodeLink = id => id > 0 ? link(href('nodes/' + nodeName(id)), nodeName(id)) : '–';
 /** The text of a player, isolated so that its writing direction cannot reorder the text around it. */
 export const playerText = text => html`<bdi>${text}</bdi>`;
-export const accountLink = (id, name) => id > 0 ? link(href('accounts/' + id), name ? playerText(name) : id) : '–';
+export const accountLink = (id, name = nameOf(id)) =>
+    id > 0 ? link(href('accounts/' + id), name ? playerText(name) : id) : '–';
 export const quiet = text => html`<span class="quiet">${text}</span>`;
 
 /** A value that a click copies. */

@@ -3,13 +3,13 @@
 import { hasRole, read } from './api.mjs';
 import { bytes, number, plain, span, when } from './format.mjs';
 import { html } from './html.mjs';
-import { button, emptyState, link, loaded, meter, panel, state, table } from './parts.mjs';
+import { accountLink, button, emptyState, link, loaded, meter, panel, state, table } from './parts.mjs';
 import { href } from './route.mjs';
 
 const SLOW_ROWS = 5;
 
 const nodeOf = ({ node }) => link(href('nodes/' + node), node);
-const ownerOf = ({ owner }) => owner ? link(href('accounts/' + owner), owner) : '–';
+const ownerOf = ({ owner }) => accountLink(owner);
 const part = (heading, columns, rows) => html`<h3 class="table-title">${heading}</h3>${table(heading, columns, rows)}`;
 
 export const storePanel = () => panel('Store', loaded(read('/v1/store'), status => !status.worldNodes.length ?

@@ -8,7 +8,7 @@ import { html } from '../lib/html.mjs';
 import { icon } from '../lib/icons.mjs';
 import {
     accountLink, button, cli, copyable, detail, emptyState, errorState, facts, forOperators, head, link, loaded,
-    panel, quiet, state, table, withDetail
+    pageLinks, panel, playerText, quiet, state, table, withDetail
 } from '../lib/parts.mjs';
 import { here, href, route, withQuery } from '../lib/route.mjs';
 import { storePanel } from '../lib/store.mjs';
@@ -17,6 +17,7 @@ export const title = 'Accounts';
 export const key = 'c';
 
 const READ_MS = 5_000;
+const LIST_ROWS = 20;
 const LEDGER_ROWS = 20;
 const PREVIEW_MAX = 60;
 const SHAPES = { active: 'ok', banned: 'bad', deleting: 'busy', deleted: 'off' };
@@ -35,6 +36,7 @@ export function view({ open, params })
     const hasData = account?.data && !account.data.state.startsWith('delet');
     return html`${head(title, 'Players that Muster remembers, and the store that keeps what they own.')}
         ${withDetail([panel('Find an account', forOperators(search)),
+            !id && hasRole('operator') && listPanel(params.afterAccount),
             hasData && panel('Documents', loaded(ofAccount(id, '/documents'), documents)),
             hasData && ledgerPanel(id, params.after),
             hasData && panel('Friends and blocks', loaded(ofAccount(id, '/friends'), friends)), storePanel()],
@@ -48,12 +50,23 @@ const search = () => html`<form class="query" data-action="findAccounts"><label 
 
 const matches = ({ items }) => !items.length ?
     emptyState('No account matches', 'Parts of a name are not found. Visitors have no account; see Users.') :
-    table('Accounts', [
-        ['Id', account => link(href('accounts/' + account.id), account.id, 'row-link')],
-        ['Name', account => account.name],
-        ['State', stateOf],
-        ['Last login', account => timeOf(account.lastLoginMs), 'p2']
-    ], items);
+    accounts('Accounts', items);
+
+function listPanel(after)
+{
+    const page = read(withQuery('/v1/accounts', { after, limit: LIST_ROWS }), READ_MS);
+    return panel('All accounts', loaded(page, ({ items }) => items.length ? accounts('All accounts', items) :
+        emptyState('There are no accounts', 'Visitors have no account; see Users.')), '',
+    pageLinks('afterAccount', page));
+}
+
+const accounts = (caption, items) => table(caption, [
+    ['Name', account => link(href('accounts/' + account.id), playerText(account.name || account.id), 'row-link')],
+    ['State', stateOf],
+    ['Created', account => timeOf(account.createdMs), 'p2'],
+    ['Last login', account => timeOf(account.lastLoginMs), 'p2'],
+    ['Id', account => quiet(account.id), 'p2']
+], items);
 
 async function findAccounts({ text })
 {

@@ -14,15 +14,12 @@ export const key = 'h';
 export const role = 'operator';
 
 const PAGE_ROWS = 20;
-const NAME_READ_MS = 300_000;
 
 const pageOf = (path, params) => read(withQuery(path, { ...params, limit: PAGE_ROWS }));
-/** Messages, reports and mutes store only the id of an account. The link shows the id until the name has arrived. */
-const namedAccount = id => accountLink(id, id > 0 && read('/v1/accounts/' + id, NAME_READ_MS).data?.name);
 /** A report knows a named channel only by the hash of its name. */
 const channelLabel = channel => channel.startsWith('named:#') ? 'named channel' : channel;
 const authorOf = ({ accountId, userId }) =>
-    accountId ? namedAccount(accountId) : quiet(userId ? 'visitor ' + userId : 'the studio');
+    accountId ? accountLink(accountId) : quiet(userId ? 'visitor ' + userId : 'the studio');
 const muteButton = ({ accountId }) => accountId > 0 && button('Mute…', 'mute', accountId);
 
 export function view({ params: { channel = '', afterReport, afterMessage, afterMute } })
@@ -43,7 +40,7 @@ const reports = ({ items }) => !items.length ? emptyState('No open report', 'Pla
         ['Author', authorOf],
         ['Message', report => playerText(report.text), 'text'],
         ['Reason', report => playerText(report.reason), 'text'],
-        ['Reporter', report => namedAccount(report.reporterId), 'p3'],
+        ['Reporter', report => accountLink(report.reporterId), 'p3'],
         ['Channel', ({ channel, number }) =>
             link(here({ channel, afterMessage: number + 1 }), channelLabel(channel)), 'p2'],
         ['Actions', report => html`<span class="row-actions">${muteButton(report)}
@@ -61,7 +58,7 @@ const messages = ({ items }) => table('Messages', [
 ], items);
 
 const mutes = ({ items }) => table('Mutes', [
-    ['Account', mute => namedAccount(mute.account)],
+    ['Account', mute => accountLink(mute.account)],
     ['Channel', mute => mute.channel || 'all'],
     ['Ends', mute => mute.untilMs ? when(mute.untilMs, false) : 'never', 'p2'],
     ['Reason', mute => mute.reason, 'text'],

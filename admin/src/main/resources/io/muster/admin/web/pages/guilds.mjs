@@ -4,6 +4,7 @@ import { asking, field, quoted } from '../lib/accountchanges.mjs';
 import { read } from '../lib/api.mjs';
 import { number, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
+import { nameOf } from '../lib/names.mjs';
 import {
     accountLink, button, copyable, detail, emptyState, errorState, facts, head, link, loaded, pageLinks, panel,
     playerText, queryForm, table, withDetail
@@ -78,7 +79,7 @@ function detailsOf({ action, amount, rank, text })
 }
 
 const expel = asking(accountId => ({
-    title: 'Kick account ' + accountId,
+    title: 'Kick ' + (nameOf(accountId) ?? 'account ' + accountId),
     notice: 'The members of the guild are told.',
     steps: ['The account leaves the guild.', 'If it leads, the member with the highest rank succeeds it.'],
     keeps: ['The account, and all that it owns.'],
@@ -88,7 +89,7 @@ const expel = asking(accountId => ({
 }));
 
 const appoint = asking(accountId => ({
-    title: `Make account ${accountId} the leader`,
+    title: `Make ${nameOf(accountId) ?? 'account ' + accountId} the leader`,
     notice: 'The members of the guild are told.',
     steps: ['The account takes the place of the leader.'],
     keeps: ['The former leader, as a member.'],

@@ -5,7 +5,7 @@ import { bytes, number, plural, span, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { story } from '../lib/messages.mjs';
 import {
-    button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, nodeLink, quiet, state,
+    accountLink, button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, nodeLink, quiet, state,
     withDetail
 } from '../lib/parts.mjs';
 import { href, opening } from '../lib/route.mjs';
@@ -62,7 +62,7 @@ function present(user, messages)
     return html`<p class="row-actions left">${link(href('matches', { id: user.id }), 'Explain its ticket', 'btn small')}
         ${button('Kick…', 'kick', user.id, 'small danger')}</p>
         ${facts([user.name && ['Name', user.name], ['State', userState(user)], ['Seat', seatOf(user)],
-            user.account && ['Account', link(href('accounts/' + user.account), user.account)],
+            user.account && ['Account', accountLink(user.account)],
             user.node ? ['Node', nodeLink(user.node)] : ['Away for', span(user.awayMs)],
             latest && ['Connection', latest.peer],
             messages?.packets.length && ['Last packet', when(messages.packets[0].timeMs)]])}

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ import java.util.zip.CRC32C;
  * Records each change as an operation before the change is made. So nothing changes without an entry in the audit, and
  * nothing changes while no master leads. The entry names the account by its id only, since the log is never erased.
  */
-final class AuditedChanges
+public final class AuditedChanges
 {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int SUMMARY_BYTES_MAX = 160;
@@ -43,7 +44,7 @@ final class AuditedChanges
     private final Set<Long> keysInUse = ConcurrentHashMap.newKeySet();
     private final OperationClient operations;
 
-    AuditedChanges(final OperationClient operations)
+    public AuditedChanges(final OperationClient operations)
     {
         this.operations = operations;
     }
@@ -66,6 +67,17 @@ final class AuditedChanges
         try
         {
             final OperationRequest request = requestOf(call, arguments, requester);
+            final ObjectNode granted = JsonNodeFactory.instance.objectNode();
+            if (call == WorldCall.GRANT)
+            {
+                // A backend sends many grants, nearly all with new keys, and the store applies each key once.
+                final OptionalLong id = operations.runBriefly(request.withKey(key), () -> outcomeOf(granted, change));
+                if (id.isPresent())
+                {
+                    return granted.put("operation", "op-" + id.getAsLong());
+                }
+            }
+
             final List<Operation> earlier = attemptsOf(request, key);
             final Optional<Operation> done = earlier.stream().filter(Operation::isDone).findFirst();
             // The store recognizes a repeated grant by itself, and an export changes nothing. Any other repetition
@@ -79,7 +91,8 @@ final class AuditedChanges
                 throw ErrorCode.ENDED_OTHERWISE.exception(earlier.get(0) + " has this key and may have skipped a " +
                     "write; list the parked owners, and use a new key");
             }
-            return record(earlier.size() < ATTEMPTS_MAX ? request.withKey(key + earlier.size()) : request, change);
+            return record(earlier.size() < ATTEMPTS_MAX ? request.withKey(key + earlier.size()) : request,
+                granted.isEmpty() ? change : () -> granted);
         }
         finally
         {
@@ -90,27 +103,14 @@ final class AuditedChanges
     private static OperationRequest requestOf(
         final WorldCall call, final ObjectNode arguments, final Requester requester)
     {
-        final OperationKind kind = switch (call)
-        {
-            case EXPORT -> OperationKind.EXPORT_ACCOUNT;
-            case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
-            case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR, GUILD_REMOVE_DOCUMENT ->
-                OperationKind.CHANGE_GUILD;
-            case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
-            case ASSET_PUT -> OperationKind.CHANGE_SETTING;
-            case ANNOUNCE, CLOSE_REPORT, CHAT_REMOVE -> OperationKind.MODERATE;
-            default -> OperationKind.CHANGE_ACCOUNT;
-        };
+        final OperationKind kind = call.auditOrNull();
         final StringBuilder summary = new StringBuilder(call.word());
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
         arguments.optional("collection").ifPresent((collection) -> summary.append(' ').append(collection.asText()));
         arguments.optional("asset").ifPresent((asset) -> summary.append(' ').append(asset.asText()));
-        if (call == WorldCall.CHAT_REMOVE)
-        {
-            summary.append(' ' + arguments.path("channel").asText() + ' ' + arguments.path("number").asLong());
-        }
         arguments.path("assets").forEachEntry((asset, amount) -> summary.append(' ' + asset + '=' + amount));
         arguments.optional("channel").ifPresent((channel) -> summary.append(' ').append(channel.asText()));
+        arguments.optional("number").ifPresent((number) -> summary.append(' ').append(number.asLong()));
         if (call == WorldCall.CLOSE_REPORT)
         {
             summary.append(' ').append(arguments.path("id").asLong());
@@ -175,11 +175,16 @@ final class AuditedChanges
         return earlier;
     }
 
-    private ObjectNode record(final OperationRequest request, final Supplier<ObjectNode> change)
+    /** Makes a change, whatever came before, and returns its result with the name of its {@code operation}. */
+    public ObjectNode record(final OperationRequest request, final Supplier<ObjectNode> change)
     {
         final ObjectNode result = JsonNodeFactory.instance.objectNode();
-        final Operation ended = operations.run(request,
-            (operation, progress) -> result.<ObjectNode>setAll(change.get()).path("outcome").asText());
+        final Operation ended = operations.run(request, (operation, progress) -> outcomeOf(result, change));
         return result.put("operation", ended.text("name"));
+    }
+
+    private static String outcomeOf(final ObjectNode result, final Supplier<ObjectNode> change)
+    {
+        return result.<ObjectNode>setAll(change.get()).path("outcome").asText();
     }
 }

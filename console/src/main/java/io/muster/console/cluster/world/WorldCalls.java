@@ -3,6 +3,7 @@ package io.muster.console.cluster.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
@@ -52,46 +53,22 @@ public final class WorldCalls
     public ObjectNode call(final WorldCall call, final ObjectNode arguments, final Requester requester)
     {
         arguments.optional("untilMs").ifPresent((end) -> requireMilliseconds(end.asLong()));
-        final String page = "/accounts/" + call.word();
+        return call.auditOrNull() == null ? carryOut(call, arguments, requester) :
+            changes.run(call, arguments, requester, () -> carryOut(call, arguments, requester));
+    }
+
+    private ObjectNode carryOut(final WorldCall call, final ObjectNode arguments, final Requester requester)
+    {
         final long id = arguments.path("id").asLong();
         return switch (call)
         {
-            case FIND, DOCUMENTS, FRIENDS, LEDGER -> worldNodes.ask(page, arguments);
-            case SHOW -> withUser(worldNodes.ask(page, arguments), id);
-            case GRANT, NOTIFY, REMOVE_DOCUMENT -> changes.run(call, arguments, requester,
-                () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case BAN, UNBAN, LOGOUT, PASSWORD, RENAME, UNLINK, EXPORT, DELETE, PUT_DOCUMENT ->
-                changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
-            case CHAT_HISTORY -> worldNodes.ask("/chat/history", arguments);
-            case CHAT_REMOVE ->
-                changes.run(call, arguments, requester, () -> worldNodes.ask("/chat/remove", arguments));
-            case LEADERBOARD_LIST, LEADERBOARD_SHOW, LEADERBOARD_ENTRIES, LEADERBOARD_SEASONS ->
-                worldNodes.ask("/" + call.word().replace('_', '/'), arguments);
-            case LEADERBOARD_PUT, LEADERBOARD_SCORE, LEADERBOARD_STRIKE, LEADERBOARD_CLOSE, LEADERBOARD_DELETE ->
-                changes.run(call, arguments, requester, () -> worldNodes.ask(
-                    "/" + call.word().replace('_', '/'), arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case MUTE, UNMUTE -> changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
-            case ANNOUNCE -> changes.run(call, arguments, requester, () ->
-                worldNodes.ask("/moderation/announce", arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case REPORTS -> worldNodes.ask("/moderation/reports", arguments);
-            case CLOSE_REPORT ->
-                changes.run(call, arguments, requester, () -> worldNodes.ask("/moderation/close", arguments));
-            case GUILDS, GUILD, GUILD_AUDIT, GUILD_DOCUMENTS -> worldNodes.ask("/guilds/" + call.word(), arguments);
-            case DISBAND, EXPEL, APPOINT, GUILD_RENAME, GUILD_CLEAR ->
-                changes.run(call, arguments, requester, () -> worldNodes.ask("/guilds/" + call.word(), arguments));
-            case GUILD_REMOVE_DOCUMENT -> changes.run(call, arguments, requester, () ->
-                worldNodes.ask("/guilds/" + call.word(), arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case CALL, CLUSTER_CALL ->
-                worldNodes.ask("/services/call", arguments.deepCopy().put("keyHash", requester.keyHash()));
+            case SHOW -> withUser(worldNodes.ask(call.page(), arguments), id);
             case SERVICES -> services();
             case STATUS -> status();
-            case ASSET_LIST -> worldNodes.ask("/assets/list", arguments);
-            case ASSET_PUT -> changes.run(call, arguments, requester, () -> worldNodes.ask("/assets/put", arguments));
             case EVENTS -> eventStream();
-            case AUDIT -> worldNodes.ask("/store/audit", arguments);
-            case OWED -> worldNodes.ask("/store/owed", arguments);
             case PARKED -> spools.parked();
-            case RETRY, SKIP -> changes.run(call, arguments, requester, () -> spools.change(call, id));
+            case RETRY, SKIP -> spools.change(call, id);
+            default -> worldNodes.ask(call.page(), arguments.deepCopy().put("keyHash", requester.keyHash()));
         };
     }
 
@@ -137,7 +114,7 @@ public final class WorldCalls
         final ObjectNode report = JsonNodeFactory.instance.objectNode().putNull("shipper").put("lost", 0L);
         for (final LocalNode node : worldNodes.all())
         {
-            worldNodes.ask(node, "/events/status", report.objectNode()).ifPresent((status) ->
+            worldNodes.ask(node, WorldCall.EVENTS.page(), report.objectNode()).ifPresent((status) ->
             {
                 final boolean isShipping = status.path("isShipping").asBoolean();
                 report.put("lost", report.path("lost").asLong() + status.path("lost").asLong());
@@ -160,7 +137,7 @@ public final class WorldCalls
     private ObjectNode services()
     {
         final List<JsonNode> lists = worldNodes.all().stream()
-            .flatMap((node) -> worldNodes.ask(node, "/services/list", JsonNodeFactory.instance.objectNode()).stream())
+            .flatMap((node) -> worldNodes.ask(node, WorldCall.SERVICES.page(), Cluster.arguments()).stream())
             .toList();
         if (lists.isEmpty())
         {
@@ -189,7 +166,7 @@ public final class WorldCalls
     private ObjectNode status()
     {
         final StoreReport report = new StoreReport();
-        worldNodes.all().forEach((node) -> worldNodes.ask(node, "/store/status", JsonNodeFactory.instance.objectNode())
+        worldNodes.all().forEach((node) -> worldNodes.ask(node, WorldCall.STATUS.page(), Cluster.arguments())
             .ifPresentOrElse((status) -> report.add(node.name(), status), () -> report.addSilent(node.name())));
         return report.toJson().set("spools", spools.status());
     }

@@ -13,7 +13,9 @@ import io.muster.node.error.ErrorCode;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -21,7 +23,10 @@ import java.util.function.Supplier;
 final class WorldNodes
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** A reply replaces the probe of its node for so long. */
+    private static final long LIVE_NS = 50_000_000;
 
+    private final Map<String, Long> repliedNs = new ConcurrentHashMap<>();
     private final Supplier<LocalCluster> cluster;
     /** The node that has replied last is asked first, so that a hanging node delays only one command. */
     private final AtomicInteger first = new AtomicInteger();
@@ -81,9 +86,16 @@ final class WorldNodes
     Optional<JsonNode> ask(final LocalNode node, final String path, final ObjectNode arguments)
     {
         // A probe finds a hanging process sooner than the long timeout of a command does.
-        return !cluster.get().probe(node, "/livez") ? Optional.empty() :
-            cluster.get().command(node, path, arguments.toString().getBytes(StandardCharsets.UTF_8))
-                .map(WorldNodes::parse);
+        final Long lastNs = repliedNs.get(node.name());
+        if ((lastNs == null || System.nanoTime() - lastNs > LIVE_NS) && !cluster.get().probe(node, "/livez"))
+        {
+            return Optional.empty();
+        }
+
+        final Optional<String> reply =
+            cluster.get().command(node, path, arguments.toString().getBytes(StandardCharsets.UTF_8));
+        reply.ifPresent((text) -> repliedNs.put(node.name(), System.nanoTime()));
+        return reply.map(WorldNodes::parse);
     }
 
     /** Returns the reply of a node. @throws CodedException if the reply is an error. */

@@ -27,9 +27,11 @@ import java.util.function.IntFunction;
 /** The running operations and the latest that have ended, found by their ids and keys. */
 public final class OperationDirectory
 {
-    /** Maximum number of records. A new operation replaces the oldest one that has ended. */
+    /** Maximum number of records. A new operation replaces an old grant, or the oldest operation that has ended. */
     public static final int OPERATIONS_MAX = 10_000;
 
+    /** The first four bytes of the parameters of a grant. */
+    private static final int GRANT = 'g' | 'r' << 8 | 'a' << 16 | 'n' << 24;
     /** The longest is the name of a RefusalCode. */
     private static final int COMPUTED_TEXT_MAX = 32;
 
@@ -260,7 +262,9 @@ public final class OperationDirectory
     {
         if (slab.isFull())
         {
-            removeOldest();
+            final int removed = level.hasFairPlay() ? oldGrantOrOldest() : oldestOfLatest();
+            games.remove(removed);
+            table.remove(removed);
         }
         final int operation = table.allocate();
         final long id = table.takeId();
@@ -269,16 +273,36 @@ public final class OperationDirectory
         return operation;
     }
 
-    /** Removes the oldest ended operation. Only a few are active at a time, so there is one. */
-    private void removeOldest()
+    /** A studio's backend may grant hundreds of times a second, which must leave half of the audit to the rest. */
+    private int oldGrantOrOldest()
+    {
+        final int middle = table.find(table.nextId() - OPERATIONS_MAX / 2);
+        if (middle != Slab.NONE && !isActive(middle) && kindOf(middle) == OperationKind.CHANGE_ACCOUNT &&
+            slab.getInt(middle, PARAMETERS.offset()) == GRANT)
+        {
+            return middle;
+        }
+
+        int oldest = Slab.NONE;
+        for (int slot = slab.next(0); slot != Slab.NONE; slot = slab.next(slot + 1))
+        {
+            if ((oldest == Slab.NONE || slab.get(slot, ID) < slab.get(oldest, ID)) && !isActive(slot))
+            {
+                oldest = slot;
+            }
+        }
+        return oldest;
+    }
+
+    /** Returns the oldest ended operation with one of the latest ids. Only a few are active, so there is one. */
+    private int oldestOfLatest()
     {
         long id = table.nextId() - slab.count();
         while (table.find(id) == Slab.NONE || isActive(table.find(id)))
         {
             id++;
         }
-        games.remove(table.find(id));
-        table.remove(table.find(id));
+        return table.find(id);
     }
 
     void link(final int operation)

@@ -107,6 +107,24 @@ class OperationTest
         assertEquals("3 ", operations().get(0).substring(0, 2));
     }
 
+    @Test
+    void shouldKeepOtherOperationsInAFloodOfGrants()
+    {
+        begin(1, OperationKind.PROMOTE, 2, 1);
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[192]);
+        for (int key = 2; key <= 3 * OperationDirectory.OPERATIONS_MAX; key++)
+        {
+            final BeginOperationEncoder grant = new BeginOperationEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).operationKey(key).target(7).timeoutMs(1)
+                .kind(OperationKind.CHANGE_ACCOUNT).targetKind(TargetKind.ACCOUNT).leaseMs(1_000).executor(1)
+                .requestedBy("shop").reason("").parameters("grant coins=5");
+            log.apply(buffer, MessageHeaderEncoder.ENCODED_LENGTH + grant.encodedLength());
+            log.advanceByOneTick(1);
+        }
+
+        assertEquals("1 kind=promote", operations().get(0).substring(0, 14));
+    }
+
     /** The state of a log without operations must not depend on the build. */
     @Test
     void shouldChangeNothingAtANewTermWithoutOperation()
