@@ -214,5 +214,51 @@
                 </plugins>
             </build>
         </profile>
+        <profile>
+            <!-- The generator has its own copies of many libraries, so it stays out of the class path. -->
+            <id>client-generator</id>
+            <activation>
+                <property>
+                    <name>long</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>copy-client-generator</id>
+                                <phase>process-test-resources</phase>
+                                <goals>
+                                    <goal>copy</goal>
+                                </goals>
+                                <configuration>
+                                    <outputDirectory>${project.build.directory}/generator</outputDirectory>
+                                    <stripVersion>true</stripVersion>
+                                    <artifactItems>
+                                        <artifactItem>
+                                            <groupId>org.openapitools</groupId>
+                                            <artifactId>openapi-generator-cli</artifactId>
+                                            <version>${openapi-generator.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>jakarta.annotation</groupId>
+                                            <artifactId>jakarta.annotation-api</artifactId>
+                                            <version>${jakarta-annotation.version}</version>
+                                        </artifactItem>
+                                        <artifactItem>
+                                            <groupId>com.fasterxml.jackson.datatype</groupId>
+                                            <artifactId>jackson-datatype-jsr310</artifactId>
+                                            <version>${jackson.version}</version>
+                                        </artifactItem>
+                                    </artifactItems>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
     </profiles>
 </project>

@@ -18,10 +18,6 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.openapi.contract.OpenAPIContract;
-import io.vertx.openapi.mediatype.ContentAnalyserFactory;
-import io.vertx.openapi.mediatype.MediaTypePredicate;
-import io.vertx.openapi.mediatype.MediaTypeRegistry;
-import io.vertx.openapi.mediatype.impl.DefaultMediaTypeRegistration;
 import org.agrona.concurrent.NanoClock;
 
 import java.io.PrintStream;
@@ -35,7 +31,6 @@ import java.util.concurrent.TimeoutException;
 /** The HTTP server of the admin API. Closing it closes all connections. */
 final class AdminServer implements AutoCloseable
 {
-    static final String CONTRACT = "io/muster/admin/openapi.yaml";
 
     private static final int START_S = 60;
     private static final int WORKERS = 16;
@@ -77,7 +72,7 @@ final class AdminServer implements AutoCloseable
         try
         {
             final OpenAPIContract contract = await(OpenAPIContract.builder(vertx)
-                .setContractPath(CONTRACT).mediaTypeRegistry(mediaTypes()).build());
+                .setContract(ApiContract.ofRequests()).build());
             final TokenFile tokens = new TokenFile(Path.of(settings.tokensFile()));
             final RequestCredentials credentials =
                 new RequestCredentials(new Authenticator(settings.tokenFile(), tokens, clock));
@@ -121,16 +116,6 @@ final class AdminServer implements AutoCloseable
     private static void warn(final String sentence)
     {
         System.err.println("muster: " + sentence);
-    }
-
-    /** Adds the types of replies in the contract that Vert.x does not know. */
-    private static MediaTypeRegistry mediaTypes()
-    {
-        return MediaTypeRegistry.createDefault()
-            .register(new DefaultMediaTypeRegistration(
-                MediaTypePredicate.ofExactTypes("application/problem+json"), ContentAnalyserFactory.json()))
-            .register(new DefaultMediaTypeRegistration(
-                MediaTypePredicate.ofExactTypes("text/event-stream"), ContentAnalyserFactory.noop()));
     }
 
     private static HttpServerOptions options(final KeyCertOptions keysOrNull)

@@ -19,13 +19,8 @@ import io.muster.replay.backup.BackupText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.agrona.concurrent.NanoClock;
-import org.yaml.snakeyaml.Yaml;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -35,7 +30,6 @@ final class ApiHandlers
 {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final ApiReply contract = readContract();
     private final AdminSettings settings;
     private final ClusterMonitor monitor;
     private final Recordings recordings;
@@ -67,19 +61,6 @@ final class ApiHandlers
     VersionCalls versions()
     {
         return versions;
-    }
-
-    private static ApiReply readContract()
-    {
-        try (InputStream document = ApiHandlers.class.getResourceAsStream("openapi.yaml"))
-        {
-            return new ApiReply(HttpURLConnection.HTTP_OK,
-                new String(document.readAllBytes(), StandardCharsets.UTF_8), "application/yaml", null);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
     }
 
     /** Returns the handler of an endpoint that changes something. It counts the changes of each token. */
@@ -115,7 +96,8 @@ final class ApiHandlers
         final String id = model.getString("operationId");
         return switch (id)
         {
-            case "getContract" -> (request) -> contract;
+            case "getContract" -> (request) ->
+                new ApiReply(HttpURLConnection.HTTP_OK, ApiContract.yaml(), "application/yaml", null);
             case "listRecords" -> (request) -> records.page(request, request.parameter("table", ""), List.of());
             case "beginOperation" -> (request) ->
             {
@@ -138,7 +120,7 @@ final class ApiHandlers
     {
         return switch (id)
         {
-            case "getContractAsJson" -> (request) -> JSON.valueToTree(new Yaml().load(contract.body()));
+            case "getContractAsJson" -> (request) -> ApiContract.json();
             case "getMonitor" -> (request) -> monitor.state();
             case "getRates" -> (request) -> monitor.rates(Long.parseLong(request.parameter("spanMs", "600000")));
             case "listTimeline" -> (request) -> items(monitor.events());

@@ -8,6 +8,7 @@ info:
     includes all roles, and each role includes viewer; `a|b` allows both. Viewers, deployers and backends do not receive
     the columns in `x-hidden-from-viewer`. Replies may get further fields in later releases.
     Errors are `application/problem+json` with a code of Muster, such as M0314.
+security: [{token: []}]
 paths:
   /v1/openapi.yaml:
     get:
@@ -24,7 +25,9 @@ paths:
       x-role: viewer
       x-cluster-call: {name: SUMMARY}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/masters:
     get:
@@ -33,7 +36,9 @@ paths:
       x-role: viewer
       x-cluster-call: {name: MASTERS}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MasterPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/nodes:
     get:
@@ -47,8 +52,10 @@ paths:
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/explain"}
-      responses: &records
-        "200": {$ref: "#/components/responses/Records"}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/NodePage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/users:
     get:
@@ -58,7 +65,11 @@ paths:
       x-table: users
       x-hidden-from-viewer: [name]
       parameters: *query
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/UserPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/instances:
     get:
       operationId: listInstances
@@ -67,7 +78,11 @@ paths:
       x-table: instances
       x-hidden-from-viewer: [code]
       parameters: *query
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/InstancePage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/parties:
     get:
       operationId: listParties
@@ -77,7 +92,9 @@ paths:
       x-hidden-from-viewer: [code]
       parameters: *query
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/PartyPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/party-users:
     get:
@@ -87,7 +104,9 @@ paths:
       x-table: party-users
       parameters: *query
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/PartyUserPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/crashes:
     get:
@@ -98,7 +117,9 @@ paths:
       x-hidden-from-viewer: [exception, capture, jars]
       parameters: *query
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CrashPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/crashes/{id}:
     get:
@@ -109,7 +130,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Crash"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/mailboxes:
     get:
@@ -118,7 +141,11 @@ paths:
       x-role: viewer
       x-table: mailboxes
       parameters: *query
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MailboxPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/tables/{table}:
     get:
       operationId: listRecords
@@ -137,7 +164,9 @@ paths:
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/explain"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/RowPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/operations:
     get:
@@ -147,7 +176,11 @@ paths:
       x-table: operations
       x-hidden-from-viewer: [by, reason, parameters, cancelled-by, key]
       parameters: *query
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OperationPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: beginOperation
       summary: Changes the cluster.
@@ -236,7 +269,7 @@ paths:
                 by: {type: string, maxLength: 64, description: The node that replaces the target.}
                 to: {type: string, maxLength: 64, description: "The game node to which an instance moves, by default any."}
                 move: {type: boolean, description: The drain of a game node moves its instances to other nodes.}
-                expectTerm: {type: integer, minimum: 0, description: Refuse if another term has begun.}
+                expectTerm: {type: integer, format: int64, minimum: 0, description: Refuse if another term has begun.}
                 value: {type: string, minLength: 1, maxLength: 64, description: "New value of a setting, such as 20s."}
                 deadlineMs:
                   type: integer
@@ -305,8 +338,12 @@ paths:
               deploy: {value: {kind: deploy, target: 3k8f0d2m7q1x, share: 10}}
               rollback: {value: {kind: rollback}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
-        "202": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}
+        "202":
+          description: The operation runs.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/operations/{operationId}:
     get:
@@ -319,8 +356,10 @@ paths:
       x-hidden-from-viewer: [by, reason, parameters, cancelled-by, key]
       parameters: &operation
         - {$ref: "#/components/parameters/operationId"}
-      responses: &record
-        "200": {$ref: "#/components/responses/Record"}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/operations/{operationId}/cancel:
     post:
@@ -330,13 +369,21 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/operationId"}
         - {$ref: "#/components/parameters/key"}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/tokens:
     get:
       operationId: listTokens
       summary: All tokens, without their secrets.
       x-role: admin
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TokenPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: createToken
       summary: Creates a token. Only this reply contains it.
@@ -359,7 +406,9 @@ paths:
             examples:
               viewer: {value: {name: dashboard, role: viewer}}
       responses:
-        "201": {$ref: "#/components/responses/Record"}
+        "201":
+          description: Created.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/tokens/{tokenId}/revoke:
     post:
@@ -370,10 +419,14 @@ paths:
         - name: tokenId
           in: path
           required: true
-          schema: {type: integer, minimum: 1}
+          schema: {type: integer, format: int64, minimum: 1}
           example: 1
         - {$ref: "#/components/parameters/key"}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/events:
     get:
       operationId: streamEvents
@@ -401,7 +454,11 @@ paths:
       x-role: operator
       x-table: operations
       parameters: *query
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OperationPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/settings:
     get:
       operationId: listSettings
@@ -413,7 +470,11 @@ paths:
           in: query
           description: Also settings of processes that have their default value.
           schema: {type: boolean, default: false}
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SettingPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/checks/{kind}:
     get:
       operationId: checkOperation
@@ -446,13 +507,21 @@ paths:
         - {name: graceMs, in: query, description: The longest drain., schema: {type: integer, minimum: 0}}
         - {name: move, in: query, description: A drain moves the instances., schema: {type: boolean}}
         - {name: atDeadline, in: query, description: Of a drain., schema: {type: string, enum: [keep, stop, cancel]}}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Preconditions"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/monitor:
     get:
       operationId: getMonitor
       summary: All processes with their states, the present rates, alerts and the latest operations.
       x-role: viewer
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Monitor"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/rates:
     get:
       operationId: getRates
@@ -463,13 +532,21 @@ paths:
           in: query
           description: Length of the time span, which ends now.
           schema: {type: integer, minimum: 10000, maximum: 86400000, default: 600000}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/RateHistory"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/timeline:
     get:
       operationId: listTimeline
       summary: Elections, faults, alerts, new builds and snapshots that the admin process has seen, newest first.
       x-role: viewer
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TimelineEventPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/processes:
     get:
       operationId: listProcesses
@@ -477,7 +554,9 @@ paths:
       x-role: viewer
       x-cluster-call: {name: PROCESSES}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ProcessPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/processes/{name}:
     get:
@@ -491,7 +570,11 @@ paths:
           description: Its name in the hosts file.
           schema: {type: string, maxLength: 64}
           example: master-0
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Counters"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/games:
     get:
       operationId: listGames
@@ -499,7 +582,9 @@ paths:
       x-role: viewer
       x-cluster-call: {name: GAMES}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/GamePage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/snapshots:
     get:
@@ -508,7 +593,9 @@ paths:
       x-role: viewer
       x-cluster-call: {name: SNAPSHOTS}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SnapshotPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/upgrade:
     get:
@@ -517,7 +604,9 @@ paths:
       x-role: viewer
       x-cluster-call: {name: UPGRADE}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Upgrade"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/upgrade/{version}:
     get:
@@ -537,7 +626,9 @@ paths:
           description: As for the operation.
           schema: {type: boolean, default: false}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Upgrade"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/users/{user}/revoke-keys:
     post:
@@ -565,7 +656,9 @@ paths:
             examples:
               keys: {value: {clientId: false}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/KeysRevoked"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/keys/revoke:
     post:
@@ -576,7 +669,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/key"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/KeysRevoked"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/areas:
     get:
@@ -585,7 +680,11 @@ paths:
       x-role: viewer
       x-table: areas
       parameters: *query
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AreaPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/areas/{area}/define:
     post:
       operationId: putArea
@@ -619,7 +718,9 @@ paths:
             examples:
               town: {value: {game: realm, capacity: 50}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AreaChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/areas/{area}/delete:
     post:
@@ -636,7 +737,9 @@ paths:
           example: town
         - {$ref: "#/components/parameters/key"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AreaChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/versions:
     get:
@@ -644,13 +747,24 @@ paths:
       summary: The versions of the games with their instances, players and crashes, newest first.
       x-role: viewer
       x-cluster-call: {name: VERSIONS}
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/VersionPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: uploadVersion
       summary: Stores the jar of a version, and returns its name for the operation deploy.
       description: The body is the jar, of up to 128 MiB. A version that is not deployed within ten minutes is deleted.
       x-role: deployer
-      responses: *record
+      requestBody:
+        required: true
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Upload"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/versions/files/{file}:
     get:
       operationId: getVersionFile
@@ -664,7 +778,9 @@ paths:
           schema: {type: string, maxLength: 16}
           example: 3k8f0d2m7q1x.jar
       responses:
-        "200": {description: The file.}
+        "200":
+          description: The file.
+          content: {application/zip: {schema: {type: string, format: binary}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/versions/checks/{version}:
     post:
@@ -689,26 +805,42 @@ paths:
                 instances: {type: integer, minimum: 1, maximum: 1000, description: "How many to replay, by default 100."}
             examples:
               newest: {value: {instances: 20}}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/VersionCheck"}}}
+        default: {$ref: "#/components/responses/Problem"}
     get:
       operationId: getCheck
       summary: The state of the latest check, and its findings when it is done.
       x-role: deployer
       parameters: *version
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/VersionCheck"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/backups:
     get:
       operationId: listBackups
       summary: The backups in admin.backupDir, oldest first.
       x-role: operator
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/BackupPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/queues:
     get:
       operationId: listQueues
       summary: Each queue on each match node, with its ranges and waiting times.
       x-role: viewer
       x-cluster-call: {name: QUEUES}
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueuePage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/tickets:
     get:
       operationId: listTickets
@@ -721,7 +853,11 @@ paths:
           description: By default all queues.
           schema: {type: string, maxLength: 12}
         - {$ref: "#/components/parameters/limit"}
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TicketPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/matches/{id}:
     get:
       operationId: explainMatch
@@ -735,7 +871,11 @@ paths:
           description: The id of a match, or the id or the name of a user.
           schema: {type: string, maxLength: 128}
           example: "1"
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MatchExplanation"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/users/{id}/messages:
     get:
       operationId: getUserMessages
@@ -743,7 +883,11 @@ paths:
       x-role: operator
       parameters:
         - {$ref: "#/components/parameters/id"}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Messages"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/instances/{id}/messages:
     get:
       operationId: getInstanceMessages
@@ -751,7 +895,11 @@ paths:
       x-role: operator
       parameters:
         - {$ref: "#/components/parameters/id"}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Messages"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/instances/{id}/state:
     get:
       operationId: getInstanceState
@@ -776,7 +924,11 @@ paths:
           in: query
           description: The paths of the open branches, separated by commas. By default the small fields of the state.
           schema: {type: string, maxLength: 2000}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/InstanceState"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/instances/{id}/moves:
     get:
       operationId: listInstanceMoves
@@ -795,7 +947,11 @@ paths:
           in: query
           description: Without `from`, the page begins some moves before this tick. By default the last tick.
           schema: {type: string, pattern: "^[0-9]{1,18}$"}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/InstanceMoves"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/replay:
     get:
       operationId: replayLog
@@ -811,7 +967,11 @@ paths:
           description: By default users.
           schema: {type: string, enum: [users, instances, nodes, operations]}
         - {$ref: "#/components/parameters/where"}
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts:
     get:
       operationId: listAccounts
@@ -821,7 +981,11 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccountPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/account-names:
     get:
       operationId: listAccountNames
@@ -835,7 +999,11 @@ paths:
           description: At most 100 ids, separated by commas.
           schema: {type: string, pattern: "^[0-9]{1,18}(,[0-9]{1,18}){0,99}$"}
           example: "1"
-      responses: *records
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccountNamePage"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/search:
     post:
       operationId: findAccounts
@@ -858,7 +1026,9 @@ paths:
               name: {value: {text: ada}}
               e-mail: {value: {text: ada@example.com}}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccountPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}:
     get:
@@ -869,7 +1039,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Account"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/documents:
     get:
@@ -880,7 +1052,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/DocumentPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/remove-document:
     post:
@@ -906,7 +1080,9 @@ paths:
             examples:
               change: {value: {collection: profile, name: motto, reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/put-document:
     post:
@@ -928,13 +1104,15 @@ paths:
               properties:
                 collection: {type: string, minLength: 1, maxLength: 12}
                 name: {type: string, minLength: 1, maxLength: 48}
-                version: {type: integer, minimum: 0, description: The present version; 0 for a new document.}
+                version: {type: integer, format: int64, minimum: 0, description: The present version; 0 for a new document.}
                 text: {type: string, maxLength: 65536}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               change: {value: {collection: daily, name: main, version: 0, text: '{"streak":7}'}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/call:
     post:
@@ -962,7 +1140,9 @@ paths:
             examples:
               change: {value: {method: shop.deliver, arguments: {gems: 500}}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CallResult"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/services/call:
     post:
@@ -986,7 +1166,9 @@ paths:
             examples:
               change: {value: {method: meta.announce}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CallResult"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/services:
     get:
@@ -995,7 +1177,9 @@ paths:
       x-role: viewer
       x-world-call: {name: SERVICES, page: /services/list}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MethodPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/friends:
     get:
@@ -1006,7 +1190,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/FriendPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/ledger:
     get:
@@ -1019,7 +1205,9 @@ paths:
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LedgerEntryPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/grant:
     post:
@@ -1047,13 +1235,15 @@ paths:
                   minProperties: 1
                   maxProperties: 32
                   description: Amounts other than 0, by the names of assets.
-                  additionalProperties: {type: integer, minimum: -9007199254740991, maximum: 9007199254740991}
+                  additionalProperties: {type: integer, format: int64, minimum: -9007199254740991, maximum: 9007199254740991}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               grant: {value: {assets: {coins: 500, sword: 1}, reason: order 4711}}
               take: {value: {assets: {coins: -500}, reason: refund of order 4711}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Grant"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/ban:
     post:
@@ -1074,11 +1264,13 @@ paths:
               required: [reason]
               properties:
                 reason: {$ref: "#/components/schemas/Reason"}
-                untilMs: {type: integer, minimum: 1, description: The end in epoch milliseconds. By default none.}
+                untilMs: {type: integer, format: int64, minimum: 1, description: The end in epoch milliseconds. By default none.}
             examples:
               ban: {value: {reason: cheating}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/unban:
     post:
@@ -1094,6 +1286,7 @@ paths:
         content:
           application/json:
             schema:
+              title: ReasonRequest
               type: object
               additionalProperties: false
               properties:
@@ -1101,7 +1294,9 @@ paths:
             examples:
               reason: {value: {reason: ticket 815}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/logout:
     post:
@@ -1114,7 +1309,9 @@ paths:
         - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/reset-password:
     post:
@@ -1138,7 +1335,9 @@ paths:
             examples:
               reason: {value: {reason: ticket 815}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/PasswordReset"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/rename:
     post:
@@ -1163,7 +1362,9 @@ paths:
             examples:
               name: {value: {name: Ada Byron, reason: ticket 815}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/unlink:
     post:
@@ -1183,12 +1384,14 @@ paths:
               additionalProperties: false
               required: [credentialId]
               properties:
-                credentialId: {type: integer, minimum: 1, description: From the credentials of the account.}
+                credentialId: {type: integer, format: int64, minimum: 1, description: From the credentials of the account.}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               device: {value: {credentialId: 4711, reason: stolen phone}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/export:
     post:
@@ -1201,7 +1404,9 @@ paths:
         - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/AccountExport"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/delete:
     post:
@@ -1214,7 +1419,9 @@ paths:
         - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards:
     get:
@@ -1223,7 +1430,9 @@ paths:
       x-role: viewer
       x-world-call: {name: LEADERBOARD_LIST, page: /leaderboard/list}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LeaderboardPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}:
     get:
@@ -1234,7 +1443,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/board"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Leaderboard"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/entries:
     get:
@@ -1258,7 +1469,9 @@ paths:
           description: The id of an account, for its entry and its neighbours. A cursor continues behind them.
           schema: {type: string, pattern: "^[1-9][0-9]{0,17}$"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Scores"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/seasons:
     get:
@@ -1269,7 +1482,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/board"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SeasonPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/define:
     post:
@@ -1298,7 +1513,9 @@ paths:
             examples:
               put: {value: {operator: sum, schedule: weekly, zone: Europe/Berlin, rewards: "1:coins=100"}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LeaderboardChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/scores:
     post:
@@ -1318,14 +1535,16 @@ paths:
               additionalProperties: false
               required: [id, value]
               properties:
-                id: {type: integer, minimum: 1, maximum: 9007199254740991, description: The account.}
-                value: {type: integer, minimum: -9007199254740991, maximum: 9007199254740991}
+                id: {type: integer, format: int64, minimum: 1, maximum: 9007199254740991, description: The account.}
+                value: {type: integer, format: int64, minimum: -9007199254740991, maximum: 9007199254740991}
                 subValue: {type: integer, minimum: -2147483648, maximum: 2147483647}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               score: {value: {id: 1, value: 100}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LeaderboardChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/strike:
     post:
@@ -1345,12 +1564,14 @@ paths:
               additionalProperties: false
               required: [id]
               properties:
-                id: {type: integer, minimum: 1, maximum: 9007199254740991, description: The account.}
+                id: {type: integer, format: int64, minimum: 1, maximum: 9007199254740991, description: The account.}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               strike: {value: {id: 1, reason: cheat}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LeaderboardChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/close:
     post:
@@ -1366,6 +1587,7 @@ paths:
         content:
           application/json:
             schema:
+              title: ReasonRequest
               type: object
               additionalProperties: false
               properties:
@@ -1373,7 +1595,9 @@ paths:
             examples:
               close: {value: {reason: event is over}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LeaderboardChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/leaderboards/{board}/delete:
     post:
@@ -1390,6 +1614,7 @@ paths:
         content:
           application/json:
             schema:
+              title: ReasonRequest
               type: object
               additionalProperties: false
               properties:
@@ -1397,7 +1622,9 @@ paths:
             examples:
               delete: {value: {reason: not used}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LeaderboardChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/mute:
     post:
@@ -1418,12 +1645,14 @@ paths:
               required: [reason]
               properties:
                 reason: {$ref: "#/components/schemas/Reason"}
-                untilMs: {type: integer, minimum: 1, description: The end in epoch milliseconds. By default none.}
+                untilMs: {type: integer, format: int64, minimum: 1, description: The end in epoch milliseconds. By default none.}
                 channel: {type: string, maxLength: 256, description: "Such as lobby or guild:7. By default all."}
             examples:
               muteAccount: {value: {reason: insults, channel: lobby}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/unmute:
     post:
@@ -1447,7 +1676,9 @@ paths:
             examples:
               unmuteAccount: {value: {reason: ticket 815}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Unmute"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/notify:
     post:
@@ -1471,7 +1702,9 @@ paths:
             examples:
               notifyAccount: {value: {text: Your order has arrived}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MessageChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/announcements:
     post:
@@ -1494,7 +1727,9 @@ paths:
             examples:
               announce: {value: {text: Maintenance at noon}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MessageChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/mutes:
     get:
@@ -1508,7 +1743,9 @@ paths:
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MutePage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/reports:
     get:
@@ -1521,7 +1758,9 @@ paths:
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ReportPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/reports/{id}/close:
     post:
@@ -1546,7 +1785,9 @@ paths:
             examples:
               closeReport: {value: {outcome: upheld, reason: muted for a day}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/assets:
     get:
@@ -1555,7 +1796,9 @@ paths:
       x-role: operator
       x-world-call: {name: ASSET_LIST, page: /assets/list}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Assets"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/assets/define:
     post:
@@ -1580,7 +1823,9 @@ paths:
             examples:
               change: {value: {asset: sword, tradable: true}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Asset"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds:
     get:
@@ -1592,7 +1837,9 @@ paths:
         - {name: name, in: query, description: "The beginning, in any case.", schema: {type: string, maxLength: 32}}
         - {name: cursor, in: query, description: The value `next` of a page., schema: {type: string, maxLength: 40}}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/GuildPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}:
     get:
@@ -1603,7 +1850,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Guild"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/audit:
     get:
@@ -1615,7 +1864,9 @@ paths:
         - {$ref: "#/components/parameters/id"}
         - {$ref: "#/components/parameters/after"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/GuildChangePage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/rename:
     post:
@@ -1640,7 +1891,9 @@ paths:
             examples:
               change: {value: {name: Larks, reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/clear-texts:
     post:
@@ -1656,6 +1909,7 @@ paths:
         content:
           application/json:
             schema:
+              title: ReasonRequest
               type: object
               additionalProperties: false
               properties:
@@ -1663,7 +1917,9 @@ paths:
             examples:
               change: {value: {reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/documents:
     get:
@@ -1674,7 +1930,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/id"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/DocumentPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/remove-document:
     post:
@@ -1699,7 +1957,9 @@ paths:
             examples:
               change: {value: {name: motto, reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/disband:
     post:
@@ -1715,6 +1975,7 @@ paths:
         content:
           application/json:
             schema:
+              title: ReasonRequest
               type: object
               additionalProperties: false
               properties:
@@ -1722,7 +1983,9 @@ paths:
             examples:
               change: {value: {reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/kick:
     post:
@@ -1742,12 +2005,14 @@ paths:
               additionalProperties: false
               required: [accountId]
               properties:
-                accountId: {type: integer, minimum: 1}
+                accountId: {type: integer, format: int64, minimum: 1}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               change: {value: {accountId: 1, reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/guilds/{id}/leader:
     post:
@@ -1767,12 +2032,14 @@ paths:
               additionalProperties: false
               required: [accountId]
               properties:
-                accountId: {type: integer, minimum: 1}
+                accountId: {type: integer, format: int64, minimum: 1}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               change: {value: {accountId: 1, reason: reported}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/chat/messages:
     get:
@@ -1790,7 +2057,9 @@ paths:
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ChatMessagePage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/chat/remove:
     post:
@@ -1810,12 +2079,14 @@ paths:
               required: [channel, number]
               properties:
                 channel: {type: string, minLength: 1, maxLength: 64}
-                number: {type: integer, minimum: 1}
+                number: {type: integer, format: int64, minimum: 1}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               remove: {value: {channel: lobby, number: 42, reason: insult}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MessageChange"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store:
     get:
@@ -1824,7 +2095,9 @@ paths:
       x-role: viewer
       x-world-call: {name: STATUS, page: /store/status}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Store"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/event-stream:
     get:
@@ -1833,7 +2106,9 @@ paths:
       x-role: viewer
       x-world-call: {name: EVENTS, page: /events/status}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/EventStream"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store/audit:
     get:
@@ -1842,7 +2117,9 @@ paths:
       x-role: operator
       x-world-call: {name: AUDIT, page: /store/audit}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LedgerAudit"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store/owed:
     get:
@@ -1857,7 +2134,9 @@ paths:
           description: The value `next` of the previous page.
           schema: {type: string, pattern: "^[0-9]{1,18}$"}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OwedGrantPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store/parked:
     get:
@@ -1866,7 +2145,9 @@ paths:
       x-role: operator
       x-world-call: {name: PARKED}
       responses:
-        "200": {$ref: "#/components/responses/Records"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ParkedOwnerPage"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store/parked/{id}/retry:
     post:
@@ -1879,7 +2160,9 @@ paths:
         - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store/parked/{id}/skip:
     post:
@@ -1892,7 +2175,9 @@ paths:
         - {$ref: "#/components/parameters/key"}
       requestBody: *reason
       responses:
-        "200": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/store/shards:
     post:
@@ -1921,33 +2206,55 @@ paths:
               postgresql: {value: {url: "postgresql://db-2:5432/muster?user=muster"}}
               resume: {value: {resume: 12}}
       responses:
-        "200": {$ref: "#/components/responses/Record"}
-        "202": {$ref: "#/components/responses/Record"}
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}
+        "202":
+          description: The operation runs.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/session:
     get:
       operationId: getCaller
       summary: The name and the role of the caller.
       x-role: viewer
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Caller"}}}
+        default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: beginSession
       summary: Exchanges a token for a browser session, which needs the cookie and the header X-Muster-Console.
       x-role: viewer
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Caller"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/session/end:
     post:
       operationId: endSession
       summary: Ends the session of the cookie.
       x-role: viewer
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Caller"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/openapi.json:
     get:
       operationId: getContractAsJson
       summary: This document as JSON.
       x-role: viewer
-      responses: *record
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Contract"}}}
+        default: {$ref: "#/components/responses/Problem"}
 components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
   parameters:
     id:
       name: id
@@ -2001,24 +2308,6 @@ components:
       description: The value `next` of the previous page. The other parameters must be the same.
       schema: {type: string, maxLength: 100}
   responses:
-    Record:
-      description: An object.
-      content:
-        application/json:
-          schema: {type: object}
-    Records:
-      description: A page of records, valid at one position of the log.
-      content:
-        application/json:
-          schema:
-            type: object
-            required: [items]
-            properties:
-              position: {type: integer, description: Log position at which the page is valid.}
-              replica: {type: string, description: The master that replied.}
-              explanation: {type: string, description: "The plan of the query, if it was requested."}
-              items: {type: array, items: {type: object}}
-              next: {type: string, description: "Pass it as `after` to get the next page. Missing on the last page."}
     Problem:
       description: The request failed.
       content:
@@ -2040,3 +2329,1411 @@ components:
         code: {type: string, description: "A code of Muster, such as M0314; see docs/reference/errors.md."}
         detail: {type: string, description: What happened in this case.}
         retryAfterMs: {type: integer, description: When to repeat the request.}
+    Page:
+      type: object
+      description: A part of a list. Only the tables of the masters have `position` and `replica`.
+      properties:
+        position: {type: integer, format: int64, description: The log position at which the page is valid.}
+        replica: {type: string, description: The master that replied.}
+        explanation: {type: string, description: "The plan of the query, if it was requested."}
+        next: {type: string, description: Pass it as `after` for the next page. The last page has none.}
+    Cluster:
+      type: object
+      description: The totals of a cluster. Without a leader, only the numbers of the masters are known.
+      required: [masters, mastersUp, failureTolerance]
+      properties:
+        leader: {type: [string, "null"]}
+        term: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        nodes: {type: integer, format: int64}
+        users: {type: integer, format: int64}
+        instances: {type: integer, format: int64}
+        strictNotice: {type: string}
+        fillingTables: {type: array, items: {$ref: "#/components/schemas/FillingTable"}}
+        masters: {type: integer, format: int64}
+        mastersUp: {type: integer, format: int64}
+        failureTolerance: {type: integer, format: int64}
+    FillingTable:
+      type: object
+      description: A table near its limit.
+      required: [table]
+      properties:
+        table: {type: string}
+        records: {type: integer, format: int64}
+        limit: {type: integer, format: int64}
+        setting: {type: string}
+    Master:
+      type: object
+      description: A replica of the master.
+      required: [name, role]
+      properties:
+        name: {type: string}
+        role: {type: string}
+        term: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        lagBytes: {type: integer, format: int64}
+    Node:
+      type: object
+      description: A node that has registered.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        kind: {type: string}
+        build: {type: string}
+        up: {type: boolean}
+        load: {type: integer, format: int64}
+        level: {type: integer, format: int64}
+        draining: {type: boolean}
+        suspended: {type: boolean}
+        capacity: {type: integer, format: int64}
+        tcpPort: {type: integer, format: int64}
+        webSocketPort: {type: integer, format: int64}
+        eventEndpoint: {type: string}
+        playEndpoint: {type: string}
+        playerHost: {type: string}
+        webSocketUrl: {type: string}
+    User:
+      type: object
+      description: A player who is logged in.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        node: {type: integer, format: int64}
+        instance: {type: integer, format: int64}
+        seat: {type: integer, format: int64}
+        state: {type: string}
+        awayMs: {type: integer, format: int64}
+        account: {type: integer, format: int64}
+    Instance:
+      type: object
+      description: A game that starts or runs. Attributes are numbers or words.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        ageMs: {type: integer, format: int64}
+        node: {type: integer, format: int64}
+        type: {type: string}
+        state: {type: string}
+        seatsTaken: {type: integer, format: int64}
+        seatsMax: {type: integer, format: int64}
+        seatsFree: {type: integer, format: int64}
+        spectators: {type: integer, format: int64}
+        listed: {type: boolean}
+        locked: {type: boolean}
+        over: {type: boolean}
+        code: {type: string}
+        version: {type: string}
+        label: {type: string}
+        attributes: {type: object, additionalProperties: true}
+        tags: {type: array, items: {type: string}}
+    Party:
+      type: object
+      description: Players who play together.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        leader: {type: integer, format: int64}
+        sizeMax: {type: integer, format: int64}
+        needsReady: {type: boolean}
+        revision: {type: integer, format: int64}
+        queue: {type: string}
+        code: {type: string}
+        members: {type: integer, format: int64}
+    PartyUser:
+      type: object
+      description: A user with a party or an invitation.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        party: {type: integer, format: int64}
+        ready: {type: boolean}
+        away: {type: boolean}
+    Crash:
+      type: object
+      description: An instance or a call that has crashed. Only getCrash has `stackTrace` and `replay`.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        game: {type: string}
+        node: {type: integer, format: int64}
+        kind: {type: string}
+        tick: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        ageMs: {type: integer, format: int64}
+        exception: {type: string}
+        capture: {type: string}
+        jars: {type: string}
+        stackTrace: {type: string}
+        replay: {type: string}
+    Mailbox:
+      type: object
+      description: A message that waits for a user.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        user: {type: integer, format: int64}
+        eventSeq: {type: integer, format: int64}
+        requestSeq: {type: integer, format: int64}
+        topic: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
+    Operation:
+      type: object
+      description: A change of the cluster, and its entry in the audit.
+      required: [id, name, kind, state]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        kind: {type: string}
+        target: {type: string}
+        state: {type: string}
+        code: {type: string}
+        leader: {type: string}
+        beganMs: {type: integer, format: int64}
+        updatedMs: {type: integer, format: int64}
+        endedMs: {type: integer, format: int64}
+        done: {type: integer, format: int64}
+        total: {type: integer, format: int64}
+        partOf: {type: integer, format: int64}
+        blockedBy: {type: integer, format: int64}
+        cancelled: {type: boolean}
+        moved: {type: integer, format: int64}
+        away: {type: integer, format: int64}
+        lost: {type: integer, format: int64}
+        awayMaxMs: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        phase: {type: string}
+        parameters: {type: string}
+        by: {type: string}
+        cancelledBy: {type: string}
+        reason: {type: string}
+        key: {type: integer, format: int64}
+        gamesEnded: {type: integer, format: int64}
+        gamesFinished: {type: integer, format: int64}
+        gamesMoved: {type: integer, format: int64}
+        restarted: {type: array, items: {type: string}}
+        down: {type: array, items: {type: string}}
+    Token:
+      type: object
+      description: A token. Only the reply to its creation has the secret `token`.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        role: {type: string}
+        state: {type: string}
+        createdBy: {type: string}
+        createdMs: {type: integer, format: int64}
+        expiresMs: {type: integer, format: int64}
+        token: {type: string}
+    Setting:
+      type: object
+      description: A setting of the cluster or of a process.
+      required: [name]
+      properties:
+        of: {type: string}
+        name: {type: string}
+        value: {type: string}
+        range: {type: string}
+        source: {type: string}
+        purpose: {type: string}
+    Preconditions:
+      type: object
+      description: Whether an operation could begin, and otherwise the code of its refusal.
+      required: [possible]
+      properties:
+        possible: {type: boolean}
+        code: {type: string}
+        detail: {type: string}
+        games: {$ref: "#/components/schemas/Forecast"}
+    Forecast:
+      type: object
+      description: The games that cannot move.
+      properties:
+        ends: {type: integer, format: int64}
+        saved: {type: integer, format: int64}
+        stays: {type: integer, format: int64}
+        sentences: {type: array, items: {type: string}}
+    Monitor:
+      type: object
+      description: The state of the whole cluster at one moment.
+      required: [timeMs]
+      properties:
+        timeMs: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        replica: {type: [string, "null"]}
+        leader: {type: [string, "null"]}
+        term: {type: integer, format: int64}
+        failureTolerance: {type: integer, format: int64}
+        strictNotice: {type: [string, "null"]}
+        rates: {$ref: "#/components/schemas/Rates"}
+        processes: {type: array, items: {$ref: "#/components/schemas/MonitoredProcess"}}
+        operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
+        alerts: {type: array, items: {$ref: "#/components/schemas/Alert"}}
+    Rates:
+      type: object
+      description: Counts, rates for each second, and latencies. A value that is not known is null.
+      properties:
+        players: {type: [number, "null"], format: double}
+        away: {type: [number, "null"], format: double}
+        instances: {type: [number, "null"], format: double}
+        commands: {type: [number, "null"], format: double}
+        packetsIn: {type: [number, "null"], format: double}
+        packetsOut: {type: [number, "null"], format: double}
+        tickLateMs: {type: [number, "null"], format: double}
+        p50Ms: {type: [number, "null"], format: double}
+        p99Ms: {type: [number, "null"], format: double}
+        p999Ms: {type: [number, "null"], format: double}
+        maxMs: {type: [number, "null"], format: double}
+    RateHistory:
+      type: object
+      description: One list for each rate, in the order of `timeMs`.
+      required: [timeMs]
+      properties:
+        timeMs: {type: array, items: {type: integer, format: int64}}
+        players: {type: array, items: {type: [number, "null"], format: double}}
+        away: {type: array, items: {type: [number, "null"], format: double}}
+        instances: {type: array, items: {type: [number, "null"], format: double}}
+        commands: {type: array, items: {type: [number, "null"], format: double}}
+        packetsIn: {type: array, items: {type: [number, "null"], format: double}}
+        packetsOut: {type: array, items: {type: [number, "null"], format: double}}
+        tickLateMs: {type: array, items: {type: [number, "null"], format: double}}
+        p50Ms: {type: array, items: {type: [number, "null"], format: double}}
+        p99Ms: {type: array, items: {type: [number, "null"], format: double}}
+        p999Ms: {type: array, items: {type: [number, "null"], format: double}}
+        maxMs: {type: array, items: {type: [number, "null"], format: double}}
+    MonitoredProcess:
+      type: object
+      description: A process with some of its counters. A node also has its fields of listNodes.
+      required: [name]
+      properties:
+        name: {type: string}
+        kind: {type: string}
+        build: {type: string}
+        state: {type: string}
+        status: {type: object, additionalProperties: true}
+        id: {type: integer, format: int64}
+        up: {type: boolean}
+        load: {type: integer, format: int64}
+        level: {type: integer, format: int64}
+        draining: {type: boolean}
+        suspended: {type: boolean}
+        capacity: {type: integer, format: int64}
+        tcpPort: {type: integer, format: int64}
+        webSocketPort: {type: integer, format: int64}
+        eventEndpoint: {type: string}
+        playEndpoint: {type: string}
+        playerHost: {type: string}
+        webSocketUrl: {type: string}
+    Alert:
+      type: object
+      description: A problem that needs an operator.
+      properties:
+        target: {type: string}
+        isCritical: {type: boolean}
+        text: {type: string}
+        advice: {type: string}
+    TimelineEvent:
+      type: object
+      description: An event that the admin process has seen.
+      required: [kind]
+      properties:
+        kind: {type: string}
+        target: {type: string}
+        text: {type: string}
+        timeMs: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        term: {type: integer, format: int64}
+        detail: {type: string}
+        waitMs: {type: number, format: double}
+    Process:
+      type: object
+      description: A master, or a node of the hosts file.
+      required: [name]
+      properties:
+        name: {type: string}
+        kind: {type: string}
+        id: {type: integer, format: int64}
+    Game:
+      type: object
+      description: A game type.
+      required: [name]
+      properties:
+        name: {type: string}
+    Snapshot:
+      type: object
+      description: The newest snapshot of a master.
+      required: [name]
+      properties:
+        name: {type: string}
+        position: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
+        tookMs: {type: integer, format: int64}
+    Upgrade:
+      type: object
+      description: The feature level and the builds. Only checkUpgrade has `isNeeded`.
+      properties:
+        featureLevel: {type: integer, format: int64}
+        featureLevelMax: {type: integer, format: int64}
+        next: {type: string}
+        processes: {type: array, items: {$ref: "#/components/schemas/ProcessBuild"}}
+        isNeeded: {type: boolean}
+    ProcessBuild:
+      type: object
+      description: The build of a process, and the highest feature level that the build supports.
+      required: [process]
+      properties:
+        process: {type: string}
+        release: {type: string}
+        version: {type: string}
+        supports: {type: integer, format: int64}
+    Change:
+      type: object
+      description: The result of a change. After a repetition of its key, `outcome` is repeated.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        id: {type: integer, format: int64}
+    KeysRevoked:
+      type: object
+      description: The result of a revocation.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        user: {type: string}
+    Area:
+      type: object
+      description: An area. Parameters are numbers or words.
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        game: {type: string}
+        capacity: {type: integer, format: int64}
+        reserve: {type: integer, format: int64}
+        policy: {type: string}
+        layersMax: {type: integer, format: int64}
+        idleMs: {type: integer, format: int64}
+        parameters: {type: object, additionalProperties: true}
+    AreaChange:
+      type: object
+      description: The result of a change of an area.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        area: {type: string}
+        definition: {$ref: "#/components/schemas/Area"}
+    Version:
+      type: object
+      description: A version of the games.
+      required: [version]
+      properties:
+        number: {type: integer, format: int64}
+        version: {type: string}
+        state: {type: string}
+        share: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        crashes: {type: integer, format: int64}
+        rank: {type: integer, format: int64}
+        failedNode: {type: integer, format: int64}
+        failure: {type: string}
+        instances: {type: integer, format: int64}
+        players: {type: integer, format: int64}
+        nodes: {type: integer, format: int64}
+        loadingNode: {type: integer, format: int64}
+        games: {type: array, items: {type: string}}
+    Upload:
+      type: object
+      description: A stored jar.
+      required: [version]
+      properties:
+        version: {type: string}
+    VersionCheck:
+      type: object
+      description: The replay of recorded games with a new version.
+      required: [version, state]
+      properties:
+        version: {type: string}
+        state: {type: string}
+        phase: {type: string}
+        checked: {type: integer, format: int64}
+        same: {type: integer, format: int64}
+        skipped: {type: array, items: {$ref: "#/components/schemas/Finding"}}
+        findings: {type: array, items: {$ref: "#/components/schemas/Finding"}}
+        notes: {type: array, items: {$ref: "#/components/schemas/Finding"}}
+        leftOut: {type: array, items: {$ref: "#/components/schemas/Finding"}}
+    Finding:
+      type: object
+      description: An instance that differs, throws or was not replayed; or the `count` of those left out.
+      properties:
+        instance: {type: integer, format: int64}
+        count: {type: integer, format: int64}
+        game: {type: string}
+        version: {type: [string, "null"]}
+        kind: {type: string}
+        tick: {type: integer, format: int64}
+        call: {type: string}
+        text: {type: string}
+        field: {type: [string, "null"]}
+        was: {type: [string, "null"]}
+        now: {type: [string, "null"]}
+        exception: {type: string}
+        stackTrace: {type: string}
+        reason: {type: string}
+        note: {type: string}
+    Backup:
+      type: object
+      description: A backup. A damaged backup has only `directory` and `problem`.
+      required: [directory]
+      properties:
+        directory: {type: string}
+        problem: {type: string}
+        build: {type: string}
+        schema: {type: integer, format: int64}
+        historyId: {type: string}
+        source: {type: string}
+        fromPosition: {type: integer, format: int64}
+        toPosition: {type: integer, format: int64}
+        fromTime: {type: [string, "null"]}
+        toTime: {type: [string, "null"]}
+        digestPosition: {type: integer, format: int64}
+        digest: {type: [string, "null"]}
+        digestTime: {type: [string, "null"]}
+        bytes: {type: integer, format: int64}
+        databases: {type: array, items: {type: string}}
+        ratings: {type: array, items: {type: string}}
+    Queue:
+      type: object
+      description: A queue on one match node.
+      required: [queue]
+      properties:
+        queue: {type: string}
+        node: {type: string}
+        nodeId: {type: integer, format: int64}
+        version: {type: integer, format: int64}
+        state: {type: string}
+        game: {type: string}
+        epoch: {type: integer, format: int64}
+        isOwner: {type: boolean}
+        previousPercent: {type: integer, format: int64}
+        ticketsPerSecond: {type: integer, format: int64}
+        backfills: {type: integer, format: int64}
+        obstacle: {type: string}
+        ranges: {type: array, items: {$ref: "#/components/schemas/KeyRange"}}
+        previous: {type: array, items: {$ref: "#/components/schemas/KeyRange"}}
+        notes: {type: array, items: {type: string}}
+        definition: {type: object, additionalProperties: true}
+        recentMatches: {type: array, items: {type: integer, format: int64}}
+        matches: {type: integer, format: int64}
+        playersMatched: {type: integer, format: int64}
+        ticketsWaiting: {type: integer, format: int64}
+        playersWaiting: {type: integer, format: int64}
+        waitP50Ms: {type: integer, format: int64}
+        waitP95Ms: {type: integer, format: int64}
+        waitP99Ms: {type: integer, format: int64}
+        quality: {type: number, format: double}
+        expectedWaitErrorP50Ms: {type: integer, format: int64}
+        expectedWaitErrorP95Ms: {type: integer, format: int64}
+        searches: {type: integer, format: int64}
+        bands: {type: array, items: {$ref: "#/components/schemas/Band"}}
+    KeyRange:
+      type: object
+      description: The keys of a queue that one match node serves.
+      properties:
+        from: {type: string}
+        to: {type: string}
+        nodeId: {type: integer, format: int64}
+        node: {type: string}
+    Band:
+      type: object
+      description: The statistics of a part of the keys.
+      properties:
+        from: {type: string}
+        ticketsMatched: {type: integer, format: int64}
+        ticketsWaiting: {type: integer, format: int64}
+        playersWaiting: {type: integer, format: int64}
+        waitP50Ms: {type: integer, format: int64}
+        waitP95Ms: {type: integer, format: int64}
+        waitP99Ms: {type: integer, format: int64}
+        quality: {type: number, format: double}
+    Ticket:
+      type: object
+      description: A waiting player.
+      required: [userId]
+      properties:
+        queue: {type: string}
+        userId: {type: integer, format: int64}
+        state: {type: string}
+        waitedMs: {type: integer, format: int64}
+        party: {type: string}
+        key: {type: string}
+        attributes: {type: string}
+        node: {type: string}
+        name: {type: string}
+    MatchExplanation:
+      type: object
+      description: Each explanation is a list of lines.
+      required: [explanations]
+      properties:
+        explanations: {type: array, items: {type: array, items: {type: string}}}
+    Messages:
+      type: object
+      description: The latest messages. A typed game adds `state` and `moves`.
+      properties:
+        sinceMs: {type: integer, format: int64}
+        events: {type: array, items: {$ref: "#/components/schemas/Message"}}
+        packets: {type: array, items: {$ref: "#/components/schemas/Message"}}
+        moves: {type: array, items: {$ref: "#/components/schemas/Message"}}
+        state: {description: Any JSON value.}
+    Message:
+      type: object
+      description: A captured message, with the fields that the protocol gives it.
+      properties:
+        timeMs: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        node: {type: integer, format: int64}
+        peer: {type: integer, format: int64}
+        way: {type: string}
+        message: {type: object, additionalProperties: true}
+    InstanceState:
+      type: object
+      description: An instance after a tick.
+      required: [instance]
+      properties:
+        instance: {type: integer, format: int64}
+        gameType: {type: string}
+        version: {type: [string, "null"]}
+        firstTick: {type: integer, format: int64}
+        lastTick: {type: integer, format: int64}
+        notes: {type: array, items: {type: string}}
+        difference: {type: string}
+        tick: {type: integer, format: int64}
+        seats: {type: array, items: {$ref: "#/components/schemas/Seat"}}
+        exception: {type: string}
+        state: {type: array, items: {$ref: "#/components/schemas/StateNode"}}
+    Seat:
+      type: object
+      description: A seat and its player.
+      required: [seat]
+      properties:
+        seat: {type: integer, format: int64}
+        player: {type: [string, "null"]}
+    StateNode:
+      type: object
+      description: A value or a branch of the state.
+      required: [name]
+      properties:
+        name: {type: string}
+        value: {type: string}
+        path: {type: string}
+        size: {type: integer, format: int64}
+        children: {type: array, items: {$ref: "#/components/schemas/StateNode"}}
+    InstanceMoves:
+      type: object
+      description: A page of the moves of an instance.
+      required: [instance, items]
+      properties:
+        instance: {type: integer, format: int64}
+        gameType: {type: string}
+        version: {type: [string, "null"]}
+        firstTick: {type: integer, format: int64}
+        lastTick: {type: integer, format: int64}
+        notes: {type: array, items: {type: string}}
+        difference: {type: string}
+        from: {type: integer, format: int64}
+        items: {type: array, items: {$ref: "#/components/schemas/Move"}}
+        next: {type: integer, format: int64}
+    Move:
+      type: object
+      description: A call of a game, and its effects.
+      required: [tick]
+      properties:
+        tick: {type: integer, format: int64}
+        kind: {type: string}
+        name: {type: string}
+        seat: {type: integer, format: int64}
+        player: {type: [string, "null"]}
+        call: {type: string}
+        effects: {type: array, items: {type: string}}
+        crashed: {type: boolean}
+    Replay:
+      type: object
+      description: The state at a position of the log. `rows` are records of the requested table.
+      required: [position]
+      properties:
+        position: {type: integer, format: int64}
+        users: {type: integer, format: int64}
+        detached: {type: integer, format: int64}
+        instances: {type: integer, format: int64}
+        digest: {type: string}
+        nodes: {type: array, items: {$ref: "#/components/schemas/Node"}}
+        rows: {type: array, items: {type: object, additionalProperties: true}}
+        entries: {type: array, items: {$ref: "#/components/schemas/LogEntry"}}
+        before: {type: integer, format: int64}
+        log: {$ref: "#/components/schemas/Log"}
+    LogEntry:
+      type: object
+      description: An entry of the log.
+      properties:
+        position: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        from: {type: string}
+        text: {type: string}
+    Log:
+      type: object
+      description: The statistics of a log.
+      properties:
+        dir: {type: string}
+        ending: {type: [string, "null"]}
+        first: {type: integer, format: int64}
+        last: {type: integer, format: int64}
+        beginMs: {type: integer, format: int64}
+        intervalMs: {type: integer, format: int64}
+        rates: {type: array, items: {$ref: "#/components/schemas/LogMark"}}
+        terms: {type: array, items: {$ref: "#/components/schemas/LogMark"}}
+        snapshots: {type: array, items: {$ref: "#/components/schemas/LogMark"}}
+        gaps: {type: array, items: {$ref: "#/components/schemas/LogMark"}}
+    LogMark:
+      type: object
+      description: A rate, term, snapshot or gap at a position.
+      required: [position]
+      properties:
+        position: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        perSecond: {type: number, format: double}
+        term: {type: integer, format: int64}
+        leader: {type: integer, format: int64}
+        lengthMs: {type: integer, format: int64}
+    Account:
+      type: object
+      description: An account. Only getAccount has the fields from `balances` on, and only an export `isEmailVerified`.
+      required: [id, name, state]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        state: {type: string}
+        createdMs: {type: integer, format: int64}
+        lastLoginMs: {type: integer, format: int64}
+        banReason: {type: string}
+        banUntilMs: {type: integer, format: int64}
+        isEmailVerified: {type: boolean}
+        credentials: {type: array, items: {$ref: "#/components/schemas/Credential"}}
+        balances: {type: array, items: {$ref: "#/components/schemas/Balance"}}
+        ratings: {type: array, items: {$ref: "#/components/schemas/Rating"}}
+        storeProblem: {type: string}
+        user: {$ref: "#/components/schemas/User"}
+        isOnline: {type: [boolean, "null"]}
+    AccountName:
+      type: object
+      description: The name of an account.
+      required: [id, name]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+    Credential:
+      type: object
+      description: A way to log in.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        kind: {type: string}
+        issuer: {type: string}
+        subject: {type: string}
+        createdMs: {type: integer, format: int64}
+    Balance:
+      type: object
+      description: The amount of an asset.
+      required: [asset, amount]
+      properties:
+        asset: {type: string}
+        amount: {type: integer, format: int64}
+    Rating:
+      type: object
+      description: The rating in a queue.
+      required: [queue]
+      properties:
+        queue: {type: string}
+        mean: {type: number, format: double}
+        deviation: {type: number, format: double}
+        volatility: {type: number, format: double}
+        games: {type: integer, format: int64}
+    Document:
+      type: object
+      description: A document with `text` if it is UTF-8, and otherwise with `base64`.
+      required: [collection, name]
+      properties:
+        collection: {type: string}
+        name: {type: string}
+        version: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
+        text: {type: string}
+        base64: {type: string}
+    CallResult:
+      type: object
+      description: "The result of a method: applied with `result`, or refused with `code`."
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        callId: {type: integer, format: int64}
+        isRepeat: {type: boolean}
+        result: {description: Any JSON value.}
+        code: {type: string}
+        detail: {type: string}
+    Method:
+      type: object
+      description: A method of a service.
+      required: [method]
+      properties:
+        method: {type: string}
+        trigger: {type: string}
+        schedule: {type: [string, "null"]}
+        nodes: {type: integer, format: int64}
+        calls: {type: integer, format: int64}
+        totalMs: {type: number, format: double}
+        meanMs: {type: number, format: double}
+        results: {type: object, additionalProperties: {type: integer, format: int64}}
+    Friend:
+      type: object
+      description: Another account.
+      required: [id, relation]
+      properties:
+        id: {type: integer, format: int64}
+        relation: {type: string}
+    LedgerEntry:
+      type: object
+      description: A movement of an asset.
+      required: [entry]
+      properties:
+        entry: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        asset: {type: string}
+        delta: {type: integer, format: int64}
+        balance: {type: integer, format: int64}
+        counterAccount: {type: string}
+        reason: {type: string}
+        instanceId: {type: integer, format: int64}
+        callId: {type: integer, format: int64}
+    Grant:
+      type: object
+      description: The result of a grant, with the balances of its assets.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        id: {type: integer, format: int64}
+        balances: {type: array, items: {$ref: "#/components/schemas/Balance"}}
+    PasswordReset:
+      type: object
+      description: The result of a reset. A repetition has no password.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        id: {type: integer, format: int64}
+        password: {type: string}
+    AccountExport:
+      type: object
+      description: All data of an account.
+      properties:
+        format: {type: integer, format: int64}
+        exportedMs: {type: integer, format: int64}
+        account: {$ref: "#/components/schemas/Account"}
+        balances: {type: object, additionalProperties: {type: integer, format: int64}}
+        documents: {type: array, items: {$ref: "#/components/schemas/Document"}}
+        waitingWork: {type: array, items: {$ref: "#/components/schemas/Document"}}
+        friends: {type: array, items: {$ref: "#/components/schemas/Friend"}}
+        ledger: {type: array, items: {$ref: "#/components/schemas/LedgerEntry"}}
+        isLedgerComplete: {type: boolean}
+        messages: {type: object, additionalProperties: {type: array, items: {$ref: "#/components/schemas/ChatMessage"}}}
+        notices: {type: array, items: {$ref: "#/components/schemas/Notice"}}
+        channelMessages: {type: array, items: {$ref: "#/components/schemas/ChatMessage"}}
+        logins: {type: array, items: {$ref: "#/components/schemas/Login"}}
+        wrongPasswordsMs: {type: array, items: {type: integer, format: int64}}
+        guild: {oneOf: [{$ref: "#/components/schemas/Membership"}, {type: "null"}]}
+        guildOffers: {type: array, items: {$ref: "#/components/schemas/GuildOffer"}}
+        mutes: {type: array, items: {$ref: "#/components/schemas/Mute"}}
+        status: {description: Any JSON value.}
+        scores: {type: array, items: {$ref: "#/components/schemas/Score"}}
+        owed: {type: array, items: {$ref: "#/components/schemas/OwedGrant"}}
+        reportsMade: {type: array, items: {$ref: "#/components/schemas/Report"}}
+        reportsReceived: {type: array, items: {$ref: "#/components/schemas/Report"}}
+        operation: {type: string}
+    Notice:
+      type: object
+      description: A notice of a service.
+      properties:
+        timeMs: {type: integer, format: int64}
+        text: {type: string}
+    Login:
+      type: object
+      description: A token of a player.
+      properties:
+        number: {type: integer, format: int64}
+        credentialId: {type: integer, format: int64}
+        expiresMs: {type: integer, format: int64}
+    Membership:
+      type: object
+      description: The guild of an account.
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        rank: {type: integer, format: int64}
+        rankName: {type: string}
+        joinedMs: {type: integer, format: int64}
+        messages: {type: array, items: {$ref: "#/components/schemas/ChatMessage"}}
+        audit: {type: array, items: {$ref: "#/components/schemas/GuildChange"}}
+    GuildOffer:
+      type: object
+      description: An invitation or an application.
+      properties:
+        guildId: {type: integer, format: int64}
+        kind: {type: string}
+        senderId: {type: integer, format: int64}
+    Leaderboard:
+      type: object
+      description: A leaderboard with the season that runs.
+      required: [name]
+      properties:
+        name: {type: string}
+        operator: {type: string}
+        order: {type: string}
+        subOrder: {type: string}
+        schedule: {type: string}
+        zone: {type: string}
+        rewards: {type: string}
+        season: {type: integer, format: int64}
+        startsMs: {type: integer, format: int64}
+        endsMs: {type: integer, format: int64}
+        total: {type: integer, format: int64}
+        parked: {type: integer, format: int64}
+    Season:
+      type: object
+      description: A closed season.
+      required: [season]
+      properties:
+        season: {type: integer, format: int64}
+        startsMs: {type: integer, format: int64}
+        endsMs: {type: integer, format: int64}
+        total: {type: integer, format: int64}
+    Score:
+      type: object
+      description: An entry of a leaderboard. Only an export has `board` and `season`.
+      required: [rank]
+      properties:
+        rank: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        name: {type: string}
+        value: {type: integer, format: int64}
+        subValue: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        instanceId: {type: integer, format: int64}
+        tick: {type: integer, format: int64}
+        sequence: {type: integer, format: int64}
+        board: {type: string}
+        season: {type: integer, format: int64}
+    Scores:
+      type: object
+      description: A page of a season.
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: "#/components/schemas/Score"}}
+        season: {type: integer, format: int64}
+        startsMs: {type: integer, format: int64}
+        endsMs: {type: integer, format: int64}
+        total: {type: integer, format: int64}
+        next: {type: string}
+    LeaderboardChange:
+      type: object
+      description: The result of a change, with the definition or with the entry.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        season: {type: integer, format: int64}
+        schedule: {type: string}
+        zone: {type: string}
+        rewards: {type: string}
+        rank: {type: integer, format: int64}
+        value: {type: integer, format: int64}
+        subValue: {type: integer, format: int64}
+        instanceId: {type: integer, format: int64}
+        tick: {type: integer, format: int64}
+    Mute:
+      type: object
+      description: A mute. Without a channel it holds everywhere.
+      properties:
+        id: {type: integer, format: int64}
+        account: {type: integer, format: int64}
+        channel: {type: string}
+        sinceMs: {type: integer, format: int64}
+        untilMs: {type: integer, format: int64}
+        reason: {type: string}
+    Unmute:
+      type: object
+      description: The result of an unmute.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        id: {type: integer, format: int64}
+        lifted: {type: integer, format: int64}
+    MessageChange:
+      type: object
+      description: The result of a notification or of a removal.
+      required: [outcome]
+      properties:
+        outcome: {type: string}
+        operation: {type: string}
+        channel: {type: string}
+        number: {type: integer, format: int64}
+    Report:
+      type: object
+      description: A message that a player has reported.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        reportedMs: {type: integer, format: int64}
+        reporterId: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        userId: {type: integer, format: int64}
+        channel: {type: string}
+        number: {type: integer, format: int64}
+        text: {type: string}
+        reason: {type: string}
+        outcome: {type: [string, "null"]}
+    Assets:
+      type: object
+      description: The defined assets.
+      required: [items]
+      properties:
+        isStrict: {type: boolean}
+        items: {type: array, items: {$ref: "#/components/schemas/Asset"}}
+    Asset:
+      type: object
+      description: An asset. The reply to a change also has the fields from `isStrict` on.
+      properties:
+        asset: {type: string}
+        tradable: {type: boolean}
+        isStrict: {type: boolean}
+        outcome: {type: string}
+        operation: {type: string}
+    Guild:
+      type: object
+      description: A guild. Only getGuild has the fields from `ranks` on.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        name: {type: string}
+        description: {type: string}
+        admission: {type: string}
+        leaderId: {type: integer, format: int64}
+        memberCount: {type: integer, format: int64}
+        createdMs: {type: integer, format: int64}
+        ranks: {type: array, items: {$ref: "#/components/schemas/GuildRank"}}
+        members: {type: array, items: {$ref: "#/components/schemas/GuildMember"}}
+        balances: {type: array, items: {$ref: "#/components/schemas/Balance"}}
+        storeProblem: {type: string}
+    GuildRank:
+      type: object
+      description: A rank of a guild.
+      required: [rank]
+      properties:
+        rank: {type: integer, format: int64}
+        name: {type: string}
+        permissions: {type: array, items: {type: string}}
+    GuildMember:
+      type: object
+      description: A member of a guild.
+      required: [accountId]
+      properties:
+        accountId: {type: integer, format: int64}
+        rank: {type: integer, format: int64}
+        joinedMs: {type: integer, format: int64}
+        name: {type: string}
+    GuildChange:
+      type: object
+      description: An entry in the audit of a guild.
+      required: [entry]
+      properties:
+        entry: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        action: {type: string}
+        actorId: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        rank: {type: integer, format: int64}
+        amount: {type: integer, format: int64}
+        text: {type: string}
+    ChatMessage:
+      type: object
+      description: A message of a channel.
+      required: [number]
+      properties:
+        number: {type: integer, format: int64}
+        timeMs: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        userId: {type: integer, format: int64}
+        recipientId: {type: integer, format: int64}
+        isRemoved: {type: boolean}
+        text: {type: string}
+        channel: {type: string}
+    Store:
+      type: object
+      description: The state of the store.
+      properties:
+        slotsToMove: {type: integer, format: int64}
+        worldNodes: {type: array, items: {$ref: "#/components/schemas/StoreNode"}}
+        shards: {type: array, items: {$ref: "#/components/schemas/Shard"}}
+        statistics: {type: array, items: {$ref: "#/components/schemas/StoreStatistic"}}
+        slowOperations: {type: array, items: {$ref: "#/components/schemas/SlowOperation"}}
+        spools: {type: array, items: {$ref: "#/components/schemas/Spool"}}
+    StoreNode:
+      type: object
+      description: A world node.
+      required: [node]
+      properties:
+        node: {type: string}
+        isReplying: {type: boolean}
+        queued: {type: integer, format: int64}
+        areAccountsAway: {type: boolean}
+    Shard:
+      type: object
+      description: A database of the store, and the nodes that cannot reach it.
+      required: [shard]
+      properties:
+        shard: {type: integer, format: int64}
+        url: {type: string}
+        slots: {type: integer, format: int64}
+        awayOn: {type: array, items: {type: string}}
+        problem: {type: [string, "null"]}
+    StoreStatistic:
+      type: object
+      description: One kind of operation of a node on a shard.
+      properties:
+        node: {type: string}
+        shard: {type: integer, format: int64}
+        operation: {type: string}
+        results: {type: object, additionalProperties: {type: integer, format: int64}}
+        waitP50Ms: {type: number, format: double}
+        waitP99Ms: {type: number, format: double}
+        databaseP50Ms: {type: number, format: double}
+        databaseP99Ms: {type: number, format: double}
+    SlowOperation:
+      type: object
+      description: A slow operation of the store.
+      properties:
+        node: {type: string}
+        timeMs: {type: integer, format: int64}
+        shard: {type: integer, format: int64}
+        operation: {type: string}
+        owner: {type: integer, format: int64}
+        waitMs: {type: integer, format: int64}
+        databaseMs: {type: integer, format: int64}
+    Spool:
+      type: object
+      description: The spool of a game node.
+      required: [node]
+      properties:
+        node: {type: string}
+        isReplying: {type: boolean}
+        writes: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
+        limitBytes: {type: integer, format: int64}
+        oldestMs: {type: integer, format: int64}
+        parkedOwners: {type: integer, format: int64}
+    EventStream:
+      type: object
+      description: The sinks, and the world node that ships the events.
+      properties:
+        shipper: {type: [string, "null"]}
+        lost: {type: integer, format: int64}
+        sinks: {type: array, items: {$ref: "#/components/schemas/Sink"}}
+    Sink:
+      type: object
+      description: A sink of the event stream.
+      required: [sink]
+      properties:
+        sink: {type: string}
+        target: {type: string}
+        waiting: {type: integer, format: int64}
+        waitingBytes: {type: integer, format: int64}
+        behindMs: {type: integer, format: int64}
+        isFull: {type: boolean}
+        delivered: {type: integer, format: int64}
+        failures: {type: integer, format: int64}
+        problem: {type: [string, "null"]}
+    LedgerAudit:
+      type: object
+      description: The comparison of all balances with the ledger.
+      properties:
+        owners: {type: integer, format: int64}
+        entries: {type: integer, format: int64}
+        assets: {type: object, additionalProperties: {$ref: "#/components/schemas/AssetTotals"}}
+        mismatches: {type: integer, format: int64}
+        examples: {type: array, items: {type: string}}
+        isComplete: {type: boolean}
+        sound: {type: boolean}
+    AssetTotals:
+      type: object
+      description: The sums of an asset.
+      properties:
+        minted: {type: integer, format: int64}
+        sunk: {type: integer, format: int64}
+        held: {type: integer, format: int64}
+    OwedGrant:
+      type: object
+      description: Assets that an account cannot take yet.
+      required: [id]
+      properties:
+        id: {type: integer, format: int64}
+        sinceMs: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        amounts: {type: object, additionalProperties: {type: integer, format: int64}}
+        reason: {type: string}
+        cause: {type: string}
+        callId: {type: integer, format: int64}
+    ParkedOwner:
+      type: object
+      description: An owner whose first write the store has refused.
+      required: [owner]
+      properties:
+        node: {type: string}
+        owner: {type: integer, format: int64}
+        code: {type: string}
+        writes: {type: integer, format: int64}
+        sinceMs: {type: integer, format: int64}
+        instanceId: {type: integer, format: int64}
+        writer: {type: integer, format: int64}
+        number: {type: integer, format: int64}
+        changes: {type: array, items: {type: string}}
+    Caller:
+      type: object
+      description: The owner of the token or of the session.
+      required: [name, role]
+      properties:
+        name: {type: string}
+        role: {type: string}
+        drillsAllowed: {type: boolean}
+    Row: {type: object, additionalProperties: true, description: "The columns of a record, which depend on its table."}
+    Counters: {type: object, additionalProperties: true, description: "The counters and texts of a process by their names."}
+    Contract: {type: object, additionalProperties: true, description: "This document."}
+    AccountNamePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/AccountName"}}
+    AccountPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Account"}}
+    AreaPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Area"}}
+    BackupPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Backup"}}
+    ChatMessagePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/ChatMessage"}}
+    CrashPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Crash"}}
+    DocumentPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Document"}}
+    FriendPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Friend"}}
+    GamePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Game"}}
+    GuildChangePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/GuildChange"}}
+    GuildPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Guild"}}
+    InstancePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Instance"}}
+    LeaderboardPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Leaderboard"}}
+    LedgerEntryPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/LedgerEntry"}}
+    MailboxPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Mailbox"}}
+    MasterPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Master"}}
+    MethodPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Method"}}
+    MutePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Mute"}}
+    NodePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Node"}}
+    OperationPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Operation"}}
+    OwedGrantPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/OwedGrant"}}
+    ParkedOwnerPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/ParkedOwner"}}
+            silentNodes: {type: array, items: {type: string}}
+    PartyPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Party"}}
+    PartyUserPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/PartyUser"}}
+    ProcessPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Process"}}
+    QueuePage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Queue"}}
+    ReportPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Report"}}
+    RowPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Row"}}
+    SeasonPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Season"}}
+    SettingPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Setting"}}
+    SnapshotPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Snapshot"}}
+    TicketPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Ticket"}}
+            total: {type: integer, format: int64}
+    TimelineEventPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/TimelineEvent"}}
+    TokenPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Token"}}
+    UserPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/User"}}
+    VersionPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Version"}}

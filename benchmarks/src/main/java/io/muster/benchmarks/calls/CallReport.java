@@ -35,7 +35,7 @@ public record CallReport(
         row(out, String.format(Locale.ROOT, "with %,d timers", timers), after);
     }
 
-    private static void row(final PrintStream out, final String label, final CallLoad load)
+    static void row(final PrintStream out, final String label, final CallLoad load)
     {
         out.printf(Locale.ROOT, "%-30s %,10.0f %10.1f %10.1f%n", label, load.perSecond(), load.ms(50), load.ms(99));
     }

@@ -1,11 +1,13 @@
 package io.muster.benchmarks.idle;
 
 import io.muster.console.Muster;
+import io.muster.console.cluster.AdminClient;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.FileTrees;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.PortBlock;
+import io.muster.console.remote.LocalAdminApi;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 
@@ -74,6 +76,12 @@ public final class TemporaryServer implements AutoCloseable
     public LocalCluster cluster()
     {
         return BackgroundCluster.find(folder.resolve("data"));
+    }
+
+    public AdminClient api()
+    {
+        final Path data = folder.resolve("data");
+        return new AdminClient(LocalAdminApi.url(data), LocalAdminApi.tokenFile(data), null);
     }
 
     public List<String> playerEndpoints()

@@ -3,6 +3,7 @@ package io.muster.benchmarks.store;
 import io.muster.benchmarks.OpenResources;
 import io.muster.benchmarks.calls.CallBenchmark;
 import io.muster.benchmarks.calls.CallReport;
+import io.muster.benchmarks.calls.GrantBenchmark;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -51,6 +52,9 @@ public final class StoreBenchCommand implements MusterCommand
     @Option(names = "--calls", description = "instead measure calls of a service, beside a plain HTTP handler")
     private boolean isCalls;
 
+    @Option(names = "--grants", description = "instead measure grants of the admin API, beside a plain HTTP handler")
+    private boolean isGrants;
+
     @Option(names = "--timers", paramLabel = "N", defaultValue = "1000000",
         description = "with --calls, the timers that wait in the idle server")
     @OptionRange(min = 1, max = 100_000_000)
@@ -82,6 +86,11 @@ public final class StoreBenchCommand implements MusterCommand
             final Path directory = Files.createTempDirectory("muster-bench-store-");
             resources.add(() -> IoUtil.delete(directory.toFile(), true));
 
+            if (isGrants)
+            {
+                json.write(new GrantBenchmark(seconds, progress).run(directory, System.out));
+                return 0;
+            }
             if (isCalls)
             {
                 final CallReport calls = new CallBenchmark(seconds, timers, progress).run(directory);

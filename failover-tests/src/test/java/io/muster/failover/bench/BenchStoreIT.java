@@ -64,6 +64,17 @@ class BenchStoreIT
         assertEquals(500, json.path("timers").path("count").asInt());
     }
 
+    @Test
+    void shouldMeasureGrantsBesideAPlainHandler(@TempDir final Path folder) throws IOException
+    {
+        final MusterProcess bench =
+            MusterProcess.bench(folder, 600, "store", "--grants", "--seconds", "1", "--json", "grants.json");
+
+        assertEquals(0, bench.exitStatus(), bench::text);
+        assertPositive(new ObjectMapper().readTree(folder.resolve("grants.json").toFile()),
+            "perSecond", "plainPerSecond", "p50Ms", "p99Ms");
+    }
+
     private static void assertWrites(final JsonNode writes)
     {
         assertPositive(writes, "writesPerSecond", "plainWritesPerSecond", "ratio", "p50Ms", "p99Ms", "plainP99Ms");

@@ -2,6 +2,8 @@ package io.muster.failover.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.AdminCommand;
 import io.muster.console.Muster;
 import io.muster.console.local.PortBlock;
@@ -45,6 +47,7 @@ final class PresentNames
 
     private static final Pattern METRIC = Pattern.compile("(?m)^# TYPE (\\S+)");
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int INLINED_DEPTH = 2;
     private static final String SCHEMA = "/content/application~1json/schema";
     private static final int MASTER_STATUS_PORT = 7;
     private static final int FIRST_STATUS_PORT = 20;
@@ -125,7 +128,10 @@ final class PresentNames
         operation.path("parameters").forEach((it) -> names.add(subject, resolve(api, it).path("name").asText()));
         resolve(api, resolve(api, operation.path("requestBody")).at(SCHEMA))
             .path("properties").fieldNames().forEachRemaining((field) -> names.add(subject, field));
-        addFields("reply " + ownerAndMethod + " " + path, "", resolve(api, operation.at("/responses/200")).at(SCHEMA));
+        final JsonNode reply = resolve(api, operation.at("/responses/200")).at(SCHEMA);
+        // The releases list the reply of the admin API itself, and not the name of its schema.
+        Stream.of(reply, inlined(api, reply, INLINED_DEPTH))
+            .forEach((schema) -> addFields("reply " + ownerAndMethod + " " + path, "", schema));
     }
 
     /** Adds the paths of a schema's fields, each with its type and its listed values. */
@@ -142,6 +148,21 @@ final class PresentNames
         {
             addFields(subject, path + "[]", schema.get("items"));
         }
+    }
+
+    private static JsonNode inlined(final JsonNode api, final JsonNode node, final int depth)
+    {
+        if (node.has("$ref") && depth > 0)
+        {
+            return inlined(api, resolve(api, node), depth - 1);
+        }
+        final JsonNode copy = node.deepCopy();
+        node.forEachEntry((name, child) -> ((ObjectNode)copy).set(name, inlined(api, child, depth)));
+        for (int i = 0; node.isArray() && i < node.size(); i++)
+        {
+            ((ArrayNode)copy).set(i, inlined(api, node.get(i), depth));
+        }
+        return copy;
     }
 
     private static JsonNode resolve(final JsonNode api, final JsonNode node)

@@ -38,7 +38,7 @@ public final class LogClient
 
     private final Semaphore permits = new Semaphore(SESSIONS_MAX);
     /** The session that was used last comes first. */
-    private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
+    private final Deque<LogSession> idle = new ConcurrentLinkedDeque<>();
     private final Path aeronDir;
     private final MasterMembers members;
     private final Member member;
@@ -75,7 +75,7 @@ public final class LogClient
 
         try
         {
-            final Session used = idle.pollFirst();
+            final LogSession used = idle.pollFirst();
             // A session may have been opened with a leader that has given way since then.
             return used != null && used.send(message, length, replies, isDone) ||
                 (used == null || used.isOutdated) && open().send(message, length, replies, isDone);
@@ -90,9 +90,9 @@ public final class LogClient
         }
     }
 
-    private Session open()
+    private LogSession open()
     {
-        final Session session = new Session();
+        final LogSession session = new LogSession();
         session.aeron = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(aeronDir.toString())
             .epochClock(MonotonicEpochClock.INSTANCE)
@@ -115,7 +115,7 @@ public final class LogClient
         }
     }
 
-    private final class Session implements EgressListener
+    private final class LogSession implements EgressListener
     {
         private Aeron aeron;
         private AeronCluster cluster;
