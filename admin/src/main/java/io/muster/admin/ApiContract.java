@@ -1,6 +1,5 @@
 package io.muster.admin;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.vertx.core.json.JsonObject;
 import org.yaml.snakeyaml.Yaml;
@@ -10,11 +9,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The OpenAPI document, which declares each call of the API with its route, role, audit kind and records. */
 final class ApiContract
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private ApiContract()
     {
     }

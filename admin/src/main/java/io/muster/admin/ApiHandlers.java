@@ -1,7 +1,6 @@
 package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.ChangeLimit;
 import io.muster.admin.access.Role;
@@ -25,11 +24,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Finds the code that handles an operation of the contract. */
 final class ApiHandlers
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final AdminSettings settings;
     private final ClusterMonitor monitor;
     private final Recordings recordings;

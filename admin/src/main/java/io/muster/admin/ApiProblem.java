@@ -1,11 +1,12 @@
 package io.muster.admin;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.RetryLaterException;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.vertx.openapi.validation.ValidatorException;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The description of a failed request, as in RFC 9457. @param retryAfterMs 0 if a repetition does not help. */
 record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
@@ -86,7 +87,7 @@ record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
 
     ObjectNode toJson()
     {
-        final ObjectNode json = new ObjectMapper().createObjectNode()
+        final ObjectNode json = JSON.createObjectNode()
             .put("type", "about:blank")
             .put("title", error.sentence())
             .put("status", status)

@@ -1,6 +1,5 @@
 package io.muster.admin;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
 import io.muster.admin.access.RequestCredentials;
@@ -11,13 +10,14 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Writes one JSON line to the standard output for each change and each refused request, to be collected by the log
  * system of the operator. The replicated record of a change is its operation. Any thread may use it.
  */
 final class AuditLog
 {
-    private final ObjectMapper mapper = new ObjectMapper();
     private final AtomicLong failedLogins = new AtomicLong();
     private final PrintStream out;
 
@@ -51,7 +51,7 @@ final class AuditLog
     private void write(
         final Caller callerOrNull, final HttpServerRequest request, final String outcome, final String code)
     {
-        final ObjectNode line = mapper.createObjectNode()
+        final ObjectNode line = JSON.createObjectNode()
             .put("audit", outcome)
             .put("time", Instant.now().toString())
             .put("action", request.method() + " " + request.path())

@@ -1,7 +1,6 @@
 package io.muster.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.muster.console.local.PortBlock;
@@ -31,10 +30,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Three replicas on this machine, each in its own process, which end with this one. */
 public final class ReplicaProcesses implements AutoCloseable
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HOST = "127.0.0.1";
     public static final int REPLICAS = 3;
     private static final int PORTS_EACH = 8;

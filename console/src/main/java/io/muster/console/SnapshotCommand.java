@@ -1,6 +1,5 @@
 package io.muster.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
 import io.muster.console.cluster.Cluster;
@@ -23,6 +22,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Takes a snapshot on all masters. */
 @Command(
@@ -113,7 +114,7 @@ public final class SnapshotCommand implements MusterCommand
                     "Commands waited for at most %.1f ms.", snapshot.pausedNs() / NS_PER_MS));
             snapshot.withoutPage().forEach((name) -> out.println(name + " does not reply and has no snapshot."));
         }
-        final ObjectNode root = new ObjectMapper().createObjectNode().put("position", snapshot.position());
+        final ObjectNode root = JSON.createObjectNode().put("position", snapshot.position());
         if (snapshot.pausedNs() >= 0)
         {
             root.put("pausedMs", snapshot.pausedNs() / NS_PER_MS);

@@ -1,6 +1,5 @@
 package io.muster.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.ClusterOption;
@@ -29,6 +28,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Shows the state of a cluster, as its nodes' status pages report it. */
 @Command(
@@ -150,8 +151,7 @@ public final class StatusCommand implements MusterCommand
     private void printJson(final LocalCluster cluster)
     {
         final Optional<ClusterFile> file = options.data().map(BackgroundCluster::file);
-        final ObjectMapper mapper = new ObjectMapper();
-        final ObjectNode root = mapper.createObjectNode();
+        final ObjectNode root = JSON.createObjectNode();
         root.put("leader", cluster.leader().map(LocalNode::name).orElse(null));
         file.ifPresent((known) -> root.put("restartsNodes", BackgroundCluster.supervisor(known).isPresent()));
         final ArrayNode nodes = root.putArray("nodes");

@@ -1,7 +1,6 @@
 package io.muster.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.QueueState;
 import io.muster.codecs.RangeAction;
@@ -31,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The pages of a match node for operators. Each hands its work to the agent and waits. A reply is JSON: a result, or an
  * {@code error} with the name of its code.
@@ -42,7 +43,6 @@ final class MatchPages
         "players_waiting", "playersWaiting", "wait_p50_seconds", "waitP50Ms", "wait_p95_seconds", "waitP95Ms",
         "wait_p99_seconds", "waitP99Ms", "expected_wait_error_p50_seconds", "expectedWaitErrorP50Ms", "quality",
         "quality", "epoch", "epoch"));
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final MatchAgent agent;
     private final Runnable wake;

@@ -1,9 +1,9 @@
 package io.muster.admin.access;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.limit.KeyedRateLimit;
+import io.muster.node.limit.RateLimit;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,29 +12,25 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ChangeLimit
 {
-    private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int TOKENS_MAX = 65_536;
 
-    /** The time at which the changes of a token until now would have ended if they had been spread evenly. */
-    private final Map<Long, Long> endNsOf = new HashMap<>();
-    private final long intervalNs;
+    private final KeyedRateLimit limit;
+    private final int changesPerMinute;
 
     public ChangeLimit(final int changesPerMinute)
     {
-        intervalNs = MINUTE_NS / changesPerMinute;
+        this.changesPerMinute = changesPerMinute;
+        limit = new KeyedRateLimit(RateLimit.perMinute(changesPerMinute), TOKENS_MAX);
     }
 
     /** Counts a change. @throws RetryLaterException CHANGES_TOO_MANY. */
     public synchronized void onChange(final Caller caller, final long nowNs)
     {
-        endNsOf.values().removeIf((endNs) -> endNs - nowNs <= 0);
-        final long endNs = endNsOf.getOrDefault(caller.tokenId(), nowNs) + intervalNs;
-        final long waitNs = endNs - nowNs - MINUTE_NS;
+        final long waitNs = limit.tryTake(caller.tokenId(), nowNs);
         if (waitNs > 0)
         {
             throw new RetryLaterException(ErrorCode.CHANGES_TOO_MANY.exception("the token " + caller.name() +
-                " may request " + MINUTE_NS / intervalNs + " changes per minute"),
-                TimeUnit.NANOSECONDS.toMillis(waitNs) + 1);
+                " may request " + changesPerMinute + " changes per minute"), TimeUnit.NANOSECONDS.toMillis(waitNs) + 1);
         }
-        endNsOf.put(caller.tokenId(), endNs);
     }
 }

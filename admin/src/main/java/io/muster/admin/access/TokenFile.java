@@ -1,6 +1,5 @@
 package io.muster.admin.access;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
@@ -21,6 +20,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The tokens of operators and their programs, in a file with the SHA-256 of each. The file is read for each request, so
  * a change is effective at once, also without a leader. Any thread may use it.
@@ -33,7 +34,6 @@ public final class TokenFile
     private static final int BYTES_MAX = 64 << 20;
     private static final Pattern FORM = Pattern.compile("mst_([1-9][0-9]{0,8})_[0-9a-f]{64}");
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final Path file;
 
     /** @param revokedMs epoch time, or 0. */
@@ -118,7 +118,7 @@ public final class TokenFile
     {
         try
         {
-            DurableFiles.writeSecret(file, mapper.writerWithDefaultPrettyPrinter().writeValueAsString(tokens));
+            DurableFiles.writeSecret(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(tokens));
         }
         catch (final IOException ex)
         {

@@ -1,6 +1,5 @@
 package io.muster.admin.monitor;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.HostsFile;
@@ -24,11 +23,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Reads the cluster every second while a console is open, and every ten seconds otherwise. */
 public final class ClusterMonitor implements AutoCloseable
 {
     private static final int UNWATCHED_INTERVAL_S = 10;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor((task) -> new Thread(task, "monitor"));

@@ -1,13 +1,14 @@
 package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The file of the timeline. Its errors are only logged, since operators need the console most when a disk is full. */
 final class TimelineFile
@@ -27,7 +28,7 @@ final class TimelineFile
         try
         {
             return name.isEmpty() || !Files.exists(Path.of(name)) ?
-                MissingNode.getInstance() : new ObjectMapper().readTree(Path.of(name).toFile());
+                MissingNode.getInstance() : JSON.readTree(Path.of(name).toFile());
         }
         catch (final IOException ex)
         {

@@ -1,10 +1,11 @@
 package io.muster.benchmarks.calls;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import java.io.PrintStream;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The result of {@code muster bench store --calls}, as a table and as JSON. */
 public record CallReport(
@@ -57,7 +58,7 @@ public record CallReport(
 
     public ObjectNode json()
     {
-        final ObjectNode json = new ObjectMapper().createObjectNode();
+        final ObjectNode json = JSON.createObjectNode();
         json.putObject("calls").put("players", CallBenchmark.PLAYERS)
             .put("perSecond", Math.round(muster.perSecond())).put("plainPerSecond", Math.round(plain.perSecond()))
             .put("ratio", ratio()).put("ratioMin", RATIO_MIN)

@@ -1,7 +1,6 @@
 package io.muster.benchmarks.calls;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import org.agrona.CloseHelper;
@@ -21,6 +20,8 @@ import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The reference: an HTTP handler with one JDBC transaction for each purchase. It has a receipt and a ledger, but no
  * login, no limits and no capture. SQLite has one writer, so the thread of the server runs the handler.
@@ -32,7 +33,6 @@ final class PlainShop implements AutoCloseable
         CREATE TABLE documents (owner PRIMARY KEY, contents);
         CREATE TABLE balances (owner, asset, amount, PRIMARY KEY (owner, asset)) WITHOUT ROWID;
         CREATE TABLE ledger (owner, entry, time_ms, asset, delta, balance, PRIMARY KEY (owner, entry)) WITHOUT ROWID""";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final Connection connection;

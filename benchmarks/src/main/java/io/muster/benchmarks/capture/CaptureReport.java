@@ -1,6 +1,5 @@
 package io.muster.benchmarks.capture;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.benchmarks.game.EchoGame;
 import io.muster.node.error.CodedException;
@@ -9,6 +8,8 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongBiFunction;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The result of {@code muster bench capture}, as a table with its targets and as JSON. */
 final class CaptureReport
@@ -173,7 +174,7 @@ final class CaptureReport
     /** @throws CodedException FILE_UNWRITABLE. */
     ObjectNode json()
     {
-        final ObjectNode root = new ObjectMapper().createObjectNode();
+        final ObjectNode root = JSON.createObjectNode();
         root.put("valid", isValid());
         root.put("invalidBecause", invalid());
         root.put("steady", isSteady);

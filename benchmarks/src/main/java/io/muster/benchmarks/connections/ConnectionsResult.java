@@ -1,11 +1,12 @@
 package io.muster.benchmarks.connections;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.HdrHistogram.Histogram;
 
 import java.io.PrintStream;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The result of {@code muster bench connections}, as a table and as JSON. */
 final class ConnectionsResult
@@ -101,7 +102,7 @@ final class ConnectionsResult
 
     ObjectNode json()
     {
-        return new ObjectMapper().createObjectNode()
+        return JSON.createObjectNode()
             .put("connections", options.connections())
             .put("bytesPerConnection", bytesPerConnection())
             .put("joinsPerSecond", Math.round(joinsPerSecond))

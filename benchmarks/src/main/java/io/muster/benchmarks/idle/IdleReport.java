@@ -1,11 +1,12 @@
 package io.muster.benchmarks.idle;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Map;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The result of {@code muster bench idle}, as a table and as JSON.
@@ -48,7 +49,7 @@ record IdleReport(double seconds, Map<String, ProcessorTime> used, double p50Us,
 
     ObjectNode json()
     {
-        final ObjectNode json = new ObjectMapper().createObjectNode();
+        final ObjectNode json = JSON.createObjectNode();
         json.put("idleCores", rounded(idleCores()));
         json.put("idleCoresMax", CORES_MAX);
         final ObjectNode processes = json.putObject("coresOfProcess");

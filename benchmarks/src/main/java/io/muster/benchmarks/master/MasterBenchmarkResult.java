@@ -1,12 +1,13 @@
 package io.muster.benchmarks.master;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.benchmarks.ReplicaProcesses;
 
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.TreeMap;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The result of {@code muster bench master}, as a table and as JSON. */
 final class MasterBenchmarkResult
@@ -147,7 +148,7 @@ final class MasterBenchmarkResult
 
     ObjectNode json()
     {
-        final ObjectNode json = new ObjectMapper().createObjectNode();
+        final ObjectNode json = JSON.createObjectNode();
         json.put("rawEchoPerSecond", Math.round(rawEcho.perSecond()));
         json.put("masterCommandsPerSecond", Math.round(commands.perSecond()));
         json.put("ratio", rounded(ratio()));

@@ -1,6 +1,5 @@
 package io.muster.benchmarks.match;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -20,6 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Runs tickets through splitting and merging ranges over four simulated days. The peak has 19 times the tickets of
  * the night, and the mean skill moves with the time of day.
@@ -33,7 +34,6 @@ final class BillionRun
     /** Four days of a billion tickets. Fewer tickets get shorter days, so that the load stays the same. */
     private static final double TICKETS_PER_MS = 1e9 / (HOURS * HOUR_MS);
     private static final int SPLIT_RATE = 1_200;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path checkpoint;
     private final BillionState state;

@@ -1,7 +1,6 @@
 package io.muster.benchmarks.play;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.status.HttpCaller;
 
 import java.io.File;
@@ -15,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Installs the arena and the herd for Colyseus in a cache directory, and reserves seats with its matchmaker. */
 final class ColyseusServer
 {
@@ -25,7 +26,6 @@ final class ColyseusServer
     private static final int NODE_VERSION_MIN = 22;
     private static final int INSTALL_TIMEOUT_S = 180;
     private static final int RESERVE_TIMEOUT_MS = 30_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path node;
     private final Path folder;

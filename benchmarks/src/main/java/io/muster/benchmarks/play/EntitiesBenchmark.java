@@ -1,6 +1,5 @@
 package io.muster.benchmarks.play;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.local.JvmCommandLine;
@@ -14,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * Measures a tick of the {@link Herd}, in a new process for each server and each number of entities.
@@ -29,7 +30,7 @@ final class EntitiesBenchmark
     /** As for an installed game node. The flags of {@code up} would turn off the optimizing compiler. */
     private static final List<String> JVM_FLAGS = List.of("-Xmx1024m", "-XX:+UseG1GC");
 
-    private final ObjectNode json = new ObjectMapper().createObjectNode();
+    private final ObjectNode json = JSON.createObjectNode();
     private final List<String> rows = new ArrayList<>();
     private final List<String> ratios = new ArrayList<>();
     private final ProgressLine progress = new ProgressLine();

@@ -7,8 +7,8 @@ import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.samples.ArenaStateEncoder;
 import io.muster.node.capture.CaptureRing;
+import io.muster.node.limit.RateLimit;
 import io.muster.session.frame.FrameCheck;
-import io.muster.session.limit.RateLimit;
 import org.agrona.collections.IntArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,6 +1,5 @@
 package io.muster.benchmarks.play;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.local.ProcessKind;
 
@@ -10,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The result of {@code muster bench play}, as a table and as JSON. A server that did not run has no keys. */
 final class PlayReport
 {
@@ -17,7 +18,7 @@ final class PlayReport
     private static final double PACKET_SHARE_MIN = 0.9;
     private static final String COST = "usPerPacket";
 
-    private final ObjectNode json = new ObjectMapper().createObjectNode();
+    private final ObjectNode json = JSON.createObjectNode();
     private final List<String> rows = new ArrayList<>();
     private final int plannedPerSecond;
 

@@ -1,11 +1,12 @@
 package io.muster.benchmarks.store;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.HdrHistogram.Histogram;
 
 import java.io.PrintStream;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The result of {@code muster bench store}, as a table and as JSON.
@@ -84,7 +85,7 @@ record StoreBenchReport(
 
     ObjectNode json()
     {
-        final ObjectNode json = new ObjectMapper().createObjectNode();
+        final ObjectNode json = JSON.createObjectNode();
         put(json.putObject("sqlite"), sqlite);
         if (postgresql == null)
         {

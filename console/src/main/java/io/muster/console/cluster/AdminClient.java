@@ -1,7 +1,6 @@
 package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
@@ -23,6 +22,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Sends requests to an admin API, and converts its problems to exceptions with the same code. */
 public final class AdminClient
 {
@@ -34,7 +35,6 @@ public final class AdminClient
     private static final String ANY_ADDRESS = "0\\.0\\.0\\.0|::";
     private static final String LOOPBACK = "http://(localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/?";
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final HttpCaller http;
     private final String server;
     private final AccessToken token;
@@ -120,7 +120,7 @@ public final class AdminClient
     {
         try
         {
-            return mapper.readTree(exchange(path, headers, bodyOrNull));
+            return JSON.readTree(exchange(path, headers, bodyOrNull));
         }
         catch (final IOException | IllegalArgumentException ex)
         {
@@ -138,7 +138,7 @@ public final class AdminClient
         }
         if (reply.status() >= HttpURLConnection.HTTP_MULT_CHOICE)
         {
-            final JsonNode body = mapper.readTree(reply.body());
+            final JsonNode body = JSON.readTree(reply.body());
             throw errorOf(body.path("code").asText(), body.path("detail").asText()).orElseGet(() ->
                 ErrorCode.API_UNREACHABLE.exception(server + " replied with an unknown code: " + body));
         }

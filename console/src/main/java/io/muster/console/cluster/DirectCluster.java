@@ -1,7 +1,6 @@
 package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
@@ -43,10 +42,11 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** A cluster whose status pages this process reaches. The admin API serves one, and commands use one themselves. */
 public final class DirectCluster implements Cluster
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** The length of a list whose caller gives no limit. */
     private static final int ROWS = 100;
     private static final int SUMMARY_BYTES_MAX = 160;

@@ -1,7 +1,6 @@
 package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.QueueState;
@@ -25,10 +24,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The match nodes of a cluster. Each knows all queues, and its own tickets. */
 public record MatchNodes(LocalCluster cluster)
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final long MOVE_MS = 30_000;
     private static final long POLL_MS = 200;
 

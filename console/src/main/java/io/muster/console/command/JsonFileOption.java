@@ -3,7 +3,6 @@ package io.muster.console.command;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -17,11 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The option {@code --json FILE}. The file is checked before the command runs, and written at its end. */
 public final class JsonFileOption
 {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     @Option(names = "--json", paramLabel = "FILE", description = "also write the result to this file, as JSON")
     private Path file;
 
@@ -85,7 +84,7 @@ public final class JsonFileOption
             DurableFiles.write(file, (out) ->
             {
                 final Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
-                MAPPER.writerWithDefaultPrettyPrinter().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                JSON.writerWithDefaultPrettyPrinter().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
                     .writeValue(text, result);
                 text.append('\n').flush();
             });
@@ -101,7 +100,7 @@ public final class JsonFileOption
     {
         try
         {
-            return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(node);
+            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(node);
         }
         catch (final JsonProcessingException ex)
         {

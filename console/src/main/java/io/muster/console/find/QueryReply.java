@@ -1,7 +1,6 @@
 package io.muster.console.find;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
@@ -25,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The reply of a replica: a page of records, a query plan, or a refusal.
@@ -51,7 +52,6 @@ public record QueryReply(
     public static final QueryReply NONE = new QueryReply(0, 0, 0, 0, 0, true, List.of(), null, RefusalCode.NONE,
         List.of());
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern SECOND_WORD = Pattern.compile("-([a-z])");
 
     /** Decodes a reply. */
@@ -125,7 +125,7 @@ public record QueryReply(
         final List<ObjectNode> rows = new ArrayList<>();
         while (records.next())
         {
-            final ObjectNode row = MAPPER.createObjectNode();
+            final ObjectNode row = JSON.createObjectNode();
             for (int column = 0; column < records.columns(); column++)
             {
                 row.set(jsonName(records.name(column)), value(records, column));
@@ -157,7 +157,7 @@ public record QueryReply(
 
     private static ObjectNode attributes(final RecordsReader records, final int column)
     {
-        final ObjectNode attributes = MAPPER.createObjectNode();
+        final ObjectNode attributes = JSON.createObjectNode();
         for (int i = 0; i < records.size(column); i++)
         {
             final String name = Keyword.text(records.attributeName(column, i));
@@ -170,7 +170,7 @@ public record QueryReply(
 
     private static ArrayNode tags(final RecordsReader records, final int column)
     {
-        final ArrayNode tags = MAPPER.createArrayNode();
+        final ArrayNode tags = JSON.createArrayNode();
         for (int i = 0; i < records.size(column); i++)
         {
             tags.add(Keyword.text(records.tag(column, i)));

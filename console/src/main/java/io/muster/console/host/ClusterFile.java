@@ -1,7 +1,6 @@
 package io.muster.console.host;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
@@ -21,6 +20,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The content of {@code cluster.json} in the directory of a host agent: the processes that run on this machine. {@code
  * up} writes it, and the {@link HostAgent} updates it when it has started or stopped a process.
@@ -38,8 +39,7 @@ public record ClusterFile(
     @JsonInclude(JsonInclude.Include.NON_NULL) ServerEntry server)
 {
     private static final String NAME = "cluster.json";
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final ObjectWriter WRITER = MAPPER.writerWithDefaultPrettyPrinter();
+    private static final ObjectWriter WRITER = JSON.writerWithDefaultPrettyPrinter();
 
     /**
      * A process of the cluster. Its start time distinguishes it from a later process with the same id.
@@ -141,7 +141,7 @@ public record ClusterFile(
         try
         {
             return exists(data) ?
-                Optional.of(MAPPER.readValue(data.resolve(NAME).toFile(), ClusterFile.class)) : Optional.empty();
+                Optional.of(JSON.readValue(data.resolve(NAME).toFile(), ClusterFile.class)) : Optional.empty();
         }
         catch (final IOException ex)
         {

@@ -1,6 +1,5 @@
 package io.muster.console.host;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.node.Await;
@@ -26,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Starts, stops and restarts the processes that its settings file lists. Processes that run already are adopted, and
  * they continue when the agent ends. It ends by itself when {@code cluster.json} is deleted.
@@ -36,7 +37,6 @@ public final class HostAgent
     public static final String SUPERVISOR = "supervisor";
 
     private static final int POLL_MS = 200;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HostSettings settings;
     private final Path directory;

@@ -1,12 +1,13 @@
 package io.muster.console.host;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The file in which a host agent records what was requested, refused and done: one JSON object a line. A record is on
@@ -15,7 +16,6 @@ import java.time.Instant;
  */
 final class HostAudit
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final LogRotation ROTATION = new LogRotation(16 << 20, 9);
 
     private final Path file;

@@ -1,7 +1,6 @@
 package io.muster.console.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
@@ -16,11 +15,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Sends requests to a host agent. */
 public final class HostClient
 {
     private static final HttpCaller HTTP = HttpCaller.of(5_000);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private final String address;
     private final AccessToken token;
 

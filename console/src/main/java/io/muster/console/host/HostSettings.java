@@ -1,6 +1,5 @@
 package io.muster.console.host;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
@@ -18,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The settings file of a host agent, in JSON. Only this file names processes and their commands, so no request can run
@@ -45,7 +46,6 @@ public record HostSettings(
     Map<String, List<String>> processes,
     Map<String, List<String>> ofBuilds)
 {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final String BUILD = "{build}";
     private static final int PORT_MAX = 65_535;
@@ -111,7 +111,7 @@ public record HostSettings(
     /** Writes a file. Only its owner can read and change it, because it contains commands. */
     public void write(final Path file) throws IOException
     {
-        DurableFiles.writeSecret(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this));
+        DurableFiles.writeSecret(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this));
     }
 
     /** Returns the reason why a build cannot be started, or empty. */

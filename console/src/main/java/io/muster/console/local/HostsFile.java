@@ -1,6 +1,5 @@
 package io.muster.console.local;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
@@ -17,6 +16,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * A JSON file that lists the nodes of a cluster with their host agents, so that one console can restart all of them.
  *
@@ -25,7 +26,6 @@ import java.util.regex.Pattern;
  */
 public record HostsFile(String statusTokenFile, String hostTokenFile, List<ListedNode> nodes)
 {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern NAME = Pattern.compile("([a-z]+)-(0|[1-9]\\d{0,5})");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:]+");
     private static final int PORT_MAX = 65_535;
@@ -93,7 +93,7 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
     {
         final List<ListedNode> nodes = specs.stream().map((spec) ->
             new ListedNode(spec.name(), spec.nodeId(), spec.host(), spec.statusPort(), agentPort)).toList();
-        DurableFiles.write(in(plan.data()), MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(
+        DurableFiles.write(in(plan.data()), JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(
             new HostsFile(plan.statusTokenFile().toString(), hostTokenFile, nodes)));
     }
 

@@ -1,7 +1,6 @@
 package io.muster.console.local;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.host.ClusterFile;
 import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.host.ClusterFile.ServerEntry;
@@ -23,6 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The nodes of a server, which run in one process, with their ports and files. The files have the layout of {@code up},
  * so commands find a server as they find that cluster. Each further member of the masters is a server too.
@@ -32,7 +33,6 @@ public final class ServerPlan
     /** The time for the stop of a server. */
     public static final int STOP_S = 30;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int MEMBER_ID_MAX = MasterMembers.MEMBERS_MAX - 1;
     /** The settings of the plan that a server may change, beyond those of {@code up}. */
     private static final Set<String> CHANGEABLE =
@@ -130,7 +130,7 @@ public final class ServerPlan
     {
         try
         {
-            return value.startsWith("\"") ? MAPPER.readValue(value, String.class) : value;
+            return value.startsWith("\"") ? JSON.readValue(value, String.class) : value;
         }
         catch (final JsonProcessingException ex)
         {

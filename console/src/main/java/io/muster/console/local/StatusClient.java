@@ -1,7 +1,6 @@
 package io.muster.console.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
@@ -18,6 +17,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Reads the nodes' status pages, and sends commands to them. */
 final class StatusClient
 {
@@ -27,7 +28,6 @@ final class StatusClient
     /** A command passes through the log, and the master waits for its leader. */
     private static final int COMMAND_TIMEOUT_MS = 15_000;
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final Path tokenFile;
 
     /** @param tokenFile contains the token of the pages; it may not exist yet. */
@@ -106,7 +106,7 @@ final class StatusClient
     {
         try
         {
-            return mapper.readTree(body);
+            return JSON.readTree(body);
         }
         catch (final IOException ex)
         {

@@ -1,6 +1,5 @@
 package io.muster.console.match;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.find.TextTable;
@@ -8,6 +7,8 @@ import io.muster.console.find.TextTable;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Stream;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Prints rows about queues. */
 final class QueueText
@@ -34,6 +35,6 @@ final class QueueText
 
     static String json(final Object value)
     {
-        return JsonFileOption.pretty(new ObjectMapper().valueToTree(value));
+        return JsonFileOption.pretty(JSON.valueToTree(value));
     }
 }

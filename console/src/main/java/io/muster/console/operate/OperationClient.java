@@ -2,7 +2,6 @@ package io.muster.console.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.WaitNotice;
 import io.muster.console.find.RecordFinder;
@@ -24,6 +23,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Begins, finds and cancels the operations of a cluster. They are entries of the log, so they survive this process.
  * <pre>
@@ -38,7 +39,6 @@ public final class OperationClient implements Operations
     /** Nothing renews this lease, which outlasts the attempts with several world nodes. */
     private static final int BRIEF_LEASE_MS = 60_000;
     static final long APPLIED_MS = 5_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final LocalCluster cluster;
     private final WaitNotice notice;

@@ -1,7 +1,6 @@
 package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.client.simulation.account.CoinCounts;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
@@ -12,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * Adds up the ledger of a store that only the simulated players have used. A player compares its own balance before it
@@ -66,7 +67,7 @@ public record LedgerCheck(String summary, List<String> failures)
     {
         try
         {
-            return new ObjectMapper().readTree(json);
+            return JSON.readTree(json);
         }
         catch (final IOException ex)
         {

@@ -1,6 +1,5 @@
 package io.muster.console.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.account.CoinCounts;
@@ -10,6 +9,8 @@ import io.muster.console.local.LocalNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The result of a run: the verdict of the simulated players, and failures that only the console observed. */
 public final class Verdict
@@ -52,7 +53,7 @@ public final class Verdict
     /** Returns the players' result as JSON, with the verdict of {@link #text}. */
     public ObjectNode json()
     {
-        final ObjectNode json = new ObjectMapper().createObjectNode()
+        final ObjectNode json = JSON.createObjectNode()
             .put("players", result.players())
             .put("gamesFinished", result.gamesFinished())
             .put("gamesDisputed", result.gamesDisputed())

@@ -1,6 +1,5 @@
 package io.muster.console.settings;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Cluster;
@@ -16,6 +15,8 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.List;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Lists settings with their values, sources and purposes. */
 @Command(
@@ -33,8 +34,6 @@ import java.util.List;
     })
 public final class ListSettingsCommand implements MusterCommand
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     @Spec
     private CommandSpec spec;
 

@@ -1,6 +1,5 @@
 package io.muster.failover.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.failover.bench.cluster.MusterCluster;
 import io.muster.failover.bench.cluster.PlayGapMonitor;
@@ -8,6 +7,8 @@ import io.muster.failover.bench.cluster.RoundTimes;
 
 import java.io.PrintStream;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Prints the results of {@code bench handover} as a table with targets, and as JSON. */
 final class HandoverReport
@@ -59,7 +60,7 @@ final class HandoverReport
 
     ObjectNode json()
     {
-        return new ObjectMapper().createObjectNode()
+        return JSON.createObjectNode()
             .put("rounds", muster.control.count())
             .put("onTarget", muster.onTarget())
             .put("controlGapP50Ms", Math.round(muster.control.p50()))

@@ -1,7 +1,6 @@
 package io.muster.failover.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -9,13 +8,14 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Prints the results of a drill as a table, and as JSON. */
 final class DrillReport
 {
     private static final String HEAD = "%-25s %8s %15s %14s %13s %13s %12s %6s %10s  %s%n";
     private static final String LINE = "%-25s %8d %,12d ms %,11d ms %,10d ms %,10d ms %,12d %6d %10d  %s%n";
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final List<DrillResult> rows;
 
     DrillReport(final List<DrillResult> rows)
@@ -41,7 +41,7 @@ final class DrillReport
     /** @param isList true if several faults were selected: they are a list under {@code faults}; else one object. */
     JsonNode json(final boolean isList)
     {
-        final ObjectNode root = mapper.createObjectNode();
+        final ObjectNode root = JSON.createObjectNode();
         final ArrayNode faults = root.putArray("faults");
         rows.forEach((row) -> faults.add(json(row)));
         return isList ? root : faults.get(0);
@@ -49,7 +49,7 @@ final class DrillReport
 
     private ObjectNode json(final DrillResult row)
     {
-        final ObjectNode json = mapper.createObjectNode()
+        final ObjectNode json = JSON.createObjectNode()
             .put("fault", row.fault())
             .put("injected", row.injected())
             .put("controlGapP50Ms", row.controlGapP50Ms())

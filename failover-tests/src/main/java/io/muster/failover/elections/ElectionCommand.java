@@ -1,11 +1,10 @@
 package io.muster.failover.elections;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.command.OptionRange;
+import io.muster.console.command.ProgressLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The command {@code bench elections}. */
 @Command(
@@ -86,7 +87,7 @@ public final class ElectionCommand implements MusterCommand
 
     private ObjectNode result(final ElectionMonitor monitor, final Map<String, String> masters)
     {
-        final ObjectNode root = new ObjectMapper().createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("minutes", minutes)
             .put("needlessElections", monitor.needlessElections())
             .put("longestWaitMs", monitor.longestWaitMs())

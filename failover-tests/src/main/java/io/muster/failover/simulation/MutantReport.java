@@ -1,6 +1,5 @@
 package io.muster.failover.simulation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
@@ -15,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The option {@code --mutants}: inserts every defect, and prints a table of the invariants that found them. */
 final class MutantReport
@@ -38,7 +39,7 @@ final class MutantReport
     int run(final JsonFileOption json, final String prefix)
     {
         final List<Mutant> mutants = Mutant.all().stream().filter((it) -> it.name().startsWith(prefix)).toList();
-        final ArrayNode rows = new ObjectMapper().createArrayNode();
+        final ArrayNode rows = JSON.createArrayNode();
         out.printf(Locale.ROOT, "%-66s %-26s %8s %6s %6s%n", "defect", "found by", "seconds", "seed", "steps");
         int found = 0;
         for (final Mutant mutant : mutants)
@@ -53,7 +54,7 @@ final class MutantReport
         }
         out.printf(Locale.ROOT, "%nverdict: %s, %d of %d defects are found%n",
             found == mutants.size() ? "ok" : "not ok", found, mutants.size());
-        final ObjectNode report = new ObjectMapper().createObjectNode()
+        final ObjectNode report = JSON.createObjectNode()
             .put("mutants", mutants.size()).put("found", found);
         report.set("results", rows);
         json.write(report.put("verdict", found == mutants.size() ? "ok" : "not ok"));

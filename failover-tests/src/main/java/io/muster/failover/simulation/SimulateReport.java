@@ -1,6 +1,5 @@
 package io.muster.failover.simulation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.failover.simulation.fault.SimulationPlan;
 import io.muster.failover.simulation.runtime.SimulatedFault;
@@ -9,6 +8,8 @@ import io.muster.failover.simulation.runtime.SimulationCounters;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Prints the results of simulations. */
 final class SimulateReport
@@ -77,9 +78,8 @@ final class SimulateReport
 
     static ObjectNode json(final SeedCampaign campaign, final SimulationFailure shrunk)
     {
-        final ObjectMapper mapper = new ObjectMapper();
         final SimulationCounters counters = campaign.tally();
-        final ObjectNode root = mapper.createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("seeds", campaign.seeds())
             .put("minutes", campaign.minutesTaken())
             .put("replicaCommands", counters.replicaCommands())

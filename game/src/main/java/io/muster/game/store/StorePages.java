@@ -1,7 +1,6 @@
 package io.muster.game.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
@@ -13,11 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The pages of a game node for parked owners. Each hands its work to the spool's thread, and replies with a list. */
 public final class StorePages
 {
     private static final int REPLY_S = 4;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final StoreChannel channel;
 

@@ -1,11 +1,12 @@
 package io.muster.match.rating;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The rating of an account in one queue, as the store keeps it.
@@ -18,8 +19,6 @@ import java.nio.charset.StandardCharsets;
 record RatingDocument(Rating rating, long games, long resultId, Rating before)
 {
     static final RatingDocument NEW_PLAYER = new RatingDocument(Rating.NEW_PLAYER, 0, 0, Rating.NEW_PLAYER);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Reads a document. Anything that is no rating counts as a new player, so that it stops no other result. */
     static RatingDocument of(final byte[] contents)

@@ -1,7 +1,6 @@
 package io.muster.node.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.metrics.CounterNames;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.metrics.NodeMetrics;
@@ -18,6 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The status page of a process over HTTP: {@code /status} (one flat JSON object), {@code /metrics} (Prometheus text)
@@ -36,7 +37,6 @@ public final class StatusPage implements AutoCloseable
 
     private static final String MESSAGE = "application/octet-stream";
     private static final String JSON_TYPE = "application/json";
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** The release whose names of metrics a scrape can ask for. They break the conventions of Prometheus. */
     private static final String FORMER_NAMES = "022749e";
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";

@@ -1,7 +1,6 @@
 package io.muster.replay.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.command.JsonFileOption;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
@@ -13,6 +12,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The description of a backup, {@code backup.json} in its directory. A second file has its hash.
@@ -47,7 +48,6 @@ record BackupManifest(
 {
     private static final String NAME = "backup.json";
     private static final String HASH_NAME = "backup.json.sha256";
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** Returns the names of the SQLite databases in the backup. */
     List<String> databases()
@@ -64,7 +64,7 @@ record BackupManifest(
     /** Writes the description. Call this last. */
     void write(final Path backup) throws IOException
     {
-        final byte[] text = JsonFileOption.pretty(MAPPER.valueToTree(this)).getBytes(StandardCharsets.UTF_8);
+        final byte[] text = JsonFileOption.pretty(JSON.valueToTree(this)).getBytes(StandardCharsets.UTF_8);
         DurableFiles.write(backup.resolve(NAME), text);
         DurableFiles.write(backup.resolve(HASH_NAME), hashLine(text));
     }
@@ -95,7 +95,7 @@ record BackupManifest(
                 throw ErrorCode.BACKUP_DAMAGED.exception(
                     NAME + " in " + backup + " and its hash do not match; no position can be trusted");
             }
-            return MAPPER.readValue(text, BackupManifest.class);
+            return JSON.readValue(text, BackupManifest.class);
         }
         catch (final JsonProcessingException ex)
         {

@@ -1,6 +1,5 @@
 package io.muster.replay.backup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.node.disk.DurableFiles;
@@ -18,6 +17,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The command {@code backup status}. */
 @Command(
@@ -59,7 +60,7 @@ final class BackupStatusCommand implements Callable<Integer>
         }
         if (isJson)
         {
-            final ArrayNode all = new ObjectMapper().createArrayNode().addAll(BackupText.list(folder.dir()));
+            final ArrayNode all = JSON.createArrayNode().addAll(BackupText.list(folder.dir()));
             out.println(JsonFileOption.pretty(all));
             return 0;
         }

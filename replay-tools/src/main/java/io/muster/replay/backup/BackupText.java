@@ -1,11 +1,12 @@
 package io.muster.replay.backup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
 
 import java.nio.file.Path;
 import java.util.List;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The keys of a backup in JSON. */
 public final class BackupText
@@ -17,7 +18,7 @@ public final class BackupText
     /** Returns the description of a backup without the hashes of its files. */
     static ObjectNode json(final Path backup, final BackupManifest manifest)
     {
-        final ObjectNode root = new ObjectMapper().valueToTree(manifest);
+        final ObjectNode root = JSON.valueToTree(manifest);
         root.remove("files");
         manifest.databases().forEach(root.putArray("databases")::add);
         manifest.ratings().forEach(root.putArray("ratings")::add);
@@ -38,7 +39,7 @@ public final class BackupText
         }
         catch (final CodedException damaged)
         {
-            return new ObjectMapper().createObjectNode()
+            return JSON.createObjectNode()
                 .put("directory", backup.toString()).put("problem", damaged.getMessage());
         }
     }

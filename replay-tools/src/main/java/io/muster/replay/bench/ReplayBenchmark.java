@@ -1,6 +1,5 @@
 package io.muster.replay.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
@@ -32,6 +31,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Measures how fast a log is dumped, checked, replayed and searched. */
 @Command(
@@ -267,7 +268,7 @@ public final class ReplayBenchmark implements MusterCommand
 
     private ObjectNode result()
     {
-        return new ObjectMapper().createObjectNode()
+        return JSON.createObjectNode()
             .put("commands", commands)
             .put("logBytes", files.log().stopPosition())
             .put("users", Workload.USERS)

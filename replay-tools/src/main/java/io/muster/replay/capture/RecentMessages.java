@@ -1,6 +1,5 @@
 package io.muster.replay.capture;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.muster.codecs.CaptureWay;
@@ -33,13 +32,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The latest captured messages of one user or instance: the packets of play, and apart from them the rarer events. */
 public final class RecentMessages
 {
     /** The newest file may have just been started. */
     private static final int FILES = 2;
     private static final int MESSAGES_MAX = 30;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<Integer> PACKETS = Set.of(InputDecoder.TEMPLATE_ID, OutputDecoder.TEMPLATE_ID,
         StateDecoder.TEMPLATE_ID, GameInputDecoder.TEMPLATE_ID, GameSaidDecoder.TEMPLATE_ID,
         GameStateSentDecoder.TEMPLATE_ID);

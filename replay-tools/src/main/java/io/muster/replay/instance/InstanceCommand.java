@@ -1,6 +1,5 @@
 package io.muster.replay.instance;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.ArgumentChecks;
@@ -27,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
 import static java.util.regex.Matcher.quoteReplacement;
 
 /** The command {@code replay instance}. */
@@ -50,9 +50,8 @@ public final class InstanceCommand implements Callable<Integer>
     private static final int RESERVE_BYTES = 4 << 20;
     private static final Pattern WITHIN_LINE = Pattern.compile("[^\\t\\n]+");
 
-    private final ObjectMapper mapper = new ObjectMapper();
     private final List<String> storeSteps = new ArrayList<>();
-    private final ArrayNode movesJson = mapper.createArrayNode();
+    private final ArrayNode movesJson = JSON.createArrayNode();
     /** Null without --moves. */
     private MoveList moves;
 
@@ -191,7 +190,7 @@ public final class InstanceCommand implements Callable<Integer>
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson)
         {
-            final ArrayNode all = mapper.createArrayNode();
+            final ArrayNode all = JSON.createArrayNode();
             list.instances().forEach((it) -> all.addObject().put("instance", it.id).put("gameType", it.game.name())
                 .put("version", it.game.versionName())
                 .put("seats", it.game.seatsMax()).put("firstTick", it.firstTick).put("lastTick", it.lastTick)
@@ -229,7 +228,7 @@ public final class InstanceCommand implements Callable<Integer>
         }
         if (moves == null)
         {
-            replay.state().forEach((name, value) -> out.println("state." + name + " = " + mapper.valueToTree(value)));
+            replay.state().forEach((name, value) -> out.println("state." + name + " = " + JSON.valueToTree(value)));
         }
         if (replay.failure() != null)
         {
@@ -264,7 +263,7 @@ public final class InstanceCommand implements Callable<Integer>
     private ObjectNode json(final InstanceReplay replay)
     {
         final JournalReplay rerun = replay.rerun();
-        final ObjectNode root = mapper.createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("instance", instanceId)
             .put("gameType", rerun.type().name())
             .put("version", replay.version())
@@ -286,7 +285,7 @@ public final class InstanceCommand implements Callable<Integer>
         }
         if (!replay.state().isEmpty())
         {
-            root.set("state", mapper.valueToTree(replay.state()));
+            root.set("state", JSON.valueToTree(replay.state()));
         }
         if (isListingWrites)
         {

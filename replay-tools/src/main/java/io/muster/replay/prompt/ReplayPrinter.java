@@ -2,7 +2,6 @@ package io.muster.replay.prompt;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.find.TextTable;
 import io.muster.master.engine.command.ApplyResult;
@@ -15,11 +14,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Prints the output of the prompt, as text or as a JSON object per line. */
 final class ReplayPrinter
 {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private final PrintWriter out;
     private final boolean isJson;
 
@@ -37,7 +36,7 @@ final class ReplayPrinter
     /** Prints a sentence. */
     void println(final String sentence)
     {
-        out.println(isJson ? MAPPER.createObjectNode().put("sentence", sentence).toString() : sentence);
+        out.println(isJson ? JSON.createObjectNode().put("sentence", sentence).toString() : sentence);
         out.flush();
     }
 
@@ -47,7 +46,7 @@ final class ReplayPrinter
         final LogEntry entry = master.entry();
         if (isJson)
         {
-            out.println(MAPPER.createObjectNode()
+            out.println(JSON.createObjectNode()
                 .put("position", master.position())
                 .put("users", master.engine().users())
                 .put("instances", master.engine().instances())
@@ -69,7 +68,7 @@ final class ReplayPrinter
         final LogEntry entry = step.master().entry();
         if (isJson)
         {
-            final ObjectNode root = MAPPER.createObjectNode()
+            final ObjectNode root = JSON.createObjectNode()
                 .put("position", entry.position())
                 .put("timeMs", entry.timestampMs())
                 .put("term", entry.termId())
@@ -103,7 +102,7 @@ final class ReplayPrinter
     {
         try
         {
-            return MAPPER.readTree(json);
+            return JSON.readTree(json);
         }
         catch (final JsonProcessingException ex)
         {
@@ -116,7 +115,7 @@ final class ReplayPrinter
     {
         if (isJson)
         {
-            out.println(MAPPER.createArrayNode().addAll(rows));
+            out.println(JSON.createArrayNode().addAll(rows));
         }
         else if (rows.isEmpty())
         {

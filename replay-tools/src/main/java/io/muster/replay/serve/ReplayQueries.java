@@ -1,6 +1,5 @@
 package io.muster.replay.serve;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.find.Records;
@@ -16,12 +15,13 @@ import io.muster.replay.text.SignificantEntries;
 
 import java.util.Map;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The data of the replay pages, as JSON. One thread at a time may use it. */
 public final class ReplayQueries
 {
     private static final int ROWS_MAX = 200;
     private static final int ENTRIES_MAX = 30;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final ReplayedMaster master;
     private final LogStatistics statistics = new LogStatistics();
@@ -39,7 +39,7 @@ public final class ReplayQueries
     /** Returns the statistics of the whole log, for the timeline. */
     public ObjectNode log()
     {
-        final ObjectNode root = MAPPER.createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("dir", master.files().dir().toString())
             .put("ending", ending)
             .put("first", master.firstPosition())
@@ -65,7 +65,7 @@ public final class ReplayQueries
     public ObjectNode at(final Map<String, String> parameters)
     {
         final Records records = seek(parameters);
-        final ObjectNode root = MAPPER.createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("position", master.position())
             .put("users", master.engine().users())
             .put("detached", master.engine().usersDetached())
@@ -79,7 +79,7 @@ public final class ReplayQueries
     public ObjectNode find(final Map<String, String> parameters)
     {
         final Records records = seek(parameters);
-        final ObjectNode root = MAPPER.createObjectNode().put("position", master.position());
+        final ObjectNode root = JSON.createObjectNode().put("position", master.position());
         final String table = parameters.getOrDefault("table", "users");
         root.putArray("rows").addAll(records.find(table, parameters.getOrDefault("where", ""), null, ROWS_MAX));
         return root;
@@ -100,7 +100,7 @@ public final class ReplayQueries
     {
         final LogReader reader = new LogReader(master.files()).salvage();
         reader.seek(Long.parseLong(parameters.getOrDefault("position", Long.toString(master.firstPosition()))));
-        final ObjectNode root = MAPPER.createObjectNode();
+        final ObjectNode root = JSON.createObjectNode();
         final ArrayNode entries = root.putArray("entries");
         final BatchedMessages batch = new BatchedMessages();
         final StringBuilder text = new StringBuilder();
@@ -128,7 +128,7 @@ public final class ReplayQueries
     public ObjectNode before(final Map<String, String> parameters)
     {
         final long position = Long.parseLong(parameters.getOrDefault("position", Long.toString(master.lastPosition())));
-        return MAPPER.createObjectNode().put("position", EntrySearch.before(
+        return JSON.createObjectNode().put("position", EntrySearch.before(
             master.files(), master.firstPosition(), position, 1, new SignificantEntries()));
     }
 

@@ -1,6 +1,5 @@
 package io.muster.replay.stat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.CorruptionException;
@@ -26,6 +25,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The command {@code log stat}. */
 @Command(
@@ -151,7 +152,7 @@ public final class StatCommand implements Callable<Integer>
 
     private static ObjectNode object(final ReplicaFiles files, final LogStatistics of)
     {
-        final ObjectNode root = new ObjectMapper().createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("startPosition", files.log().startPosition())
             .put("stopPosition", files.log().stopPosition())
             .put("stoppedCleanly", files.isStoppedCleanly())

@@ -1,7 +1,6 @@
 package io.muster.replay.text;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * Prints a message as text or as JSON, and records the user, instance, node and connection that it names. Opaque bytes
@@ -39,7 +39,6 @@ public final class MessagePrinter implements MessageVisitor
 
     /** Messages nested deeper than this are printed as bytes. */
     private static final int DEPTH_MAX = 4;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String USER = "userId";
     private static final String INSTANCE = "instanceId";
     private static final String CONNECTION = "connectionId";

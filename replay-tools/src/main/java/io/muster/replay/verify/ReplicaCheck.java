@@ -1,6 +1,5 @@
 package io.muster.replay.verify;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.snapshot.SnapshotException;
@@ -20,6 +19,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Checks one replica: its frames, its snapshots against its log, and the state after its log. */
 final class ReplicaCheck
@@ -193,7 +194,7 @@ final class ReplicaCheck
 
     ObjectNode json()
     {
-        final ObjectNode root = new ObjectMapper().createObjectNode()
+        final ObjectNode root = JSON.createObjectNode()
             .put("dir", files.dir().toString())
             .put("commands", commands)
             .put("digest", digestText())

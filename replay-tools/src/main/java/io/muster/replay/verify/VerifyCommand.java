@@ -1,6 +1,5 @@
 package io.muster.replay.verify;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
@@ -19,6 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The command {@code replay verify}. */
 @Command(
@@ -86,7 +87,7 @@ public final class VerifyCommand implements Callable<Integer>
     {
         if (isJson)
         {
-            final ObjectNode root = new ObjectMapper().createObjectNode().put("from", from).put("to", to);
+            final ObjectNode root = JSON.createObjectNode().put("from", from).put("to", to);
             checks.forEach((check) -> root.withArray("members").add(check.json()));
             comparison.differences().forEach(root.withArray("findings")::add);
             comparison.notes().forEach(root.withArray("notes")::add);

@@ -1,5 +1,6 @@
 package io.muster.session.limit;
 
+import io.muster.node.limit.RateLimit;
 import io.muster.node.settings.Settings;
 import io.muster.session.frame.FrameKind;
 

@@ -1,5 +1,6 @@
 package io.muster.session.limit;
 
+import io.muster.node.limit.RateLimit;
 import org.agrona.collections.Long2LongHashMap;
 
 /**

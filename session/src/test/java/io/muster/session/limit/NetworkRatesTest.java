@@ -1,5 +1,6 @@
 package io.muster.session.limit;
 
+import io.muster.node.limit.RateLimit;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,13 @@
 package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.node.limit.KeyedRateLimit;
+import io.muster.node.limit.RateLimit;
 import io.muster.world.link.Caller;
 import org.agrona.concurrent.EpochClock;
 
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -16,23 +17,21 @@ import java.util.concurrent.TimeUnit;
  */
 final class NetworkLimit
 {
-    private static final long PERIOD_MS = TimeUnit.MINUTES.toMillis(10);
+    private static final Duration PERIOD = Duration.ofMinutes(10);
     /** Networks that are remembered, and requests. The oldest is forgotten first. */
     private static final int ENTRIES_MAX = 32_768;
     private static final int LOOPBACK_PREFIX = 127;
 
-    private final Map<Long, Long> regainedMsByNetwork = new LinkedHashMap<>();
     private final Set<Long> counted = new LinkedHashSet<>();
-    private final long intervalMs;
-    private final long burstMs;
+    private final KeyedRateLimit limit;
     private final RefusalCode code;
     private final EpochClock clock;
 
     /** @param eventsMax 0 for no limit. */
     NetworkLimit(final int eventsMax, final RefusalCode code, final EpochClock clock)
     {
-        intervalMs = eventsMax == 0 ? 0 : PERIOD_MS / eventsMax;
-        burstMs = intervalMs * (eventsMax - 1);
+        limit = new KeyedRateLimit(
+            eventsMax == 0 ? RateLimit.NONE : RateLimit.of(eventsMax, PERIOD, eventsMax), ENTRIES_MAX);
         this.code = code;
         this.clock = clock;
     }
@@ -46,10 +45,11 @@ final class NetworkLimit
     /** Refuses a call if its network has used up the limit. */
     synchronized void check(final Caller call)
     {
-        final long untilMs = regainedMsByNetwork.getOrDefault(networkOf(call), 0L) - burstMs;
-        if (clock.time() < untilMs)
+        final long nowMs = clock.time();
+        final long waitNs = limit.waitNs(networkOf(call), TimeUnit.MILLISECONDS.toNanos(nowMs));
+        if (waitNs > 0)
         {
-            throw new AccountRefusal(code, untilMs, "");
+            throw new AccountRefusal(code, nowMs + TimeUnit.NANOSECONDS.toMillis(waitNs - 1) + 1, "");
         }
     }
 
@@ -60,13 +60,10 @@ final class NetworkLimit
      */
     synchronized void count(final Caller call, final long contents)
     {
-        if (intervalMs != 0 && counted.add(requestOf(call, contents)))
+        if (counted.add(requestOf(call, contents)))
         {
-            final Long regainedMs = regainedMsByNetwork.remove(networkOf(call));
-            regainedMsByNetwork.put(
-                networkOf(call), Math.max(regainedMs == null ? 0 : regainedMs, clock.time()) + intervalMs);
+            limit.take(networkOf(call), TimeUnit.MILLISECONDS.toNanos(clock.time()), 1);
             trim(counted);
-            trim(regainedMsByNetwork.keySet());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
@@ -14,6 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The HTTP requests to one external service. It reports when the service fails, and when it is back. */
 final class ServiceRequests
 {
@@ -22,7 +23,6 @@ final class ServiceRequests
     private static final int TIMEOUT_MS = 3_000;
     private static final int REPLY_BYTES_MAX = 256 * 1024;
     private static final HttpCaller HTTP = HttpCaller.of(TIMEOUT_MS).withReplyBytesMax(REPLY_BYTES_MAX);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     private final AtomicBoolean isAway = new AtomicBoolean();

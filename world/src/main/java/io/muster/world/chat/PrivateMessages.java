@@ -4,6 +4,7 @@ import io.muster.codecs.ChatKind;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
+import io.muster.node.limit.RateLimit;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.profile.Profiles;
 
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Stores a private message in the recipient's inbox, and among the sent messages of its sender. */
 final class PrivateMessages
@@ -20,8 +20,7 @@ final class PrivateMessages
     static final int SENDERS_MAX = 10_000;
 
     /** Messages a minute that one account may send to accounts that are not its friends. */
-    private static final int STRANGERS_MAX = 20;
-    private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final RateLimit STRANGERS = RateLimit.perMinute(20);
 
     private final Map<Long, StrangerRate> rates = new HashMap<>();
     private final Chat chat;
@@ -76,12 +75,12 @@ final class PrivateMessages
         {
             return true;
         }
-        final long fullNs = (rate == null || rate.fullNs - nowNs < 0 ? nowNs : rate.fullNs) + MINUTE_NS / STRANGERS_MAX;
-        if (fullNs - nowNs > MINUTE_NS || rate == null && rates.size() == SENDERS_MAX)
+        final long fullNs = rate == null ? nowNs : rate.fullNs;
+        if (!STRANGERS.admits(fullNs, nowNs) || rate == null && rates.size() == SENDERS_MAX)
         {
             return false;
         }
-        rates.put(entry.accountId(), new StrangerRate(fullNs, id, entry.subject()));
+        rates.put(entry.accountId(), new StrangerRate(STRANGERS.take(fullNs, nowNs), id, entry.subject()));
         return true;
     }
 

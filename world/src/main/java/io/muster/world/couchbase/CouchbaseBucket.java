@@ -31,7 +31,6 @@ import com.couchbase.client.java.kv.LookupInSpec;
 import com.couchbase.client.java.kv.RemoveOptions;
 import com.couchbase.client.java.kv.ReplaceOptions;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseException.Failure;
@@ -60,6 +59,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * JSON documents in one collection of a bucket, changed only by compare-and-set. Methods block, any thread may
  * call them, and a failure is a {@link DatabaseException}.
@@ -69,7 +70,6 @@ public final class CouchbaseBucket implements AutoCloseable
     /** The CAS value of a document that does not exist. */
     public static final long ABSENT = 0;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
     /** Lost compare-and-sets after which a request fails as in an outage, and its sender repeats it. */
     private static final int ATTEMPTS_MAX = 64;

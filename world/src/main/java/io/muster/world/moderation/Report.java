@@ -1,12 +1,13 @@
 package io.muster.world.moderation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.world.store.ListEntry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * A player's report of a message. The store keeps it as JSON, so components may be added but never renamed.
@@ -28,8 +29,6 @@ public record Report(
     String outcome)
 {
     public static final String OPEN = "open";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static Report of(final ListEntry entry)
     {

@@ -1,7 +1,6 @@
 package io.muster.world.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Keyword;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import static io.muster.node.text.PlainJson.JSON;
 import static io.muster.world.operator.OperatorPages.await;
 
 /** Reads what an account has in the store as JSON, and grants assets. Every method blocks. */
@@ -37,7 +37,6 @@ record Holdings(Store store)
 {
     private static final int ENTRIES = 100;
     private static final int ENTRIES_MAX = 1_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns the summary of an account that has nothing. */
     static ObjectNode none()

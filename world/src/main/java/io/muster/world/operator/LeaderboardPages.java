@@ -1,7 +1,6 @@
 package io.muster.world.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeLeaderboardEncoder;
@@ -37,12 +36,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static io.muster.codecs.leaderboard.LeaderboardLimits.PAGE_ENTRIES_MAX;
+import static io.muster.node.text.PlainJson.JSON;
 
 /** The commands that read and change leaderboards. The master recognizes a repeated change by its {@code keyHash}. */
 public record LeaderboardPages(
     LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts, BooleanSupplier hasFairPlay)
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Below the time for which callers wait, so that they learn the cause. */
     private static final int WAIT_S = 10;
 

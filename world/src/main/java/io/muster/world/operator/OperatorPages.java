@@ -2,7 +2,6 @@ package io.muster.world.operator;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
@@ -24,6 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Puts commands on a status page. The arguments of a command are a JSON object in the body, since some are personal.
  * The reply is JSON too: a result, or an {@code error} with the name of its code and a {@code sentence}.
@@ -39,7 +40,6 @@ public final class OperatorPages
     private static final int BODY_BYTES_MAX = 20 << 10;
     /** Below the time for which callers wait, so that they learn the cause. */
     private static final int WAIT_S = 12;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Semaphore permits = new Semaphore(COMMANDS_MAX);
     private final StatusPage page;

@@ -1,7 +1,6 @@
 package io.muster.world.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.muster.codecs.Keyword;
@@ -19,11 +18,11 @@ import io.muster.world.store.Store;
 
 import java.nio.charset.StandardCharsets;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The commands that list and call services, and that correct a document. */
 public record ServicePages(Services services, AccountOperations accounts, Store store)
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public void addTo(final OperatorPages pages)
     {
         pages.addReport("/services/list", services::describe);

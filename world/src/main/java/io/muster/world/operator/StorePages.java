@@ -1,6 +1,5 @@
 package io.muster.world.operator;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.HomePaths;
@@ -13,10 +12,11 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The commands that show the store, and the steps that add a shard. Any node may take or repeat each step. */
 public final class StorePages
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** With these, the right to add a shard would include running code on a world node, or writing its files. */
     private static final Pattern UNSAFE_PARAMETER =
         Pattern.compile("(?i)[?&][^=&]*(factory|class|callback|verifier|logger|datatype)");

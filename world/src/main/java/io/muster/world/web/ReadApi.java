@@ -4,11 +4,14 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.limit.KeyedRateLimit;
+import io.muster.node.limit.RateLimit;
 import io.muster.node.log.NodeLog;
 import io.muster.node.status.Counters;
 import io.muster.world.link.ReadRefusal;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +28,7 @@ final class ReadApi
     /** Reads that run at a time. Further ones get 503, so that web sites cannot fill the queues that players need. */
     static final int READS_MAX = 64;
 
+    private static final int NETWORKS_MAX = 65_536;
     private static final int READ_TIMEOUT_S = 5;
     private static final String METHODS = "GET, HEAD, OPTIONS";
     private static final byte[] NO_BODY = {};
@@ -33,7 +37,7 @@ final class ReadApi
     private final Map<String, ReadHandler> operations = new HashMap<>(contract.operations());
     private final Semaphore permits = new Semaphore(READS_MAX);
     private final ReadApiSettings settings;
-    private final AddressRates rates;
+    private final KeyedRateLimit rates;
     private final ReplyCache cache;
     private final BooleanSupplier isServing;
     private final AtomicCounter requests;
@@ -50,7 +54,8 @@ final class ReadApi
         this.settings = settings;
         this.isServing = isServing;
         operations.putAll(sources.operations());
-        rates = new AddressRates(settings.addressRate, settings.addressBurst);
+        rates = new KeyedRateLimit(
+            RateLimit.of(settings.addressRate, Duration.ofSeconds(1), settings.addressBurst), NETWORKS_MAX);
         cache = new ReplyCache(settings.cacheNs);
         requests = counters.counter("read_api_requests_total", "requests to the read API");
         limited = counters.counter("read_api_limited_total", "requests above the rate of their address");
@@ -67,7 +72,7 @@ final class ReadApi
 
     private CompletableFuture<ReadReply> route(final ReadRequest request, final long nowNs)
     {
-        final long waitNs = rates.take(request.network(), nowNs);
+        final long waitNs = rates.tryTake(request.network(), nowNs);
         if (waitNs > 0)
         {
             limited.increment();

@@ -72,7 +72,7 @@ public final class ReadApiServer implements AutoCloseable
     /** Returns the reply to a request that has arrived at another port of this process. Any thread may call this. */
     public CompletableFuture<FullHttpResponse> replyTo(final HttpRequest request, final InetAddress caller)
     {
-        return CompletableFuture.completedFuture(ReadConnection.requestOf(request, AddressRates.networkOf(caller)))
+        return CompletableFuture.completedFuture(ReadConnection.requestOf(request, ReadRequest.networkOf(caller)))
             .thenComposeAsync((read) -> api.replyTo(read, clock.nanoTime()), loop)
             .thenApply((reply) -> ReadConnection.responseOf(reply, true));
     }
@@ -88,7 +88,7 @@ public final class ReadApiServer implements AutoCloseable
         @Override
         protected void initChannel(final SocketChannel channel)
         {
-            final long network = AddressRates.networkOf(channel.remoteAddress().getAddress());
+            final long network = ReadRequest.networkOf(channel.remoteAddress().getAddress());
             final int ofNetwork = connectionsByNetwork.getOrDefault(network, 0);
             if (connections == settings.connectionsMax ||
                 settings.proxies == 0 && ofNetwork == settings.addressConnectionsMax)

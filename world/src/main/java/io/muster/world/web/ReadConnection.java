@@ -106,7 +106,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
         final String[] hops = String.join(",", head.headers().getAll("X-Forwarded-For")).split(",");
         final InetAddress named = proxies == 0 || hops.length < proxies ? null :
             NetUtil.createInetAddressFromIpAddressString(hops[hops.length - proxies].strip());
-        return AddressRates.networkOf(
+        return ReadRequest.networkOf(
             named != null ? named : ((InetSocketAddress)context.channel().remoteAddress()).getAddress());
     }
 

@@ -1,7 +1,6 @@
 package io.muster.world.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.ErrorCode;
@@ -18,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** The OpenAPI document. It decides which paths exist and which parameters they accept. */
 final class ReadContract
 {
@@ -27,7 +28,7 @@ final class ReadContract
     {
         try (InputStream input = ReadContract.class.getResourceAsStream("openapi.json"))
         {
-            document = new ObjectMapper().readTree(input);
+            document = JSON.readTree(input);
         }
         catch (final IOException ex)
         {

@@ -1,7 +1,6 @@
 package io.muster.benchmarks.directory.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.disk.DurableFiles;
 
@@ -11,14 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The measurements of one process: numbers by name, and a checksum of the results of each query, with which engines are
  * compared. The process writes them to a file for the benchmark.
  */
 public final class EngineMeasurements
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final ObjectNode root;
 
     /** Creates an empty set of measurements. */

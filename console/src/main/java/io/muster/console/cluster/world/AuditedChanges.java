@@ -1,7 +1,6 @@
 package io.muster.console.cluster.world;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -28,6 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Records each change as an operation before the change is made. So nothing changes without an entry in the audit, and
  * nothing changes while no master leads. The entry names the account by its id only, since the log is never erased.
@@ -39,7 +40,7 @@ public final class AuditedChanges
     /** Attempts with one key that can be found again. Later ones are recorded with random keys. */
     private static final int ATTEMPTS_MAX = 16;
     private static final ObjectWriter SORTED =
-        new ObjectMapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
+        JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
 
     private final Set<Long> keysInUse = ConcurrentHashMap.newKeySet();
     private final OperationClient operations;

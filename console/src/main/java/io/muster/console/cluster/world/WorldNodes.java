@@ -2,7 +2,6 @@ package io.muster.console.cluster.world;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -19,10 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /** Sends commands to the world nodes of a cluster. Any node serves any account, and each command may be repeated. */
 final class WorldNodes
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** A reply replaces the probe of its node for so long. */
     private static final long LIVE_NS = 50_000_000;
 

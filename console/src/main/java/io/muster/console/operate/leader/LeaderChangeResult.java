@@ -1,7 +1,8 @@
 package io.muster.console.operate.leader;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /**
  * The result of a change of the leader. The names are the keys of its JSON form.
@@ -27,6 +28,6 @@ record LeaderChangeResult(
 {
     ObjectNode json()
     {
-        return new ObjectMapper().valueToTree(this);
+        return JSON.valueToTree(this);
     }
 }

@@ -1,6 +1,5 @@
 package io.muster.console.operate.watch;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.ArgumentChecks;
@@ -19,6 +18,8 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.List;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Lists the latest operations. */
 @Command(
@@ -63,7 +64,7 @@ public final class OperationsCommand implements MusterCommand
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson)
         {
-            final ObjectNode root = new ObjectMapper().createObjectNode();
+            final ObjectNode root = JSON.createObjectNode();
             root.putArray("operations").addAll(operations.stream().map(Operation::row).toList());
             out.println(JsonFileOption.pretty(root));
         }
@@ -80,7 +81,7 @@ public final class OperationsCommand implements MusterCommand
 
     private static ObjectNode row(final Operation operation)
     {
-        return new ObjectMapper().createObjectNode()
+        return JSON.createObjectNode()
             .put("operation", operation.text("name"))
             .put("kind", operation.kind())
             .put("target", operation.text("target"))

@@ -1,7 +1,6 @@
 package io.muster.failover.fault.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -33,6 +32,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * Lets the webhook of the event stream refuse all requests, and kills each world node in turn meanwhile. Afterwards the
  * webhook must have every event that the files have, and each ledger and each game node's events without a gap.
@@ -41,7 +42,6 @@ public final class SinkOutage implements StoreFault
 {
     private static final long DOWN_MS = 5_000;
     private static final int BODY_BYTES_MAX = 1 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Set<String> received = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> lastBySource = new HashMap<>();

@@ -2,7 +2,6 @@ package io.muster.failover.simulation.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.LoginNotedDecoder;
 import io.muster.codecs.LossNotedDecoder;
@@ -27,6 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
+import static io.muster.node.text.PlainJson.JSON;
+
 /**
  * The queue of a sink in the simulated store, behind delays and failures, and the invariants of the stream.
  * <ul>
@@ -36,7 +37,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class SimulatedStream implements EventIntake, Invariant
 {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String MASTER = "/muster/master";
     private static final Set<Integer> MASTER_EVENTS = Set.of(LoginNotedDecoder.TEMPLATE_ID,
         ResultNotedDecoder.TEMPLATE_ID, NodeEndNotedDecoder.TEMPLATE_ID, LossNotedDecoder.TEMPLATE_ID);

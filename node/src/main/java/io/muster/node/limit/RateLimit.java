@@ -1,9 +1,10 @@
-package io.muster.session.limit;
+package io.muster.node.limit;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A token bucket, represented by the time at which it will be full again (generic cell rate algorithm). The connection
+ * A token bucket, represented by the time at which it will be full again (generic cell rate algorithm). The caller
  * stores that time; this record is the rule, which is stateless and shared by all threads.
  *
  * @param intervalNs time between two tokens.
@@ -11,10 +12,20 @@ import java.util.concurrent.TimeUnit;
  */
 public record RateLimit(long intervalNs, long burstNs)
 {
+    /** Admits everything, also if the clock goes back. */
+    public static final RateLimit NONE = new RateLimit(0, Long.MAX_VALUE / 2);
+
     /** Returns a limit with a rate per second, and a burst of two seconds' worth of tokens. */
     public static RateLimit perSecond(final int count)
     {
         return new RateLimit(TimeUnit.SECONDS.toNanos(1) / count, TimeUnit.SECONDS.toNanos(2));
+    }
+
+    /** Returns a limit of so many tokens in a period, of which {@code burst} may be taken at once. */
+    public static RateLimit of(final int count, final Duration period, final int burst)
+    {
+        final long intervalNs = period.toNanos() / count;
+        return new RateLimit(intervalNs, intervalNs * burst);
     }
 
     /** Returns a limit with a rate per minute, and a burst of one minute's worth of tokens. */

@@ -1,4 +1,4 @@
-package io.muster.session.limit;
+package io.muster.node.limit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,0 +1,2 @@
+/** Limits on rates, for all processes. */
+package io.muster.node.limit;
