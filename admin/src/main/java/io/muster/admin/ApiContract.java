@@ -41,7 +41,8 @@ final class ApiContract
         final ObjectNode contract = json().without("security");
         contract.path("paths").forEach((methods) -> methods.forEach((operation) ->
             ((ObjectNode)operation).putObject("responses").putObject("default").put("description", "")));
-        contract.withObject("/components").retain("parameters", "schemas").withObject("/schemas").retain("Reason");
+        contract.withObject("/components").retain("parameters", "schemas").withObject("/schemas")
+            .retain("Reason", "ReasonRequest");
         return new JsonObject(contract.toString());
     }
 }

@@ -1285,12 +1285,7 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              title: ReasonRequest
-              type: object
-              additionalProperties: false
-              properties:
-                reason: {$ref: "#/components/schemas/Reason"}
+            schema: {$ref: "#/components/schemas/ReasonRequest"}
             examples:
               reason: {value: {reason: ticket 815}}
       responses:
@@ -1586,12 +1581,7 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              title: ReasonRequest
-              type: object
-              additionalProperties: false
-              properties:
-                reason: {$ref: "#/components/schemas/Reason"}
+            schema: {$ref: "#/components/schemas/ReasonRequest"}
             examples:
               close: {value: {reason: event is over}}
       responses:
@@ -1613,12 +1603,7 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              title: ReasonRequest
-              type: object
-              additionalProperties: false
-              properties:
-                reason: {$ref: "#/components/schemas/Reason"}
+            schema: {$ref: "#/components/schemas/ReasonRequest"}
             examples:
               delete: {value: {reason: not used}}
       responses:
@@ -1908,12 +1893,7 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              title: ReasonRequest
-              type: object
-              additionalProperties: false
-              properties:
-                reason: {$ref: "#/components/schemas/Reason"}
+            schema: {$ref: "#/components/schemas/ReasonRequest"}
             examples:
               change: {value: {reason: reported}}
       responses:
@@ -1974,12 +1954,7 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              title: ReasonRequest
-              type: object
-              additionalProperties: false
-              properties:
-                reason: {$ref: "#/components/schemas/Reason"}
+            schema: {$ref: "#/components/schemas/ReasonRequest"}
             examples:
               change: {value: {reason: reported}}
       responses:
@@ -2319,6 +2294,11 @@ components:
       maxLength: 160
       pattern: "^[^\\x00-\\x1f]*$"
       description: For the audit, which is never erased. Put no personal data into it.
+    ReasonRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        reason: {$ref: "#/components/schemas/Reason"}
     Problem:
       type: object
       required: [type, title, status, code, detail]

@@ -2,6 +2,7 @@ package io.muster.console.operate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.WaitNotice;
 import io.muster.console.find.RecordFinder;
@@ -91,13 +92,14 @@ public final class OperationClient implements Operations
      * Records short steps with two requests to the masters. The steps must be harmless if another process runs them for
      * the same key.
      *
-     * @return the id of the operation; empty if its key has been used, it was refused, or its end is not recorded.
-     * @throws CodedException NOBODY_LEADS, RESULT_UNKNOWN, or the failure of the steps.
+     * @return the id of the operation; empty if its key has been used, or the masters refuse or do not reply.
+     * @throws CodedException the failure of the steps.
      */
     public OptionalLong runBriefly(final OperationRequest request, final Supplier<String> steps)
     {
         final JsonNode begun =
-            send("/operations?" + request.query() + "&leaseMs=" + BRIEF_LEASE_MS + "&executor=" + executor());
+            trySend("/operations?" + request.query() + "&leaseMs=" + BRIEF_LEASE_MS + "&executor=" + executor())
+            .orElse(MissingNode.getInstance());
         if (!begun.path("state").asText().equals("running"))
         {
             return OptionalLong.empty();
