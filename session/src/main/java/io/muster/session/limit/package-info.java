@@ -6,4 +6,3 @@
  * loops; the first locks, the second is atomic.
  */
 package io.muster.session.limit;
-import io.muster.node.limit.RateLimit;
