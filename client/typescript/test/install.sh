@@ -14,6 +14,7 @@ npm ci --prefer-offline --no-audit --no-fund
 PATH="$PWD/node_modules/.bin:$PATH"
 eslint src test
 node --no-warnings test/versions.mjs
+node --no-warnings test/connection.mjs
 
 node test/api.mjs > api.txt
 if grep -vxFf api.txt "$source"/../releases/*/typescript.txt

@@ -7,6 +7,8 @@ import org.agrona.ErrorHandler;
 import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Separates errors that a process cannot survive from those that Aeron reports and survives itself, such as an unknown
@@ -19,6 +21,7 @@ final class FatalErrorFilter implements ErrorHandler
 {
     /** Number of different errors that are printed. Later ones are only in the error log of the driver. */
     private static final int KINDS_MAX = 64;
+    private static final Pattern UNRESOLVED = Pattern.compile("UnknownHostException: unresolved - \\w+=([^,]+)");
 
     private final ErrorHandler onFailure;
     private final PrintStream err;
@@ -42,7 +45,9 @@ final class FatalErrorFilter implements ErrorHandler
         }
         else if (isNew(thrown.toString()))
         {
-            err.println("muster: survived " + thrown);
+            final Matcher host = UNRESOLVED.matcher(thrown.toString());
+            err.println(!host.find() ? "muster: survived " + thrown :
+                "muster: cannot resolve the host of " + host.group(1) + "; the node keeps trying");
         }
     }
 

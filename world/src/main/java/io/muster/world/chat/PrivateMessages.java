@@ -50,10 +50,18 @@ final class PrivateMessages
         }).thenCompose((relations) ->
         {
             final FriendRelation relation = relations.get(entry.accountId());
-            return admit(id, entry, relation == FriendRelation.FRIEND, nowNs).thenCompose((ignored) ->
-                relation == FriendRelation.BLOCKED ? CompletableFuture.<StoredMessage>completedFuture(null) :
-                chat.post(ChatChannels.of(ChatKind.INBOX, recipient), id, entry));
-        }).thenCompose((received) -> chat.post(ChatChannels.of(ChatKind.SENT, entry.accountId()), id, entry));
+            return admit(id, entry, relation == FriendRelation.FRIEND, nowNs)
+                .thenCompose((ignored) -> post(id, entry, relation == FriendRelation.BLOCKED));
+        });
+    }
+
+    /** Writes both copies side by side. If one fails, the SDK repeats the call, and its id keeps the other single. */
+    private CompletableFuture<StoredMessage> post(final long id, final ChatEntry entry, final boolean isBlocked)
+    {
+        final CompletableFuture<StoredMessage> received = isBlocked ? CompletableFuture.completedFuture(null) :
+            chat.post(ChatChannels.of(ChatKind.INBOX, entry.subject()), id, entry);
+        return received.thenCombine(
+            chat.post(ChatChannels.of(ChatKind.SENT, entry.accountId()), id, entry), (ignored, sent) -> sent);
     }
 
     private CompletableFuture<Void> admit(

@@ -1,0 +1,65 @@
+// Tests the choice of addresses, and duplicated tabs, against fake sockets and a fake browser.
+
+import { deepEqual, equal, notEqual } from 'node:assert/strict';
+import { test } from 'node:test';
+import { decode, encode } from '../dist/codec.js';
+import { connect } from '../dist/index.js';
+import { leaveCopiedTab } from '../dist/login.js';
+
+/** Returns a class of sockets that reach only the addresses in `open`, and lists each attempt in `tried`. */
+const socketsOf = (open, tried) => function WebSocket(url) {
+    const reply = (name, values) => socket.onmessage?.({ data: encode(name, values).buffer });
+    const socket = {
+        close() {},
+        send: frame => /^(Login|Resume)$/.test(decode(frame).message) && queueMicrotask(() => {
+            reply('Welcome', { userId: '1', heartbeatMs: 60_000, key: 'k' });
+            reply('SessionNodes', { nodes: [{ nodeId: 1, host: 'old', webSocketPort: 81 }] });
+        })
+    };
+    tried.push(url);
+    setImmediate(() => open.has(url) ? socket.onopen?.() : socket.onclose?.({}));
+    return socket;
+};
+
+test('a client returns to the address of the application when all listed nodes are gone', async t => {
+    const open = new Set(['ws://balancer/']);
+    const tried = [];
+    const client = await connect('ws://balancer/', { auth: { visitor: 'ada' }, WebSocket: socketsOf(open, tried) });
+    t.after(() => client.close());
+    await new Promise(resolve => setImmediate(resolve));
+    const online = new Promise(resolve => client.on('connection', state => state === 'online' && resolve()));
+    open.has = url => url === 'ws://balancer/' && tried.some(it => it.includes('old'));
+
+    client.interrupt();
+    await online;
+
+    deepEqual([...new Set(tried)], ['ws://balancer/', 'ws://old:81/']);
+    equal(tried.at(-1), 'ws://balancer/');
+});
+
+test('an address with https means TLS', async t => {
+    const tried = [];
+    const WebSocket = socketsOf(new Set(['wss://play/']), tried);
+    const client = await connect('https://play/', { auth: { visitor: 'ada' }, WebSocket });
+    t.after(() => client.close());
+
+    deepEqual(tried, ['wss://play/']);
+});
+
+test('a duplicated tab forgets the login of the first tab, and a reloaded tab keeps it', async () => {
+    const held = new Set(['copy tabfirst']);
+    const locks = {
+        request: async (name, options, hold) =>
+            held.has(name) ? Promise.reject(new DOMException('', 'TimeoutError')) : held.add(name) && hold()
+    };
+    Object.defineProperty(globalThis, 'navigator', { value: { locks }, configurable: true });
+    const storage = globalThis.sessionStorage = Object.assign(
+        Object.create({ removeItem: key => delete storage[key] }),
+        { 'copy tab': 'first', 'copy ada': 'login', 'reload tab': 'own', 'reload ada': 'login' });
+
+    await leaveCopiedTab('copy');
+    await leaveCopiedTab('reload');
+
+    deepEqual(Object.keys(storage).sort(), ['copy tab', 'reload ada', 'reload tab']);
+    notEqual(storage['copy tab'], 'first');
+});
