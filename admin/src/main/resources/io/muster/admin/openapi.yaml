@@ -2988,7 +2988,7 @@ components:
         lengthMs: {type: integer, format: int64}
     Account:
       type: object
-      description: An account. Only getAccount has the fields from `balances` on, and only an export `isEmailVerified`.
+      description: An account. Only getAccount has the fields from `balances` on.
       required: [id, name, state]
       properties:
         id: {type: integer, format: int64}

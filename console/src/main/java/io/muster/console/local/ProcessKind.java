@@ -136,6 +136,15 @@ public enum ProcessKind
         return this == MASTER ? "masters" : word() + " nodes";
     }
 
+    /**
+     * True if a drain only moves the work of such a node to others. The players of the last session node have nowhere
+     * to go, and keep their seats only if the node is back soon.
+     */
+    public boolean onlyHandsOver()
+    {
+        return this == SESSION || this == MATCH;
+    }
+
     /** True if nobody can play without a node of this kind. */
     public boolean isRequired()
     {

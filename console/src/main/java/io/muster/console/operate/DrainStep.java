@@ -1,5 +1,6 @@
 package io.muster.console.operate;
 
+import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -45,7 +46,7 @@ public final class DrainStep
 
     /**
      * Drains a node until it is empty, at most until the deadline. A node that is down has nothing to drain, and
-     * neither has the last session node or match node.
+     * neither has the last node of a kind that only hands its work over.
      *
      * @param partOf the operation of which this is a step, or 0.
      * @return the number of players or instances that are left.
@@ -75,8 +76,8 @@ public final class DrainStep
         final Optional<Operation> begun = client.find("kind=drain target=" + node.id(), 1).stream()
             .filter((drain) -> drain.isActive() && partOf != 0 && drain.number("partOf") == partOf)
             .findFirst();
-        // Players of the last session node have nowhere to go, and keep their seats only if the node is back soon.
-        final boolean stopsIfLast = savesGames || client.kindOfNode(node.id()).matches("session|match");
+        final boolean stopsIfLast = savesGames ||
+            ProcessKind.ofWord(client.kindOfNode(node.id())).filter(ProcessKind::onlyHandsOver).isPresent();
         try
         {
             return begun.isPresent() ? begun : Optional.of(client.begin(

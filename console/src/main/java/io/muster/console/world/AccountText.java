@@ -55,6 +55,10 @@ final class AccountText
                 printable(account.path("banReason").asText()));
         }
         section(out, "Credentials", account.path("credentials"), "kind issuer subject linked=@createdMs id");
+        if (account.path("credentials").findValuesAsText("kind").contains("email"))
+        {
+            out.println("The address is " + (account.path("isEmailVerified").asBoolean() ? "" : "not ") + "verified.");
+        }
         if (account.has("storeProblem"))
         {
             out.println();

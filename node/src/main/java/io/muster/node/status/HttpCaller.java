@@ -1,15 +1,20 @@
 package io.muster.node.status;
 
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
@@ -21,10 +26,13 @@ import javax.net.ssl.SSLContext;
  * and its selector thread delays the exit of the JVM.
  *
  * @param trustOrNull   the authorities for {@code https}; null for those of the JVM.
- * @param replyBytesMax a longer body is not read to its end, and the request fails.
+ * @param replyBytesMax for an outside service. A longer body is not read to its end, and the request fails. So does a
+ *                      request that takes longer than both timeouts together, however steadily its bytes arrive.
  */
 public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext trustOrNull, int replyBytesMax)
 {
+    private static final int PART_BYTES = 4_096;
+
     /** A whole reply. The JDK drops the body of the status 401 to a POST. */
     public record HttpReply(int status, byte[] body)
     {
@@ -70,6 +78,39 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         throws IOException
     {
         final HttpURLConnection connection = open(url);
+        if (replyBytesMax == Integer.MAX_VALUE)
+        {
+            return exchange(connection, headers, bodyOrNull, () -> false);
+        }
+
+        final int limitMs = connectTimeoutMs + replyTimeoutMs;
+        final CompletableFuture<Void> end = new CompletableFuture<Void>().orTimeout(limitMs, TimeUnit.MILLISECONDS);
+        end.exceptionallyAsync((late) ->
+        {
+            connection.disconnect();
+            return null;
+        });
+        try
+        {
+            return exchange(connection, headers, bodyOrNull, end::isDone);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            if (end.isDone())
+            {
+                throw new SocketTimeoutException("no whole reply within " + limitMs + " ms");
+            }
+            throw ex;
+        }
+        finally
+        {
+            end.complete(null);
+        }
+    }
+
+    private HttpReply exchange(final HttpURLConnection connection, final Map<String, String> headers,
+        final byte[] bodyOrNull, final BooleanSupplier isLate) throws IOException
+    {
         connection.setRequestProperty("Accept", "*/*");
         headers.forEach(connection::setRequestProperty);
         if (bodyOrNull != null)
@@ -82,7 +123,7 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
                 out.write(bodyOrNull);
             }
         }
-        return read(connection);
+        return read(connection, isLate);
     }
 
     /** Only encrypted requests use the proxy of the JVM, since the others would show it their tokens. */
@@ -101,22 +142,28 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         return connection;
     }
 
-    private HttpReply read(final HttpURLConnection connection) throws IOException
+    private HttpReply read(final HttpURLConnection connection, final BooleanSupplier isLate) throws IOException
     {
         final int status = connection.getResponseCode();
         try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ?
             connection.getInputStream() : connection.getErrorStream())
         {
-            final byte[] body = in == null ? new byte[0] : in.readNBytes(replyBytesMax);
-            if (body.length == replyBytesMax && in.read() >= 0)
+            final ByteArrayOutputStream body = new ByteArrayOutputStream();
+            final byte[] part = new byte[PART_BYTES];
+            for (int length = in == null ? -1 : in.read(part); length >= 0 && !isLate.getAsBoolean();
+                length = in.read(part))
             {
-                throw new IOException("the reply is longer than " + replyBytesMax + " bytes");
+                if (length > replyBytesMax - body.size())
+                {
+                    throw new IOException("the reply is longer than " + replyBytesMax + " bytes");
+                }
+                body.write(part, 0, length);
             }
-            if (in != null && body.length < connection.getContentLengthLong())
+            if (isLate.getAsBoolean() || in != null && body.size() < connection.getContentLengthLong())
             {
                 throw new EOFException("the reply is shorter than announced");
             }
-            return new HttpReply(status, body);
+            return new HttpReply(status, body.toByteArray());
         }
     }
 }

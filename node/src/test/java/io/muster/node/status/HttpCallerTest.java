@@ -1,12 +1,20 @@
 package io.muster.node.status;
 
 import com.sun.net.httpserver.HttpServer;
+import io.muster.node.Await;
 import io.muster.node.status.HttpCaller.HttpReply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -59,6 +67,32 @@ class HttpCallerTest
     {
         assertEquals(4, send(200, new byte[4]).body().length);
         assertThrows(IOException.class, () -> send(200, new byte[5]));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "HTTP/1.1 200 OK\r\nX-Slow: ", "HTTP/1.1 500 No\r\nContent-Length: 999999\r\n\r\n" })
+    void shouldGiveUpOnAReplyThatTrickles(final String beginning) throws IOException
+    {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+        {
+            final Thread trickle = new Thread(() -> assertThrows(IOException.class, () ->
+            {
+                try (Socket socket = listener.accept())
+                {
+                    socket.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));
+                    while (!listener.isClosed())
+                    {
+                        socket.getOutputStream().write('x');
+                        Await.delay(20);
+                    }
+                    throw new IOException("the test has ended");
+                }
+            }));
+            trickle.start();
+
+            assertThrows(SocketTimeoutException.class, () -> HttpCaller.of(500).withReplyBytesMax(1 << 20)
+                .send("http://127.0.0.1:" + listener.getLocalPort(), Map.of(), null));
+        }
     }
 
     private HttpReply send(final int status, final byte[] bodyOrNull) throws IOException

@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResetStep;
 import io.muster.world.link.Caller;
@@ -66,6 +67,9 @@ record PasswordResets(MailedCodes codes, AccountChanges changes, Passwords passw
         if (account.lastCall() != digest)
         {
             rows.set(account.id(), "password", hash, "last_call", digest);
+            // A device would log in again by its secret, and could then unlink the address.
+            rows.credentials(account.id()).stream().filter((it) -> it.kind() == CredentialKind.DEVICE)
+                .forEach((device) -> rows.unlink(account.id(), device.id()));
             rows.forgetGuesses(account.id());
             rows.setVerified(account.id(), linked.credentialId());
             Revocations.record(rows, account, RefusalCode.ACCOUNT_LOGGED_OUT);

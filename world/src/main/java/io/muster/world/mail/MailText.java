@@ -35,7 +35,7 @@ public record MailText(String subject, String body)
     /** Fills in a code, and the time for which it is valid. */
     public MailText with(final String code, final long lifetimeMs)
     {
-        return new MailText(subject.replace(CODE, code),
-            body.replace(CODE, code).replace("{minutes}", Long.toString(TimeUnit.MILLISECONDS.toMinutes(lifetimeMs))));
+        final String minutes = Long.toString(Math.max(1, TimeUnit.MILLISECONDS.toMinutes(lifetimeMs)));
+        return new MailText(subject.replace(CODE, code), body.replace(CODE, code).replace("{minutes}", minutes));
     }
 }

@@ -25,6 +25,7 @@ public final class Mailer implements AutoCloseable
     private static final int THREADS = 4;
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long PAUSE_MS_MAX = 30_000;
+    private static final long QUIET_MS = 60_000;
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
     /** Nothing in such an address has a meaning in a header or in a command of SMTP. */
     private static final Pattern PLAIN_ADDRESS =
@@ -47,6 +48,7 @@ public final class Mailer implements AutoCloseable
 
     private long hour;
     private int takenInHour;
+    private long quietUntilMs;
 
     /** @throws io.muster.node.error.CodedException if a file of the settings cannot be used. */
     public Mailer(
@@ -67,8 +69,11 @@ public final class Mailer implements AutoCloseable
         final int domain = address.lastIndexOf('@') + 1;
         try
         {
-            return Optional.of(address.substring(0, domain) + IDN.toASCII(address.substring(domain)))
-                .filter(PLAIN_ADDRESS.asMatchPredicate());
+            final String given = address.substring(domain);
+            final String ascii = IDN.toASCII(given);
+            // The conversion maps some letters to others, and the result may be the domain of somebody else.
+            return Optional.of(address.substring(0, domain) + ascii).filter(PLAIN_ADDRESS.asMatchPredicate())
+                .filter((plain) -> given.equals(ascii) || given.equals(IDN.toUnicode(ascii)));
         }
         catch (final IllegalArgumentException ex)
         {
@@ -112,7 +117,7 @@ public final class Mailer implements AutoCloseable
     {
         try
         {
-            (smtp.send(address, text) ? sent : failed).increment();
+            smtp.send(address, text).ifPresentOrElse(this::onRefusal, sent::increment);
             away.set(0);
             if (isAway.getAndSet(false))
             {
@@ -131,6 +136,17 @@ public final class Mailer implements AutoCloseable
         catch (final SmtpClient.RecipientBusy ex)
         {
             repeat(address, text, expiresMs, pauseMs);
+        }
+    }
+
+    /** A provider that does not know the sender yet refuses each mail, so the log must have the reason. */
+    private synchronized void onRefusal(final String reason)
+    {
+        failed.increment();
+        if (clock.time() >= quietUntilMs)
+        {
+            quietUntilMs = clock.time() + QUIET_MS;
+            lines.accept("the mail server has refused a mail for good: " + reason);
         }
     }
 

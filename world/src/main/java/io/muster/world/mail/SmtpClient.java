@@ -9,11 +9,13 @@ import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Date;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 
 /** Hands mail to a server over TLS, with a connection for each mail. Any thread may call {@link #send}. */
@@ -21,12 +23,14 @@ final class SmtpClient
 {
     private static final String TIMEOUT_MS = "10000";
     private static final int PERMANENT = 500;
+    private static final String TLS_HINT =
+        "; mail.trustFile names a private authority, and must be empty for a relay without TLS";
 
     private final MailSettings settings;
     private final DatabasePassword password;
     private final Session session;
 
-    /** The server works, and asks to try this recipient later. */
+    /** The server works, and asks to try this mail later. */
     static final class RecipientBusy extends Exception
     {
         private static final long serialVersionUID = 1;
@@ -58,11 +62,11 @@ final class SmtpClient
     }
 
     /**
-     * Returns false if the server refuses the recipient for good.
+     * Returns the reason if the server refuses the recipient or the message for good.
      *
      * @throws IOException for any other failure, with a message that does not name the recipient.
      */
-    boolean send(final String address, final MailText text) throws IOException, RecipientBusy
+    Optional<String> send(final String address, final MailText text) throws IOException, RecipientBusy
     {
         try (Transport transport = session.getTransport("smtp"))
         {
@@ -79,20 +83,25 @@ final class SmtpClient
             transport.connect(
                 server.host(), server.port(), server.user(), server.user() == null ? null : password.get());
             transport.sendMessage(message, message.getAllRecipients());
-            return true;
+            return Optional.empty();
         }
         catch (final MessagingException | RuntimeException ex)
         {
             // Servers refuse a missing login or permission to relay at the recipient too, with the class 5.7.
-            if (ex.getCause() instanceof SMTPAddressFailedException refusal && !refusal.getMessage().contains(" 5.7."))
+            final int status =
+                ex.getCause() instanceof SMTPAddressFailedException to && !to.getMessage().contains(" 5.7.") ?
+                to.getReturnCode() :
+                ex instanceof SMTPSendFailedException data && ".".equals(data.getCommand()) ? data.getReturnCode() : 0;
+            final String reason = reasonOf(ex).replace(address, "RECIPIENT");
+            if (status >= PERMANENT)
             {
-                if (refusal.getReturnCode() < PERMANENT)
-                {
-                    throw new RecipientBusy();
-                }
-                return false;
+                return Optional.of(reason);
             }
-            throw new IOException(reasonOf(ex).replace(address, "RECIPIENT"));
+            if (status > 0)
+            {
+                throw new RecipientBusy();
+            }
+            throw new IOException(reason + (reason.matches(".*(CertPath|STARTTLS).*") ? TLS_HINT : ""));
         }
     }
 

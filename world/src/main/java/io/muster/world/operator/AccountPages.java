@@ -199,7 +199,8 @@ public final class AccountPages
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode().put("id", account.id())
             .put("name", account.name()).put("state", account.state().name().toLowerCase(Locale.ROOT))
-            .put("createdMs", account.createdMs()).put("lastLoginMs", account.lastLoginMs());
+            .put("createdMs", account.createdMs()).put("lastLoginMs", account.lastLoginMs())
+            .put("isEmailVerified", account.isEmailVerified());
         if (account.state() == AccountState.BANNED)
         {
             json.put("banReason", account.banReason()).put("banUntilMs", account.banUntilMs());

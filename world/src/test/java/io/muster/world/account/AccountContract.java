@@ -805,6 +805,19 @@ abstract class AccountContract
     }
 
     @Test
+    void shouldLockOutTheDevicesOfAnAccountAfterAReset()
+    {
+        node = world.start("mail.url", "print").finalizeUpgrade();
+        final Answer guest = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(guest, EMAIL, "ada@example.org", PASSWORD));
+        expect(RefusalCode.MAIL_SENT, world.forgot("ada@example.org"));
+
+        expect(NONE, world.reset("ada@example.org", mailedCode(1), NEW_PASSWORD));
+
+        assertNotEquals(guest.accountId(), expect(NONE, world.device("phone", "Eve")).accountId());
+    }
+
+    @Test
     void shouldVerifyOnlyTheAddressToWhichTheCodeWasMailed()
     {
         node = world.start("mail.url", "print").finalizeUpgrade();

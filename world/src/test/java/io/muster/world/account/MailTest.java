@@ -16,11 +16,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
+import java.util.Scanner;
 import java.util.stream.Stream;
 
 import static io.muster.codecs.CredentialKind.EMAIL;
@@ -146,7 +151,8 @@ class MailTest
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "a,b@example.org", "a>b@example.org", "\"a\"@example.org", "a@example.org,b", "a%b@c.org" })
+        "a,b@example.org", "a>b@example.org", "\"a\"@example.org", "a@example.org,b", "a%b@c.org",
+        "a@stra\u00dfe.example", "a@\uff45xample.org", "a@example\u3002org" })
     void shouldMailToNoAddressThatMeansMoreInAHeader(final String address)
     {
         start();
@@ -183,6 +189,32 @@ class MailTest
         Await.until(60, () -> "a warning", () -> !node.warnings.isEmpty());
         assertTrue(node.warnings.get(0).matches("M0523.*(certif|STARTTLS|No name).*"), node.warnings::toString);
         assertEquals(0, server.getReceivedMessages().length);
+    }
+
+    @Test
+    void shouldDropAMailThatTheServerRefusesAfterItsText() throws Exception
+    {
+        try (ServerSocket relay = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+        {
+            node = world.start("mail.url", "smtp://127.0.0.1:" + relay.getLocalPort(), "mail.from", ADA)
+                .finalizeUpgrade();
+            expect(NONE, world.verify(expect(NONE, world.login(EMAIL, true, "", ADA, PASSWORD)), null));
+
+            try (Socket socket = relay.accept(); Scanner lines = new Scanner(socket.getInputStream()))
+            {
+                final PrintStream replies = new PrintStream(socket.getOutputStream(), true);
+                for (final String reply : List.of("220 ok", "250 ok", "250 ok", "250 ok", "354 ok"))
+                {
+                    replies.print(reply + "\r\n");
+                    lines.nextLine();
+                }
+                lines.findWithinHorizon("\r\n\\.\r\n", 0);
+                replies.print("554 5.7.1 spam\r\n221 bye\r\n");
+                Await.until(60, () -> "a warning", () -> !node.warnings.isEmpty());
+            }
+        }
+
+        assertTrue(node.warnings.get(0).matches("the mail server has refused.*554.*"), node.warnings::toString);
     }
 
     @Test

@@ -91,6 +91,7 @@ function describe(account)
             isBanned && ['Banned for', account.banReason],
             isBanned && ['Ban ends', account.banUntilMs ? when(account.banUntilMs, false) : 'never'],
             ['Online', user ? link(href('users/' + user.id), 'as user ' + user.id) : isOnline === null ? '–' : 'no'],
+            credentials.some(it => it.kind === 'email') && ['Address verified', account.isEmailVerified ? 'yes' : 'no'],
             ['Created', timeOf(account.createdMs)], ['Last login', timeOf(account.lastLoginMs)]])}
         ${part('Credentials', credentials.map(({ id: credentialId, kind, issuer, subject }) =>
             [kind, html`${[issuer, subject].filter(Boolean).join(' ') || quiet('secret')}

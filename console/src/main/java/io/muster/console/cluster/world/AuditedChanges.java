@@ -12,6 +12,7 @@ import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
 import io.muster.console.operate.OperationText;
+import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 
 import java.io.UncheckedIOException;
@@ -36,6 +37,7 @@ import static io.muster.node.text.PlainJson.JSON;
 public final class AuditedChanges
 {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final long SAME_KEY_MS = 20_000;
     private static final int SUMMARY_BYTES_MAX = 160;
     /** Attempts with one key that can be found again. Later ones are recorded with random keys. */
     private static final int ATTEMPTS_MAX = 16;
@@ -61,9 +63,10 @@ public final class AuditedChanges
         final WorldCall call, final ObjectNode arguments, final Requester requester, final Supplier<ObjectNode> change)
     {
         final long key = requester.keyHash();
-        if (!keysInUse.add(key))
+        // A backend may repeat a request before its reply, and would take a refusal for the result.
+        if (!Await.within(SAME_KEY_MS, () -> keysInUse.add(key)))
         {
-            throw ErrorCode.OPERATION_RUNNING.exception("a request with the same key is being handled");
+            throw ErrorCode.OPERATION_RUNNING.exception("a request with the same key is being handled; retry");
         }
         try
         {
