@@ -6,10 +6,8 @@ import { Refusal, type Code } from './refusal.js';
 /** A proof of an account. */
 export type Credential =
     { email: string, password: string } | { name: string, password: string } |
-    { token: Secret } | { steam: Secret } | { device: Uint8Array };
-
-/** A function is called for each use, since a token expires, and a ticket may be valid only once. */
-type Secret = string | (() => string | Promise<string>);
+    { token: string | (() => string | Promise<string>) } | { steam: string } | { device: Uint8Array } |
+    { steamTicket: () => string | Promise<string> };
 
 /**
  * Who connects. A `visitor` has no account. A `guest` has one, whose secret the storage keeps; an empty name lets the
@@ -51,10 +49,14 @@ export function randomId(): string {
 }
 
 export async function proofOf(credential: Credential): Promise<Values<'LoginAccount'>> {
-    const draw = (secret: Secret): string | Promise<string> => typeof secret === 'string' ? secret : secret();
-    return 'token' in credential ? { kind: 'JWT', secret: await draw(credential.token) } :
+    // A function is called for each use, since a token expires, and a ticket may be valid only once.
+    if ('token' in credential) {
+        const { token } = credential;
+        return { kind: 'JWT', secret: typeof token === 'string' ? token : await token() };
+    }
+    return 'steamTicket' in credential ? { kind: 'STEAM', secret: await credential.steamTicket() } :
         'email' in credential ? { kind: 'EMAIL', subject: credential.email, secret: credential.password } :
-        'steam' in credential ? { kind: 'STEAM', secret: await draw(credential.steam) } :
+        'steam' in credential ? { kind: 'STEAM', secret: credential.steam } :
         'device' in credential ? { kind: 'DEVICE', secret: credential.device } :
         { kind: 'NAME', name: credential.name, secret: credential.password };
 }
