@@ -80,6 +80,7 @@ public final class CouchbaseBucket implements AutoCloseable
         RetryReason.NODE_NOT_AVAILABLE, RetryReason.SERVICE_NOT_AVAILABLE, RetryReason.ENDPOINT_CIRCUIT_OPEN);
     /** Attempts to reach a server that is away. Their pauses add up to about 30 ms. */
     private static final int AWAY_ATTEMPTS_MAX = 5;
+    private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ThreadPoolExecutor helpers = new ThreadPoolExecutor(0, PARALLEL_MAX, 1, TimeUnit.MINUTES,
         new SynchronousQueue<>(), Executors.defaultThreadFactory(), (task, full) -> task.run());
@@ -91,7 +92,8 @@ public final class CouchbaseBucket implements AutoCloseable
     private final Collection documents;
 
     private String usedPassword;
-    private volatile boolean wasReached;
+    /** The time of the first reply, or null. */
+    private volatile Long reachedNs;
 
     /** @param json null if the document does not exist. */
     public record Versioned(JsonNode json, long cas)
@@ -135,7 +137,7 @@ public final class CouchbaseBucket implements AutoCloseable
     {
         environment.transcoder(RawJsonTranscoder.INSTANCE)
             .ioConfig((io) -> io.kvCircuitBreakerConfig((breaker) -> breaker.enabled(true)))
-            .retryStrategy((request, reason) -> wasReached && SERVER_AWAY.contains(reason) &&
+            .retryStrategy((request, reason) -> isSettled() && SERVER_AWAY.contains(reason) &&
                 request.context().retryAttempts() >= AWAY_ATTEMPTS_MAX ?
                 CompletableFuture.completedFuture(RetryAction.noRetry()) :
                 BestEffortRetryStrategy.INSTANCE.shouldRetry(request, reason))
@@ -145,6 +147,12 @@ public final class CouchbaseBucket implements AutoCloseable
             .loggingMeterConfig((meter) -> meter.enabled(false))
             .orphanReporterConfig((reporter) -> reporter.enabled(false))
             .disableAppTelemetry(true);
+    }
+
+    /** After the first reply, the SDK still opens connections to the other servers, which therefore seem away. */
+    private boolean isSettled()
+    {
+        return reachedNs != null && System.nanoTime() - reachedNs > SETTLE_NS;
     }
 
     /** Gives a rotated password to the SDK, for its further connections. */
@@ -331,7 +339,7 @@ public final class CouchbaseBucket implements AutoCloseable
         try
         {
             final T result = request.get();
-            wasReached = true;
+            reachedNs = reachedNs != null ? reachedNs : Long.valueOf(System.nanoTime());
             return result;
         }
         catch (final ValueTooLargeException ex)
@@ -345,8 +353,9 @@ public final class CouchbaseBucket implements AutoCloseable
         }
         catch (final AmbiguousTimeoutException | DurabilityAmbiguousException | RequestCanceledException ex)
         {
-            throw new DatabaseException(
-                Failure.UNKNOWN, url + " has not confirmed a request" + causeOfConnection(), ex);
+            throw new DatabaseException(Failure.UNKNOWN, url + " has not confirmed a request" +
+                (ex instanceof RequestCanceledException canceled ? " (" + canceled.reason() + ")" : "") +
+                causeOfConnection(), ex);
         }
         catch (final CouchbaseException ex)
         {

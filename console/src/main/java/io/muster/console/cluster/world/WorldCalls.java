@@ -3,7 +3,6 @@ package io.muster.console.cluster.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
@@ -19,6 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+
+import static io.muster.node.text.PlainJson.JSON;
 
 /** Carries out the calls of operators on a cluster whose status pages this process can reach. */
 public final class WorldCalls
@@ -137,7 +138,7 @@ public final class WorldCalls
     private ObjectNode services()
     {
         final List<JsonNode> lists = worldNodes.all().stream()
-            .flatMap((node) -> worldNodes.ask(node, WorldCall.SERVICES.page(), Cluster.arguments()).stream())
+            .flatMap((node) -> worldNodes.ask(node, WorldCall.SERVICES.page(), JSON.createObjectNode()).stream())
             .toList();
         if (lists.isEmpty())
         {
@@ -166,7 +167,7 @@ public final class WorldCalls
     private ObjectNode status()
     {
         final StoreReport report = new StoreReport();
-        worldNodes.all().forEach((node) -> worldNodes.ask(node, WorldCall.STATUS.page(), Cluster.arguments())
+        worldNodes.all().forEach((node) -> worldNodes.ask(node, WorldCall.STATUS.page(), JSON.createObjectNode())
             .ifPresentOrElse((status) -> report.add(node.name(), status), () -> report.addSilent(node.name())));
         return report.toJson().set("spools", spools.status());
     }
