@@ -146,7 +146,7 @@ namespace Muster.Driver
                 "guild.removeRank" => await DoneAsync(guild.RemoveRankAsync((int)Number(a))),
                 "guild.setRank" => await DoneAsync(guild.SetRankAsync(Number(a), (int)Number(b))),
                 "guild.rank" => guild.Membership?.Rank,
-                "guild.rights" => Enum.GetValues<GuildPermission>()
+                "guild.rights" => Enum.GetValues(typeof(GuildPermission)).Cast<GuildPermission>()
                     .Where(it => Guild.Includes(guild.Membership?.Permissions ?? 0, it)),
                 "guild.kick" => await DoneAsync(guild.KickAsync(Number(a), b)),
                 "guild.uninvite" => await DoneAsync(guild.WithdrawInvitationAsync(Number(a))),

@@ -9,6 +9,7 @@ import io.muster.world.sql.DatabaseException.Failure;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -41,6 +42,7 @@ public final class SqlDatabase implements AutoCloseable
     private HikariDataSource pool;
     private boolean isClosed;
     /** The file of SQLite since the first migration. */
+    private volatile boolean hasConnected;
     private volatile FileIdentity file;
     private volatile Migration migration;
 
@@ -197,12 +199,16 @@ public final class SqlDatabase implements AutoCloseable
         {
             try (Connection connection = pool().getConnection())
             {
+                hasConnected = true;
                 return transact(connection, isWrite, work);
             }
             catch (final SQLException ex)
             {
                 final DatabaseException error = SqlErrors.of(url, ex, false);
-                if (error.failure() != Failure.CONTENDED || attempt == ATTEMPTS_MAX)
+                // The first connection of a process loads the driver and TLS, and may take longer without any failure.
+                final boolean isConnecting =
+                    !hasConnected && ex instanceof SQLTransientConnectionException && ex.getCause() == null;
+                if (error.failure() != Failure.CONTENDED && !isConnecting || attempt == ATTEMPTS_MAX)
                 {
                     throw dropConnectionsAfter(error);
                 }

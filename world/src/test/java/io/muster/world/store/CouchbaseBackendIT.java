@@ -148,7 +148,9 @@ class CouchbaseBackendIT
     @Test
     void shouldResolveAnAmbiguousTimeoutByTheWriteId()
     {
-        final Store store = open();
+        final DatabaseStore store = open();
+        // The first grant of an owner writes an index first, whose time-out leaves the owner as it was.
+        applied(store, grant(2, 1, 1));
         try (CouchbaseBackend backend = backendOf(StoreSchema.SCHEMA, () -> Schema.FIRST_LEVEL))
         {
             until(() -> reaches(backend), (isOpen) -> isOpen);
@@ -159,7 +161,7 @@ class CouchbaseBackendIT
             assertEquals(DatabaseException.Failure.UNKNOWN, error.failure());
             bucket.server().setHiccup(0, 0);
         }
-        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 0, Map.of("coins", 1L), 1, false),
+        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 0, Map.of("coins", 2L), 2, false),
             applied(store, grant(1, 1, 1)));
     }
 
