@@ -25,6 +25,7 @@ import javax.xml.parsers.ParserConfigurationException;
 public final class TestSummary
 {
     private static final int SLOWEST_MAX = 20;
+    private static final int CAUSE_LINES_MAX = 6;
 
     private final Map<String, Double> secondsByClass = new TreeMap<>();
     private final List<String> passed = new ArrayList<>();
@@ -86,7 +87,7 @@ public final class TestSummary
                 test.getAttribute("name");
             if (has(test, "failure") || has(test, "error"))
             {
-                failed.add(name);
+                failed.add(name + causeOf(children(test, has(test, "failure") ? "failure" : "error").get(0)));
             }
             else if (has(test, "skipped"))
             {
@@ -99,6 +100,16 @@ public final class TestSummary
                 (has(test, "flakyFailure") || has(test, "flakyError") ? repeated : passed).add(name);
             }
         }
+    }
+
+    /** A log of CI may keep only its end, so the summary has the start of the message and the project's frames. */
+    private static String causeOf(final Element failure)
+    {
+        final List<String> lines = failure.getTextContent().lines().toList();
+
+        return Stream.concat(lines.stream().takeWhile((line) -> !line.startsWith("\tat ")).limit(CAUSE_LINES_MAX),
+            lines.stream().filter((line) -> line.startsWith("\tat io.muster.")).limit(CAUSE_LINES_MAX))
+            .map((line) -> System.lineSeparator() + "    " + line.strip()).collect(Collectors.joining());
     }
 
     private static boolean has(final Element test, final String tag)

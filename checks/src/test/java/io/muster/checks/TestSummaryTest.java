@@ -52,8 +52,9 @@ class TestSummaryTest
         report("SlowIT", 1, "<flakyError/>");
         assertTrue(print());
         assertTrue(out.toString().contains("after a time-out:\n  SlowIT.shouldWork"), out::toString);
-        report("LossIT", 1, "<failure/>");
+        report("LossIT", 1, "<failure>lost 3\n\tat org.junit.Assert\n\tat io.muster.LossIT</failure>");
         assertFalse(print());
+        assertTrue(out.toString().contains("[1]\n    lost 3\n    at io.muster.LossIT\n"), out::toString);
     }
 
     private boolean print(final String... allowedSkips) throws IOException
