@@ -31,6 +31,7 @@ public final class GrantBenchmark
     /** Requests in flight, each for an account of its own. */
     private static final int BACKENDS = 32;
     private static final int ROUNDS = 4;
+    /** The server's compiler takes a third of two cores during the first two minutes of grants. */
     private static final int WARM_UP_ROUNDS = 24;
 
     private final Queue<Runnable> replies = new ConcurrentLinkedQueue<>();
@@ -38,9 +39,10 @@ public final class GrantBenchmark
     private final ProgressLine progress;
     private long orders;
 
+    /** @param seconds of each round. */
     public GrantBenchmark(final int seconds, final ProgressLine progress)
     {
-        roundNs = TimeUnit.SECONDS.toNanos(seconds) / ROUNDS;
+        roundNs = TimeUnit.SECONDS.toNanos(seconds);
         this.progress = progress;
     }
 
