@@ -14,6 +14,7 @@ import io.muster.world.link.ReadRefusal;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
+import io.muster.world.store.DueNames;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 import io.muster.world.stream.EventType;
@@ -65,14 +66,42 @@ final class Deliveries
             {
                 names.forEach(underWay::remove);
                 lastTurns.remove(owner, turn);
-                turn.complete(null);
+                if (error == null)
+                {
+                    turn.complete(null);
+                }
+                else
+                {
+                    // Later work must not overtake this work, so the search finds both.
+                    turn.completeExceptionally(error);
+                }
             });
     }
 
-    /** True while {@link #deliverAll} has a task. */
-    boolean isUnderWay(final Document task)
+    /** Returns the work that another node has stored and not finished. New work of the owner must follow it. */
+    List<Change> unfinished(final Books books)
     {
-        return underWay.contains(task.name());
+        return books.waiting().stream()
+            .filter((it) -> DueNames.keyOf(it.name()).startsWith("w") && !underWay.contains(it.name()))
+            .filter((it) -> !Task.of(it).waits() && Task.of(it).delays() == 0)
+            .map((it) -> Change.put(it.collection(), it.name(), it.version(), it.contents())).toList();
+    }
+
+    /** Returns the due work, without the work that {@link #deliverAll} has, and the work that must follow that. */
+    List<Document> due(final Books books)
+    {
+        final List<Document> due = new ArrayList<>();
+        boolean isBehind = false;
+        for (final Document task : books.waiting())
+        {
+            isBehind |= underWay.contains(task.name());
+            if (Books.dueMsOf(task) <= parts.nowMs() && (!isBehind || Task.of(task).waits()))
+            {
+                due.add(task);
+            }
+        }
+
+        return due;
     }
 
     CompletableFuture<?> deliver(final long owner, final Document document)

@@ -62,9 +62,7 @@ final class DueWork
 
     private void visit(final long owner)
     {
-        Books.read(parts.store, owner).thenCompose((books) -> Futures.each(
-            books.waiting().stream()
-                .filter((it) -> Books.dueMsOf(it) <= parts.nowMs() && !parts.deliveries.isUnderWay(it)).toList(),
+        Books.read(parts.store, owner).thenCompose((books) -> Futures.each(parts.deliveries.due(books),
             (it) -> Futures.DONE.thenCompose((ignored) -> parts.deliveries.deliver(owner, it)).handle((done, error) ->
             error == null ? Futures.DONE : putOff(owner, it, error)).thenCompose(Function.identity())))
             .whenComplete((ignored, error) ->

@@ -51,6 +51,7 @@ final class Execution
     private final ServiceParts parts;
     private final byte[] key;
 
+    private List<Change> unfinished = List.of();
     private int runs;
     private boolean isUnseated;
     private boolean isCreationTried;
@@ -112,6 +113,8 @@ final class Execution
                     .thenCompose((created) -> created.mayPass() ?
                     afterFailedCreation(created) : read());
             }
+            unfinished = parts.deliveries.unfinished(books);
+
             return run(new RunInput(state, collections, wanted));
         });
     }
@@ -175,7 +178,8 @@ final class Execution
             {
                 return Futures.of(freeing(Reply.of(outcome.earlier(), request.digest())));
             }
-            parts.deliveries.deliverAll(request.owner(), plan.ready);
+            parts.deliveries.deliverAll(request.owner(),
+                plan.ready.isEmpty() ? plan.ready : Stream.concat(unfinished.stream(), plan.ready.stream()).toList());
             return Futures.of(reply);
         });
     }

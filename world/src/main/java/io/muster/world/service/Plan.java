@@ -174,7 +174,7 @@ final class Plan
         changes.addAll(ready);
         final List<Document> waiting = books.waiting();
         Futures.require(!ready.isEmpty() && waiting.size() > UNDELIVERED_MAX && waiting.stream().map(Task::of)
-            .filter((it) -> it.kind() != Task.Sort.RUN && it.kind() != Task.Sort.OFFER).count() > UNDELIVERED_MAX ?
+            .filter((it) -> !it.waits()).count() > UNDELIVERED_MAX ?
             RefusalCode.VERSION_CONFLICT : RefusalCode.NONE);
 
         final Document own = call.request.work();

@@ -134,6 +134,12 @@ record Task(
         return new Task(kind, id, callId, timeMs, account, name, text, terms, newHold, newDelays);
     }
 
+    /** True if the work waits for a time of its own. All other work follows its commit, in the order of the commits. */
+    boolean waits()
+    {
+        return kind == Sort.RUN || kind == Sort.OFFER;
+    }
+
     /** Returns the writer with which this work changes the balances of an account. */
     long writer()
     {
