@@ -260,7 +260,7 @@ public final class RatingFile implements RatingStore, AutoCloseable
 
     private CodedException failure(final IOException cause)
     {
-        return ErrorCode.RATINGS_UNUSABLE.exception(file + ": " + cause.getMessage(), cause);
+        return ErrorCode.RATINGS_UNUSABLE.exception(file + ": " + cause, cause);
     }
 
     /** Writes the results that wait, for five seconds at most. */
