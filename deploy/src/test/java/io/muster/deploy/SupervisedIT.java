@@ -70,7 +70,8 @@ class SupervisedIT
             final String bots = "muster bots --nodes wss://localhost:443 --trust cert.pem --accounts --players 4" +
                 " --seconds 2";
             machine.awaitBoot();
-            machine.run(documented("packages.md", "## systemd").split("install -D")[0] + "cd; mkdir /srv/muster;" +
+            machine.run(documented("packages.md", "## systemd").split("install -D")[0] + "cd;" +
+                " echo MUSTER_PROJECT= > /etc/muster/server.env;" +
                 " openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost" +
                 " -keyout key.pem -out cert.pem; sed -i s/play.example.com/localhost/ /opt/muster/*T/conf/server.conf");
             final String[] installation = documented("server.md", "## systemd").split("(?=sudo)");
@@ -92,8 +93,8 @@ class SupervisedIT
     private static void checkRestore(
         final SystemdMachine machine, final String cluster, final String backUp, final String to, final String restore)
     {
-        machine.await("muster asset put before --tradable --yes" + cluster);
-        machine.run("cd /; " + backUp + "; muster asset put after --tradable --yes" + cluster);
+        machine.await("muster asset put before --tradable" + cluster);
+        machine.run("cd /; " + backUp + "; muster asset put after --tradable" + cluster);
 
         machine.run("BACKUP=$(ls -d " + to + "/2* | tail -1)\n" + restore);
 

@@ -116,7 +116,7 @@ class SystemdIT
 
         final String printed = Execution.of(Stream.concat(words(unit, "ExecStart").stream(),
             Stream.of("--print-settings")).map((word) -> word.replace(INSTALLED, Archive.ROOT + "/")
-            .replace("/etc/muster", Archive.path("conf")).replace("/srv/muster", folder.toString()))
+            .replace("/etc/muster", Archive.path("conf")).replace("$MUSTER_PROJECT", folder.toString()))
             .toArray(String[]::new)).requireSuccess();
 
         assertTrue(printed.contains("session.webSocketPort = 443 "), printed);
