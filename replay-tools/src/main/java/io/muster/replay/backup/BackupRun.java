@@ -224,8 +224,8 @@ public final class BackupRun
         }
         if (!copied.containsAll(clusterIds))
         {
-            progress.accept(
-                "warning: the backup lacks the store or the accounts; see --store, and docs/operating/backup.md");
+            progress.accept("warning: the backup lacks the store or the accounts. PostgreSQL and Couchbase need a " +
+                "backup of their own, and --store names the directory of SQLite; see docs/operating/backup.md");
         }
     }
 

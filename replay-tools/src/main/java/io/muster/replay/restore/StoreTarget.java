@@ -42,7 +42,8 @@ final class StoreTarget
             isKept = !existing.isEmpty() && !isReplaced;
             if (isReplaced && databases.isEmpty())
             {
-                throw ErrorCode.OPTION_INVALID.exception("--replace-store: " + backup + " has no databases");
+                throw ErrorCode.OPTION_INVALID.exception("--replace-store: " + backup + " has no databases; " +
+                    "for PostgreSQL and Couchbase see docs/operating/backup.md#restore-the-store");
             }
             if (isReplaced)
             {
@@ -63,6 +64,11 @@ final class StoreTarget
     {
         if (databases.isEmpty())
         {
+            final Path spools = target.dir().resolveSibling(SPOOLS);
+            if (Files.exists(spools))
+            {
+                out.println("Keeps     " + spools + "; rename it if you also restore the databases of the store");
+            }
             return;
         }
         out.println(isKept ?

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 public final class DatabaseUrl
 {
     private static final int LENGTH_MAX = 1_024;
-    private static final String FORMS = "sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER or " +
-        "couchbase://HOST/BUCKET?user=USER";
+    private static final String FORMS = "sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER, " +
+        "postgres://USER@HOST:PORT/DATABASE or couchbase://HOST/BUCKET?user=USER, without a password";
     /** The forms of libpq and of JDBC, as hosting services hand them out. */
     private static final Pattern OF_SERVICE =
         Pattern.compile("(?:jdbc:)?postgres(?:ql)?://(?:([^:/?@\\s]+)@)?([^?]*)(?:\\?(.*))?");

@@ -174,7 +174,8 @@ public final class AuditedChanges
         final String digest = request.parameters().substring(request.parameters().lastIndexOf(' '));
         if (!earlier.isEmpty() && !earlier.get(0).text("parameters").endsWith(digest))
         {
-            throw ErrorCode.KEY_REUSED.exception("the key belongs to " + earlier.get(0) + "; nothing was changed");
+            throw ErrorCode.KEY_REUSED.exception(
+                "the key belongs to op-" + earlier.get(0).id() + ", a request with other values; nothing was changed");
         }
         return earlier;
     }
