@@ -47,8 +47,8 @@ class SdkScenariosIT
             operator.up(ports, Stream.concat(Operator.PATIENT.stream().filter((it) -> !it.contains("heartbeat")),
                 Stream.of("session.heartbeat=3s", "mail.url=print")).toList(), jar);
             drivers.addAll(sdks.drivers(operator.cluster()));
-            drivers.add(sdks.mono("csmono", "tcp://" + operator.cluster().playerEndpoints().get(0)));
-            drivers.add(sdks.mono("csmonows", Sdks.webSocketUrl(operator.cluster())));
+            drivers.add(sdks.mono("csmo", "tcp://" + operator.cluster().playerEndpoints().get(0)));
+            drivers.add(sdks.mono("csmws", Sdks.webSocketUrl(operator.cluster())));
             final String url = serve(site, sdks.app()) + "/page.html#" + Sdks.webSocketUrl(operator.cluster());
             drivers.add(new PageDriver(browser.open(url).expect("main", "ready")));
             for (final Scenario scenario : Scenario.all())
