@@ -1257,6 +1257,7 @@
         <field name="accountId" id="10" type="int64" sinceVersion="5" description="The account that a world node has authenticated, or 0"/>
         <field name="keyEpoch" id="11" type="int32" sinceVersion="5" description="From Authenticated. Refused if RevokeAccount has named a higher one"/>
         <field name="isReturn" id="12" type="BooleanType" sinceVersion="6" description="TRUE to continue the login that the upper half of keyGeneration names; FALSE to begin a new login"/>
+        <field name="isReattachment" id="13" type="BooleanType" sinceVersion="6" description="TRUE if the node attaches a connection again after a lost link. Refused with USER_MOVED if another connection has the user"/>
         <data name="name" id="5" type="varString" description="Empty if a key proves the user"/>
     </sbe:message>
     <sbe:message name="UserDetach" id="51" semanticType="session>master" description="The user's connection is closed; the master keeps the user for the grace time. Ignored if the user is attached to another connection">

@@ -129,6 +129,7 @@ final class BackendMessageDispatcher implements BackendListener
         features.friends.onRules(rules);
         features.accountGuard.onRules(rules);
         features.publisher.onRules(rules);
+        features.nearerNodes.onRules(rules);
     }
 
     @Override

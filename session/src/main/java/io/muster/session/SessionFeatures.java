@@ -55,6 +55,7 @@ final class SessionFeatures
     final AccountLoginHandler accountLogins;
     final AccountGuard accountGuard;
     final WorldNodes world;
+    final NearerNodes nearerNodes;
     final CallForwarder calls;
     final BalanceNotices balances;
     final RequestForwarder requests;
@@ -128,12 +129,13 @@ final class SessionFeatures
         accountGuard = new AccountGuard(clock, publisher, logins.names(), mutes, calls);
         outages = new OutageNotices(clock, players, publisher, world);
         versions = new PublicFiles(publisher);
+        nearerNodes = new NearerNodes(publisher, sessionNodes, counters.nearerNodes, settings.namesNearerNodes);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
             watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
-            new NearerNodes(publisher, sessionNodes, counters.nearerNodes, settings.namesNearerNodes) };
+            nearerNodes };
     }
 
     void onRegistered()

@@ -174,6 +174,14 @@ public final class BatchBuilder
         return enter(connectionId, 0, userId, eventSeq, new byte[0]);
     }
 
+    /** Adds the UserEnter of a connection whose node has lost its link. */
+    public BatchBuilder reattach(final long connectionId, final long userId)
+    {
+        resume(connectionId, userId, 0);
+        userEnter.isReattachment(BooleanType.TRUE);
+        return this;
+    }
+
     /** Adds any UserEnter. */
     public BatchBuilder enter(
         final long connectionId, final long clientId, final long userId, final long eventSeq, final byte[] name)
@@ -188,6 +196,7 @@ public final class BatchBuilder
             .nameKeyLow(nameKeyOfNext)
             .clusterId(clusterIdOfNext)
             .keyGeneration(generationOfNext)
+            .isReattachment(BooleanType.FALSE)
             .putName(name, 0, name.length);
         nameKeyOfNext = 0;
         clusterIdOfNext = 0;

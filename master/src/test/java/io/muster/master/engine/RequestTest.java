@@ -1,11 +1,14 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RequestTest
 {
@@ -20,6 +23,21 @@ class RequestTest
     {
         session.exchange((it) -> it.enter(11, 901, "ann").enter(12, 902, "bob").enter(13, 903, "cid"));
         game.receive();
+    }
+
+    @Test
+    void shouldNotLetAnOldConnectionTakeAUserBackAfterALostLink()
+    {
+        final TestNode other = TestNode.session(log, 3).up();
+        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        session.send((it) -> it.resume(50, 1, 0));
+        other.send((it) -> it.resume(51, 1, 0));
+        Stream.of(session, other).forEach((node) -> node.receive(0, (buffer, offset) -> null));
+
+        assertEquals(List.of("UserRefused 50 USER_MOVED"), session.exchange((it) -> it.reattach(50, 1)));
+        assertTrue(other.exchange((it) -> it.reattach(51, 1)).get(0).startsWith("UserEntered"));
+        other.exchange((it) -> it.detach(1, 51));
+        assertTrue(session.exchange((it) -> it.reattach(50, 1)).get(0).startsWith("UserEntered"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.muster.node.link.MasterLink;
 import io.muster.node.playername.CheckedName;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.Player;
+import io.muster.session.player.PlayerState;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -120,6 +121,7 @@ public final class CommandPublisher
             .accountId(player.authenticatedUserId == 0 ? player.accountId : 0)
             .keyEpoch(player.login.keyEpoch)
             .isReturn(player.login.returnsTo == 0 ? BooleanType.FALSE : BooleanType.TRUE)
+            .isReattachment(player.state() == PlayerState.REATTACHING ? BooleanType.TRUE : BooleanType.FALSE)
             .name(name.text());
         send(userEnter.encodedLength());
     }

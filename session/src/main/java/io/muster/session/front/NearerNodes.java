@@ -1,5 +1,6 @@
 package io.muster.session.front;
 
+import io.muster.node.link.ClusterRules;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -23,6 +24,8 @@ public final class NearerNodes implements Feature
     private final AtomicCounter named;
     private final boolean isOn;
 
+    private boolean hasFairPlay;
+
     public NearerNodes(
         final PlayerPublisher publisher,
         final SessionNodeList sessionNodes,
@@ -35,11 +38,17 @@ public final class NearerNodes implements Feature
         this.isOn = isOn;
     }
 
+    /** Below feature level 6, a node that loses its link during a move takes the user back from the nearer node. */
+    public void onRules(final ClusterRules rules)
+    {
+        hasFairPlay = rules.hasFairPlay();
+    }
+
     @Override
     public void sweep(final Player player, final long nowNs)
     {
         final Seat seat = player.seat;
-        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && seat.isTaken() &&
+        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && hasFairPlay && seat.isTaken() &&
             player.schemaVersion >= SINCE_VERSION && player.state() == PlayerState.LOGGED_IN &&
             sessionNodes.hasOtherAddress(seat.frontNodeId))
         {

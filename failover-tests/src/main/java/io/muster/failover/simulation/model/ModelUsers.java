@@ -43,7 +43,11 @@ final class ModelUsers
         final boolean hasLogins = user.accountId != 0 && model.featureLevel >= FeatureLevel.FAIR_PLAY;
         final boolean hasKey = command.userId() != 0;
         final long loginId = LoginIds.of(command.keyGeneration());
-        if (hasLogins && command.isReturn() == BooleanType.TRUE && loginId != LoginIds.of(user.keyGeneration))
+        final boolean hasMovedOn = hasKey && model.featureLevel >= FeatureLevel.FAIR_PLAY &&
+            command.isReattachment() == BooleanType.TRUE && user.session != null &&
+            (user.session != from || user.connectionId != connection);
+        if (hasMovedOn ||
+            hasLogins && command.isReturn() == BooleanType.TRUE && loginId != LoginIds.of(user.keyGeneration))
         {
             refuse(from, connection, RefusalCode.USER_MOVED);
             return;

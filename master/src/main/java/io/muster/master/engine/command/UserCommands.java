@@ -70,7 +70,7 @@ public final class UserCommands
             return;
         }
         final int user = users.byId(command.userId());
-        final RefusalCode refusal = refusalOfKey(user, command);
+        final RefusalCode refusal = refusalOfKey(user, from, command);
         if (refusal == RefusalCode.NONE)
         {
             beginLogin(user, command);
@@ -87,7 +87,7 @@ public final class UserCommands
      * Refuses a key of another cluster, or of another user that had the same id before the data of the masters was
      * deleted or restored. Commands before version 3 have neither number.
      */
-    private RefusalCode refusalOfKey(final int user, final UserEnterDecoder command)
+    private RefusalCode refusalOfKey(final int user, final Node from, final UserEnterDecoder command)
     {
         final long clusterId = command.clusterId();
         final boolean isEarlier = clusterId == UserEnterDecoder.clusterIdNullValue();
@@ -99,11 +99,18 @@ public final class UserCommands
         {
             return RefusalCode.USER_UNKNOWN;
         }
-        if (isSuperseded(user, command))
+        if (isSuperseded(user, command) || hasMovedOn(user, from, command))
         {
             return RefusalCode.USER_MOVED;
         }
         return isEarlier || command.keyGeneration() == keyGeneration(user) ? RefusalCode.NONE : RefusalCode.KEY_FORGED;
+    }
+
+    /** True if a node that has lost its link missed the UserMoved. Its old connection must not take the user back. */
+    private boolean hasMovedOn(final int user, final Node from, final UserEnterDecoder command)
+    {
+        return settings.level().hasFairPlay() && command.isReattachmentRaw() == BooleanType.TRUE.value() &&
+            !users.isDetached(user) && !users.isAttachedBy(user, from, command.connectionId());
     }
 
     /** True if a client returns by itself to an account whose user belongs to another login. */
