@@ -220,8 +220,8 @@ class WebConsoleIT
     {
         tab.open("areas").press("putArea", "").page.fill("[name=name]", "glade");
         tab.page.fill("[name=game]", "realm");
-        tab.enter("capacity", "20").expectToast(": done").click(".row-link").expect(".detail", "Layers")
-            .check("areas").press("deleteArea", "glade").enter("typed", "glade").expectToast(": done");
+        tab.enter("capacity", "20").expectToast("op-\\d+: done").click(".row-link").expect(".detail", "Layers")
+            .check("areas").press("deleteArea", "glade").enter("typed", "glade").expectToast("op-\\d+: done");
         tab.open("games").click(".row-link").expect(".detail", "game.jars").check("games");
     }
 
