@@ -78,6 +78,7 @@ final class StatusReport
 
     void poll(final long appliedPosition, final long nowNs)
     {
+        reportSettings(engine.settings()); // An operator may read or change them right after a change.
         if (nowNs - reportedNs < INTERVAL_NS)
         {
             return;
@@ -93,7 +94,6 @@ final class StatusReport
         counters.probes.witnessDelayMs.setRelease(witnessDelayMs(appliedPosition, nowNs));
         counters.probes.clusterLock.setRelease(engine.leaderChange().lockHolder());
         counters.disagreements.setRelease(witness.disagreements());
-        reportSettings(engine.settings());
         reportVersions(engine.versions());
         counters.nodes.setRelease(nodesUp());
         counters.users.setRelease(engine.users());

@@ -1,9 +1,17 @@
 package io.muster.failover.shared;
 
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+import java.util.Optional;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,5 +38,20 @@ class StrictTest
         {
             operator.run("settings set master.strict false --yes");
         }
+    }
+
+    /** Each request goes to another master, which may not have applied the change before it. */
+    @Test
+    void shouldApplyEachOfManyChangesInARow(final SharedCluster cluster)
+    {
+        final LocalCluster nodes = cluster.operator.cluster();
+        final List<LocalNode> masters = nodes.nodes(ProcessKind.MASTER);
+        for (int i = 0; i < 20; i++)
+        {
+            assertEquals(Optional.of("NONE"),
+                nodes.command(masters.get(i % masters.size()), "/settings/change?master.strict=" + (i % 2 == 0)));
+        }
+        Await.until(Operator.COMMAND_S, () -> "the last value", () -> masters.stream()
+            .allMatch((it) -> nodes.status(it).filter((status) -> status.number(NodeStatus.STRICT) == 0).isPresent()));
     }
 }

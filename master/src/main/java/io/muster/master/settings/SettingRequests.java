@@ -19,8 +19,11 @@ import io.muster.node.status.HttpPageServer.PageRequest;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -39,6 +42,9 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 public final class SettingRequests
 {
     private static final Flow RECEIVED = Flow.of("master>master");
+    private static final PageReply STALE = PageReply.of(200, RefusalCode.SETTINGS_STALE + "\n");
+    private static final long CATCH_UP_MAX_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final LogClient log;
     private final Supplier<SettingsInForce> inForce;
@@ -63,21 +69,43 @@ public final class SettingRequests
         this.inForce = inForce;
     }
 
-    /** Changes limits or timeouts. The parameters are names and values as in a settings file. */
+    /**
+     * Changes limits or timeouts. The parameters are names and values as in a settings file.
+     * <p>
+     * This replica may not have applied the latest change yet. So a request goes to the leader even if it seems to
+     * change nothing, and is made again from newer settings if the leader finds it stale.
+     */
     public PageReply change(final PageRequest request)
     {
-        return change(request, true);
+        final long deadlineNs = System.nanoTime() + CATCH_UP_MAX_NS;
+        while (true)
+        {
+            final SettingsInForce seen = inForce.get();
+            final PageReply reply = change(request, seen, true);
+            if (!Arrays.equals(reply.body(), STALE.body()) || !awaitNewer(seen, deadlineNs))
+            {
+                return reply;
+            }
+        }
+    }
+
+    private boolean awaitNewer(final SettingsInForce seen, final long deadlineNs)
+    {
+        while (inForce.get() == seen && System.nanoTime() - deadlineNs < 0)
+        {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return System.nanoTime() - deadlineNs < 0;
     }
 
     /** Checks a request for {@link #change}, above all against the memory of this replica. Changes nothing. */
     public PageReply check(final PageRequest request)
     {
-        return change(request, false);
+        return change(request, inForce.get(), false);
     }
 
-    private PageReply change(final PageRequest request, final boolean isSent)
+    private PageReply change(final PageRequest request, final SettingsInForce present, final boolean isSent)
     {
-        final SettingsInForce present = inForce.get();
         if (present == null)
         {
             return PageReply.of(503, "the log has no settings yet; retry\n");
@@ -115,8 +143,7 @@ public final class SettingRequests
         {
             group.next().value(after[number]).setting(ClusterSetting.get((short)number));
         }
-        return numbers.length == 0 || !isSent ? PageReply.of(200, RefusalCode.NONE + "\n") :
-            send(message, encoder.encodedLength());
+        return isSent ? send(message, encoder.encodedLength()) : PageReply.of(200, RefusalCode.NONE + "\n");
     }
 
     /** Checks that this replica has the memory for a feature level. The parameter is {@code level}. Changes nothing. */

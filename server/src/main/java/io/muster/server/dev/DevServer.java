@@ -26,6 +26,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** A server with a thread that builds the project after each change, and deploys it. */
 final class DevServer implements Node
@@ -190,12 +191,15 @@ final class DevServer implements Node
      */
     private void applySettings()
     {
-        if (server.cluster().status(server.node(ProcessKind.MASTER))
-            .filter((master) -> master.number(NodeStatus.FEATURE_LEVEL) < ClusterRules.FAIR_PLAY).isPresent())
+        final Optional<NodeStatus> master = server.cluster().status(server.node(ProcessKind.MASTER));
+        if (master.filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < ClusterRules.FAIR_PLAY).isPresent())
         {
             change("/settings/feature-level?level=" + ClusterRules.FAIR_PLAY);
         }
-        change("/settings/change?master.strict=" + isStrict);
+        if (master.filter((it) -> it.number(NodeStatus.STRICT) == (isStrict ? 1 : 0)).isEmpty())
+        {
+            change("/settings/change?master.strict=" + isStrict);
+        }
     }
 
     private void change(final String path)
