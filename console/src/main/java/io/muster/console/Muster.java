@@ -75,7 +75,9 @@ public final class Muster implements Runnable
     {
         try
         {
-            return parser.setOut(out).setErr(err).execute(args);
+            // The command help of picocli reads only the first word of a name such as "account grant".
+            return parser.setOut(out).setErr(err).execute(args.length > 2 && args[0].equals("help") ?
+                Stream.concat(Stream.of(args).skip(1), Stream.of("--help")).toArray(String[]::new) : args);
         }
         finally
         {

@@ -42,10 +42,10 @@ class MusterTest
         "operations", "operation", "snapshot", "settings", "upgrade", "start", "stop", "restart", "replace", "roll",
         "host", "top", "audit", "kick", "close-instance", "move", "area", "realm",
         "token", "users", "nodes", "instances", "account", "store",
-        "crashes", "events", "generate"})
+        "crashes", "events", "generate", "account grant"})
     void shouldDescribeEachCommandWithExamples(final String name)
     {
-        assertEquals(0, run("help", name));
+        assertEquals(0, run(("help " + name).split(" ")));
 
         assertTrue(out.toString().contains("Usage: muster " + name), out.toString());
         assertTrue(out.toString().contains("Examples:\n  ./muster " + name), out.toString());

@@ -8,6 +8,7 @@ import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * The meaning of the errors of both drivers. An error counts as a rejection only if the values of the request cause it.
@@ -16,6 +17,8 @@ import java.util.List;
  */
 final class SqlErrors
 {
+    private static final String UNTRUSTED_HINT = "; name the authority of the server's certificate with sslrootcert";
+
     private SqlErrors()
     {
     }
@@ -25,7 +28,8 @@ final class SqlErrors
         final SQLException cause = causeOf(error);
         final Failure failure = cause instanceof SQLiteException sqlite ? ofSqlite(sqlite) : ofPostgres(cause);
         return new DatabaseException(isCommit && failure == Failure.AWAY ? Failure.UNKNOWN : failure,
-            url + ": " + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), cause);
+            url + ": " + String.valueOf(cause.getMessage()).lines().findFirst().orElse("") +
+            (cause.getCause() instanceof SSLHandshakeException ? UNTRUSTED_HINT : ""), cause);
     }
 
     /** True if waiting does not help: the file is no database, or the database or a privilege does not exist. */

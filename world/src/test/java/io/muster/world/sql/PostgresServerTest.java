@@ -9,7 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.ssl.DefaultJavaSSLFactory;
 
+import java.sql.SQLException;
 import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -52,6 +54,15 @@ class PostgresServerTest
         assertEquals(List.of("verify-full", 7, "primary"),
             List.of(source.getSslMode(), source.getConnectTimeout(), source.getTargetServerType()));
         assertTrue(url.doubt().orElseThrow().endsWith("ignores, pgbouncer"));
+    }
+
+    @Test
+    void shouldNameTheParameterForACertificateThatIsNotTrusted()
+    {
+        final SQLException error = new SQLException("SSL error", "08006", new SSLHandshakeException("PKIX"));
+
+        assertTrue(SqlErrors.of(DatabaseUrl.parse("store.url", "postgres://ada@db/game"), error, false).getMessage()
+            .endsWith("with sslrootcert"));
     }
 
     @Test
