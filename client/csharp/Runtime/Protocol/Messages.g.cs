@@ -307,6 +307,7 @@ namespace Muster.Protocol
         AssetNotTradable = 430,
         AssetsInPlay = 431,
         AssetsFull = 432,
+        StoreOlder = 433,
         AccountRequired = 160,
         AccountsAway = 161,
         AccountUnknown = 162,

@@ -785,6 +785,7 @@
             <validValue name="ASSET_NOT_TRADABLE" sinceVersion="6" description="Players cannot move this asset">430</validValue>
             <validValue name="ASSETS_IN_PLAY" sinceVersion="6" description="The player's game uses its balances; leave the game first">431</validValue>
             <validValue name="ASSETS_FULL" sinceVersion="6" description="The cluster has reached its limit of defined assets">432</validValue>
+            <validValue name="STORE_OLDER" sinceVersion="6" description="The store lacks the load or an earlier write of the seat, as after a restore">433</validValue>
             <validValue name="ACCOUNT_REQUIRED" description="This needs an account, and the player is a visitor">160</validValue>
             <validValue name="ACCOUNTS_AWAY" description="The database of accounts cannot be reached; retry later">161</validValue>
             <validValue name="ACCOUNT_UNKNOWN" description="There is no such account">162</validValue>
@@ -3061,6 +3062,7 @@
         <field name="instanceId" id="6" type="int64" description="For the ledger, or 0"/>
         <field name="nodeId" id="7" type="int32" description="The sender"/>
         <field name="isRelease" id="8" type="BooleanType" description="TRUE if the seat gives up the documents after this write"/>
+        <field name="followsSeat" id="60" type="BooleanType" sinceVersion="6" description="TRUE if the store has had the load and all earlier writes of the seat. Refused with STORE_OLDER if they are gone"/>
         <group name="changes" id="9" dimensionType="shortGroup">
             <field name="collection" id="10" type="Keyword" description="0 for ADD"/>
             <field name="expectedVersion" id="11" type="int64" description="-1 for any version, 0 if the document must not exist"/>

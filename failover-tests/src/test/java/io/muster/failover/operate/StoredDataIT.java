@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -140,6 +142,36 @@ class StoredDataIT
                 () -> !resultOf(players, ada.player().store().balances()).isEmpty());
             assertEquals(List.of(), LedgerCheck.of(operator.cluster(), CoinCounts.of(1, 0, 1)).failures());
         }
+    }
+
+    @Test
+    void shouldParkAWriteThatIsAheadOfARestoredStore() throws SQLException, IOException
+    {
+        final Path backup = operator.folder().resolve("backup.db");
+        final long owner;
+        try (TestCluster players = new TestCluster(operator.cluster()))
+        {
+            final TestPlayer ada = enterHall(players, "Ada");
+            owner = ada.player().account().id();
+            execute("VACUUM INTO '" + backup + "'");
+            train(ada);
+            players.await(() -> ada.shown().contains(", coins 1"), ada);
+            execute("CREATE TRIGGER reject BEFORE INSERT ON store_ledger BEGIN SELECT RAISE(ABORT, 'no'); END");
+            train(ada);
+            awaitParked(players, owner);
+            operator.execute("down");
+        }
+        final Path store = operator.folder().resolve("data/store");
+        Files.deleteIfExists(store.resolve("store.db-wal"));
+        Files.deleteIfExists(store.resolve("store.db-shm"));
+        Files.write(store.resolve("store.db"), Files.readAllBytes(backup));
+        operator.up(ports);
+
+        Await.until(COMMAND_S, () -> "a parked write", () -> operator.execute("store parked").out().contains("OLDER"));
+        operator.run("store skip " + owner + " --confirm " + owner);
+        Await.until(COMMAND_S, () -> "empty spools", () -> operator.cluster().nodes(ProcessKind.GAME).stream()
+            .allMatch((node) -> operator.cluster().status(node).orElseThrow().number("spool_writes") == 0));
+        assertEquals(List.of(), LedgerCheck.of(operator.cluster(), CoinCounts.of(0, 0, 0)).failures());
     }
 
     /** Each player drops discs into a column of its own, so the first one to move wins. */

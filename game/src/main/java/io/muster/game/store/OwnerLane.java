@@ -23,6 +23,8 @@ final class OwnerLane
     long parkedMs;
     /** Another store to which an operator has allowed these writes to go, or 0. */
     long allowedStoreId;
+    /** True once an operator has skipped a write that is ahead of the store. The others are then dropped too. */
+    boolean dropsAhead;
     /** The latest attempt of the first write, or null. */
     Attempt attempt;
 

@@ -14,6 +14,7 @@ import io.muster.game.store.OwnerLane.Attempt;
 import io.muster.game.store.OwnerLane.SpooledWrite;
 import io.muster.node.error.ErrorCode;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +45,8 @@ final class OwnerWrites
     private final Long2ObjectHashMap<OwnerLane> lanes = new Long2ObjectHashMap<>();
     private final List<OwnerLane> awaitingSync = new ArrayList<>();
     private final Set<OwnerLane> parked = new LinkedHashSet<>();
+    /** The seats whose writes an operator has let pass with a gap in their numbers. */
+    private final LongHashSet seatsWithGaps = new LongHashSet();
     private long count;
     private long bytes;
 
@@ -113,14 +116,16 @@ final class OwnerWrites
     {
         final byte[] message = spool.read(lane.first());
         final WriteOwnerDecoder write = WriteMessages.decode(message);
-        final boolean isForeign = lane.first().storeId() != routes.storeId && lane.allowedStoreId != routes.storeId;
-        if (isForeign && write.changes().count() > 0)
+        final boolean isForeign = lane.first().storeId() != routes.storeId;
+        final boolean hasChanges = write.changes().count() > 0;
+        if (isForeign && lane.allowedStoreId != routes.storeId && hasChanges)
         {
             park(lane, RefusalCode.STORE_FOREIGN);
             return;
         }
         final long requestId = routes.nextRequestId();
-        WriteMessages.address(message, requestId, routes.senderId);
+        WriteMessages.address(message, requestId, routes.senderId,
+            hasChanges && !isForeign && !seatsWithGaps.contains(write.writer()));
         final int nodeId = routes.send(lane.owner, lane.failures, message, nowNs);
         lane.attempt =
             new Attempt(requestId, write.writer(), write.number(), nodeId, message.length, nowNs, lane.isAway());
@@ -153,7 +158,13 @@ final class OwnerWrites
 
         window.onResult(lane);
         lane.failures = 0;
-        if (reply.code() == RefusalCode.STORE_REJECTED || reply.code() == RefusalCode.WRITE_DIVERGED)
+        if (reply.code() == RefusalCode.STORE_OLDER && lane.dropsAhead)
+        {
+            drop(lane);
+            return;
+        }
+        if (reply.code() == RefusalCode.STORE_REJECTED || reply.code() == RefusalCode.WRITE_DIVERGED ||
+            reply.code() == RefusalCode.STORE_OLDER)
         {
             park(lane, reply.code());
             return;
@@ -256,6 +267,10 @@ final class OwnerWrites
         return unpark(owner, (lane) ->
         {
             lane.allowedStoreId = lane.parkedCode == RefusalCode.STORE_FOREIGN ? routes.storeId : lane.allowedStoreId;
+            if (lane.parkedCode == RefusalCode.STORE_OLDER)
+            {
+                seatsWithGaps.add(describe(lane).writer());
+            }
             schedule(lane);
         });
     }
@@ -265,16 +280,25 @@ final class OwnerWrites
     {
         return unpark(owner, (lane) ->
         {
-            environment.log().accept("an operator has skipped a write: " + describe(lane));
-            counters.skipped.incrementRelease();
-            final SpooledWrite write = lane.writes.element();
-            if (write.holding != null)
+            lane.dropsAhead = lane.parkedCode == RefusalCode.STORE_OLDER;
+            if (!lane.dropsAhead)
             {
-                watches.deliver(
-                    0, 0, outcomeOf(write.holding, write.gameNumber, RefusalCode.STORE_REJECTED, 0, Map.of()));
+                seatsWithGaps.add(describe(lane).writer());
             }
-            finish(lane, false);
+            drop(lane);
         });
+    }
+
+    private void drop(final OwnerLane lane)
+    {
+        environment.log().accept("an operator has skipped a write: " + describe(lane));
+        counters.skipped.incrementRelease();
+        final SpooledWrite write = lane.writes.element();
+        if (write.holding != null)
+        {
+            watches.deliver(0, 0, outcomeOf(write.holding, write.gameNumber, RefusalCode.STORE_REJECTED, 0, Map.of()));
+        }
+        finish(lane, false);
     }
 
     private List<ParkedOwner> unpark(final long owner, final Consumer<OwnerLane> action)

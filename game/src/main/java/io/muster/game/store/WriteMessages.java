@@ -37,7 +37,7 @@ final class WriteMessages
     {
         final WriteOwnerEncoder.ChangesEncoder group = encoder.wrapAndApplyHeader(buffer, 0, header).requestId(0)
             .owner(holding.owner).writer(holding.fence).number(number).fence(holding.fence)
-            .instanceId(holding.instanceId).nodeId(0)
+            .instanceId(holding.instanceId).nodeId(0).followsSeat(BooleanType.FALSE)
             .isRelease(changes.isEmpty() ? BooleanType.TRUE : BooleanType.FALSE).changesCount(changes.size());
         for (final Change change : changes)
         {
@@ -82,11 +82,17 @@ final class WriteMessages
             Change.store(collection, name, contents, 0, contents.capacity())).ifVersion(change.expectedVersion());
     }
 
-    /** Sets the fields that differ between two attempts. */
-    static void address(final byte[] message, final long requestId, final int senderId)
+    /** Sets the fields that differ between two attempts. A message of an earlier release has no followsSeat. */
+    static void address(final byte[] message, final long requestId, final int senderId, final boolean followsSeat)
     {
-        new WriteOwnerEncoder().wrap(new UnsafeBuffer(message), MessageHeaderEncoder.ENCODED_LENGTH)
+        final UnsafeBuffer bytes = new UnsafeBuffer(message);
+        final WriteOwnerEncoder write = new WriteOwnerEncoder().wrap(bytes, MessageHeaderEncoder.ENCODED_LENGTH)
             .requestId(requestId).nodeId(senderId);
+        if (followsSeat &&
+            new MessageHeaderDecoder().wrap(bytes, 0).blockLength() > WriteOwnerEncoder.followsSeatEncodingOffset())
+        {
+            write.followsSeat(BooleanType.TRUE);
+        }
     }
 
     static WriteOwnerDecoder decode(final byte[] message)

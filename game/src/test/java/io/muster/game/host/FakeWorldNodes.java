@@ -27,7 +27,8 @@ final class FakeWorldNodes
     private final FakeSessionNodes network;
 
     /** A ReadOwner, whose number is 0, or a WriteOwner. The text is what a test compares. */
-    record WorldRequest(int nodeId, long requestId, long owner, long fence, long number, String text)
+    record WorldRequest(
+        int nodeId, long requestId, long owner, long fence, long number, String text, boolean followsSeat)
     {
     }
 
@@ -46,7 +47,8 @@ final class FakeWorldNodes
             final StringBuilder text = new StringBuilder("read " + read.fence());
             read.collections().forEach((it) -> text.append(' ').append(Keyword.text(it.collection())));
             text.append(read.afterNameLength() == 0 ? "" : " after " + read.afterName());
-            requests.add(new WorldRequest(nodeId, read.requestId(), read.owner(), read.fence(), 0, text.toString()));
+            requests.add(
+                new WorldRequest(nodeId, read.requestId(), read.owner(), read.fence(), 0, text.toString(), false));
         }
         else if (decoder.templateId() == WriteOwnerDecoder.TEMPLATE_ID)
         {
@@ -59,7 +61,8 @@ final class FakeWorldNodes
             }
             text.append(write.isRelease() == BooleanType.TRUE ? " release" : "");
             requests.add(new WorldRequest(
-                nodeId, write.requestId(), write.owner(), write.fence(), write.number(), text.toString()));
+                nodeId, write.requestId(), write.owner(), write.fence(), write.number(), text.toString(),
+                write.followsSeat() == BooleanType.TRUE));
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -190,9 +191,36 @@ class SpooledWritesTest
         node.world.written(node.request(), WriteResult.REFUSED, RefusalCode.WRITE_DIVERGED);
         node.work();
         assertEquals(RefusalCode.WRITE_DIVERGED, node.store.skip(5).get(0).code());
-        assertEquals(List.of("100/2 ADD gems"), node.serve());
+        final WorldRequest next = node.request();
+        assertEquals("100/2 ADD gems", next.text());
+        assertFalse(next.followsSeat());
         node.advance(10);
         assertEquals("1 STORE_REJECTED {}", node.games.get(0).outcomes.get(1));
+    }
+
+    @Test
+    void shouldParkWritesThatAreAheadOfTheStoreAndThenApplyOrDropThemAll()
+    {
+        final Player bob = node.seat(6, 101);
+        node.inTick((stage) -> Stream.of(ada, ada, bob, bob).forEach((player) -> stage.grant(player, "gems", 1, "")));
+        for (final WorldRequest first : node.requests())
+        {
+            assertTrue(first.followsSeat());
+            node.world.written(first, WriteResult.REFUSED, RefusalCode.STORE_OLDER);
+        }
+        assertEquals(List.of(), node.requests());
+
+        assertEquals(RefusalCode.STORE_OLDER, node.store.retry(5).get(0).code());
+        final WorldRequest allowed = node.request();
+        assertFalse(allowed.followsSeat());
+        node.world.succeed(allowed);
+        assertEquals(List.of("100/2 ADD gems"), node.serve());
+
+        node.store.skip(6);
+        node.world.written(node.request(), WriteResult.REFUSED, RefusalCode.STORE_OLDER);
+        node.advance(10);
+        assertEquals(List.of(), node.store.parked());
+        assertEquals(2, node.counters.value("spool_skipped_total"));
     }
 
     @Test

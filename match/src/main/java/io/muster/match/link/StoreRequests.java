@@ -108,7 +108,7 @@ public final class StoreRequests
         request.onWritten = listener;
         final WriteOwnerEncoder packet = new WriteOwnerEncoder().wrapAndApplyHeader(buffer, 0, header)
             .requestId(request.id).owner(owner).writer(Writers.ofRatings(TextHash.mix(queue))).number(number).fence(0)
-            .instanceId(0).nodeId(nodeId).isRelease(BooleanType.FALSE);
+            .instanceId(0).nodeId(nodeId).isRelease(BooleanType.FALSE).followsSeat(BooleanType.FALSE);
         packet.changesCount(1).next().collection(StoreLimits.RATINGS).expectedVersion(expectedVersion).delta(0)
             .kind(ChangeKind.PUT).name(Keyword.text(queue)).putContents(contents, 0, contents.length);
         start(request, packet.limit());

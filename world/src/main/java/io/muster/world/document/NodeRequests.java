@@ -63,7 +63,8 @@ public final class NodeRequests
         final long requestId = packet.requestId();
         final int nodeId = packet.nodeId();
         final Write write = withWork.apply(new Write(packet.owner(), packet.writer(), packet.number(), packet.fence(),
-            packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet)));
+            packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet), null,
+            packet.followsSeat() == BooleanType.TRUE));
         final CompletableFuture<WriteOutcome> written = store.write(write);
         written.thenAccept((outcome) ->
         {

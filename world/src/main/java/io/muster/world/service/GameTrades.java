@@ -41,6 +41,6 @@ final class GameTrades
         moves.add(new Task(Task.Sort.TRADE, TextHash.mix(TextHash.mix(write.writer()) + write.number()), 0, 0,
             other.account, "", reason, new Task.Terms(given, other.wanted), null, 0).put(0));
         return new Write(write.owner(), write.writer(), write.number(), write.fence(), write.instanceId(),
-            write.isRelease(), moves);
+            write.isRelease(), moves, null, write.followsSeat());
     }
 }

@@ -16,8 +16,8 @@ public interface Store extends AutoCloseable
      * result, also if that was a refusal, so a repeated write has the same outcome. The future never fails.
      *
      * @return UNKNOWN with STORE_AWAY if the database did not reply or the queues are full; the writer then repeats
-     *     this write before it sends its next one. REFUSED with STORE_REJECTED or WRITE_DIVERGED leaves the number
-     *     unused, and needs an operator; every other result is final.
+     *     this write before it sends its next one. REFUSED with STORE_REJECTED, WRITE_DIVERGED or STORE_OLDER
+     *     leaves the number unused, and needs an operator; every other result is final.
      */
     CompletableFuture<WriteOutcome> write(Write write);
 

@@ -13,11 +13,19 @@ import java.util.List;
  * @param instanceId for the ledger, or 0.
  * @param isRelease  true if the seat gives up the documents after this write, whatever its result.
  * @param guard      or null. It is no part of the contents by which the store compares repeats.
+ * @param followsSeat true if the store must have the load of the seat, and the write with the number before.
  */
 public record Write(
     long owner, long writer, long number, long fence, long instanceId, boolean isRelease, List<Change> changes,
-    SeatGuard guard)
+    SeatGuard guard, boolean followsSeat)
 {
+    public Write(
+        final long owner, final long writer, final long number, final long fence, final long instanceId,
+        final boolean isRelease, final List<Change> changes, final SeatGuard guard)
+    {
+        this(owner, writer, number, fence, instanceId, isRelease, changes, guard, false);
+    }
+
     public Write(
         final long owner, final long writer, final long number, final long fence, final long instanceId,
         final boolean isRelease, final List<Change> changes)

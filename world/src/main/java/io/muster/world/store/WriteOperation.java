@@ -95,6 +95,11 @@ final class WriteOperation extends Operation<WriteOutcome>
             return repeat(rows, last);
         }
 
+        if (write.followsSeat() && isAhead(rows.head, last))
+        {
+            result = WriteOutcome.refused(RefusalCode.STORE_OLDER);
+            return null;
+        }
         final RefusalCode refusal = refusalOf(rows);
         final OwnerHead.Holder holder =
             refusal == RefusalCode.SAVE_PENDING ? rows.head.holder().awaited(nowMs) : holderAfter(rows.head.holder());
@@ -113,6 +118,13 @@ final class WriteOperation extends Operation<WriteOutcome>
         result = new WriteOutcome(resultOf(code), code, version, balancesOf(rows, changes.balances()),
             changes.head().entries(), isOfSeat(rows.head));
         return changes;
+    }
+
+    /** After a restore, a spool has the latest writes of a seat, but not those since the backup. */
+    private boolean isAhead(final OwnerHead head, final Mark last)
+    {
+        return last != null ? write.number() > last.number() + 1 :
+            write.number() > 1 || write.fence() > head.holder().fence();
     }
 
     private RefusalCode refusalOf(final OwnerRows rows)
@@ -202,7 +214,7 @@ final class WriteOperation extends Operation<WriteOutcome>
     {
         return earlier instanceof WriteOperation other && other.write.writer() == write.writer() &&
             other.write.number() == write.number() && other.digest == digest &&
-            other.write.isRelease() == write.isRelease();
+            other.write.isRelease() == write.isRelease() && other.write.followsSeat() == write.followsSeat();
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -271,6 +272,20 @@ abstract class StoreContract
         assertEquals(WriteOutcome.refused(RefusalCode.WRITE_DIVERGED),
             store.write(writeOf(WRITER, 1, Change.add("coins", 6, ""))).join());
         assertEquals(Map.of("coins", 5L), read().balances());
+    }
+
+    @Test
+    void shouldRefuseTheWriteOfASeatWhoseLoadOrEarlierWriteIsGone()
+    {
+        final List<Change> sword = List.of(Change.add("swords", 1, ""));
+        final LongFunction<RefusalCode> codeOf =
+            (place) -> store.write(new Write(owner, 7, place, 7, 0, false, sword, null, true)).join().code();
+
+        assertEquals(RefusalCode.STORE_OLDER, codeOf.apply(1));
+        load(7);
+        assertEquals(List.of(RefusalCode.STORE_OLDER, RefusalCode.NONE, RefusalCode.STORE_OLDER, RefusalCode.NONE),
+            LongStream.of(2, 1, 3, 2).mapToObj(codeOf).toList());
+        assertEquals(Map.of("swords", 2L), read().balances());
     }
 
     @Test
