@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "retry",
     header = "Send the refused write of a parked owner again, after its cause is corrected.",
+    description = "After STORE_OLDER, this applies all waiting writes although the store has lost earlier ones.",
     footer = "  ./muster store retry 4711")
 final class RetryCommand implements MusterCommand
 {
@@ -25,7 +26,7 @@ final class RetryCommand implements MusterCommand
     public Integer call()
     {
         options.printChange(options.call(WorldCall.RETRY, reason.addTo(owner.arguments())),
-            "The write is sent again. If it is refused again, ./muster store parked lists the owner");
+            "The write is sent again, after STORE_OLDER without that check. ./muster store parked lists a new refusal");
         return 0;
     }
 }

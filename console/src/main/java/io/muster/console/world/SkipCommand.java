@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "skip",
     header = "Drop the refused write of a parked owner, so that its later writes continue.",
-    description = "The player loses what that write contains.",
+    description = "The player loses what that write contains. After STORE_OLDER, all waiting writes are dropped.",
     footer = "  ./muster store skip 4711 --confirm 4711 --reason \"ticket 815\"")
 final class SkipCommand implements MusterCommand
 {
@@ -33,8 +33,9 @@ final class SkipCommand implements MusterCommand
     public Integer call()
     {
         final ObjectNode arguments = reason.addTo(owner.arguments());
-        Confirmation.requireName(arguments.path("id").asText(), confirmation, "the refused write is lost for good");
-        options.printChange(options.call(WorldCall.SKIP, arguments), "The write is dropped, and later writes continue");
+        Confirmation.requireName(arguments.path("id").asText(), confirmation,
+            "all that `store parked` shows for this owner is lost for good");
+        options.printChange(options.call(WorldCall.SKIP, arguments), "What was refused is dropped, and play continues");
         return 0;
     }
 }

@@ -88,6 +88,11 @@ final class StoreText
         table(out, page.path("items"), "owner node since=@sinceMs cause=code waiting=writes refusedWrite=changes");
         out.println(page.path("items").isEmpty() ? "No owner is parked." :
             "Correct the cause and run ./muster store retry OWNER, or drop the write with ./muster store skip OWNER.");
+        if (page.path("items").valueStream().anyMatch((it) -> it.path("code").asText().equals("STORE_OLDER")))
+        {
+            out.println("STORE_OLDER: the store has lost earlier writes of the owner, as by a restore. There, skip " +
+                "drops all waiting writes. retry applies them all, also if their payment or their account is gone.");
+        }
         page.path("silentNodes")
             .forEach((node) -> out.println(node.asText() + " does not reply, so its spool is not included."));
     }

@@ -152,7 +152,8 @@ class WorldCommandsTest
             " 'operations': [{'operation': 'write', 'results': {'stored': 3}}]}]}"));
         listSilent("world-2");
         serve("game-1",
-            Map.of("/store/parked", "[{'owner': 7, 'code': 'STORE_REJECTED', 'changes': ['ADD coins 5']}]"));
+            Map.of("/store/parked", "[{'owner': 7, 'code': 'STORE_REJECTED', 'changes': ['ADD coins 5']}," +
+            " {'owner': 8, 'code': 'STORE_OLDER', 'changes': []}]"));
 
         assertEquals(0, run("store status"), err::toString);
         assertEquals(0, run("store parked"), err::toString);
@@ -160,7 +161,7 @@ class WorldCommandsTest
         assertEquals(List.of("world-2 does not reply.", "world-1 cannot reach shard 0: locked",
             "game-1 has parked owners: ./muster store parked"), out.toString().lines().limit(3).toList());
         assertTrue(out.toString().matches("(?s).*\n0 +away +4096 +sqlite:a.db.* write .*stored=3\n.*" +
-            "\n7 +game-1 .*STORE_REJECTED .*ADD coins 5\n.*"), out::toString);
+            "\n7 +game-1 .*STORE_REJECTED .*ADD coins 5\n.*skip drops all waiting writes.*"), out::toString);
     }
 
     private void listSilent(final String name)

@@ -34,6 +34,8 @@ final class OwnerWrites
     static final int COUNTED_BYTES_MIN = 512;
     /** Owners in one list; the gauge counts them all. */
     static final int LISTED_MAX = 1_000;
+    /** The writes that the list shows of an owner for which one decision covers them all. */
+    private static final int DESCRIBED_MAX = 50;
 
     final KeptOutcomes outcomes;
     private final Spool spool;
@@ -318,8 +320,11 @@ final class OwnerWrites
     private ParkedOwner describe(final OwnerLane lane)
     {
         final WriteOwnerDecoder write = WriteMessages.decode(spool.read(lane.first()));
+        final List<String> changes = lane.writes.stream()
+            .limit(lane.parkedCode == RefusalCode.STORE_OLDER ? DESCRIBED_MAX : 1)
+            .flatMap((it) -> WriteMessages.describe(WriteMessages.decode(spool.read(it.entry))).stream()).toList();
         return new ParkedOwner(lane.owner, lane.parkedCode, lane.writes.size(), lane.parkedMs, write.instanceId(),
-            write.writer(), write.number(), WriteMessages.describe(write));
+            write.writer(), write.number(), changes);
     }
 
     /** Returns the lane of an owner for which a join waits, or null if the spool has no write of that owner. */

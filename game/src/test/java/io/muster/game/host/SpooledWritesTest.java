@@ -216,7 +216,7 @@ class SpooledWritesTest
         node.world.succeed(allowed);
         assertEquals(List.of("100/2 ADD gems"), node.serve());
 
-        node.store.skip(6);
+        assertEquals(List.of("ADD gems 1", "ADD gems 1"), node.store.skip(6).get(0).changes());
         node.world.written(node.request(), WriteResult.REFUSED, RefusalCode.STORE_OLDER);
         node.advance(10);
         assertEquals(List.of(), node.store.parked());

@@ -195,7 +195,8 @@ const deleteAccount = asking(id => ({
 
 const retry = asking(id => ({
     title: 'Retry the write of ' + id,
-    notice: 'The owner is parked again if the store still refuses the write.',
+    notice: 'The owner is parked again if the store still refuses the write. After STORE_OLDER all waiting writes ' +
+        'are applied, also if their payment or their account is gone.',
     steps: ['The game node sends the refused write again.', 'Later writes follow in their order.'],
     keeps: ['Every write.'],
     command: `./muster store retry ${id}`,
@@ -204,7 +205,7 @@ const retry = asking(id => ({
 
 const skipWrite = asking(id => ({
     title: 'Skip the write of ' + id,
-    notice: 'The player loses what the refused write contains.',
+    notice: 'The player loses what the refused write contains; after STORE_OLDER, all waiting writes.',
     steps: ['The game node drops the refused write, and logs it.', 'Later writes follow in their order.'],
     keeps: ['All other writes.'],
     typed: id,
