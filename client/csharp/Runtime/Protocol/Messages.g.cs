@@ -5068,6 +5068,66 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class DatagramsOffered : Message
+    {
+        public int Port { get; set; }
+        public string Host { get; set; } = "";
+        public byte[] Secret { get; set; } = Array.Empty<byte>();
+        public byte[] CertificateHashes { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 1030;
+        internal override int Length => 4;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 4, (long)Port);
+            block.PutData(Host, 65534, nameof(Host));
+            block.PutData(Secret, 65534, nameof(Secret));
+            block.PutData(CertificateHashes, 65534, nameof(CertificateHashes));
+        }
+
+        internal override void Read(Block block)
+        {
+            Port = (int)block.Number(0, 4);
+            Host = block.Text();
+            Secret = block.Data();
+            CertificateHashes = block.Data();
+        }
+    }
+
+    public sealed class PlayerNumbering : Message
+    {
+        public long NextSeq { get; set; }
+        internal override int TemplateId => 1031;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, NextSeq);
+        }
+
+        internal override void Read(Block block)
+        {
+            NextSeq = block.Number(0, 8);
+        }
+    }
+
+    public sealed class SessionNumbering : Message
+    {
+        public long NextSeq { get; set; }
+        internal override int TemplateId => 1032;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, NextSeq);
+        }
+
+        internal override void Read(Block block)
+        {
+            NextSeq = block.Number(0, 8);
+        }
+    }
+
     internal static class Schema
     {
         internal const int Id = 901;
@@ -5216,6 +5276,9 @@ namespace Muster.Protocol
             1003 => new NoticesRead(),
             1014 => new NearerNode(),
             1020 => new VerifyEmail(),
+            1030 => new DatagramsOffered(),
+            1031 => new PlayerNumbering(),
+            1032 => new SessionNumbering(),
             _ => null,
         };
     }

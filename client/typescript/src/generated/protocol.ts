@@ -207,6 +207,9 @@ export interface Messages {
     NoticesRead: { callId: number, notices: { number: number, timeMs: number, sender: string, name: string, contents: string }[] };
     NearerNode: { nodeId: number };
     VerifyEmail: { callId: number, attempt: number, asksForCode: boolean, code: Uint8Array };
+    DatagramsOffered: { port: number, host: string, secret: Uint8Array, certificateHashes: Uint8Array };
+    PlayerNumbering: { nextSeq: number };
+    SessionNumbering: { nextSeq: number };
 }
 
 export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {
@@ -351,4 +354,7 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     NoticesRead: [1003, [8, [['callId', 8, 'int']], [['notices', 32, [24, [['number', 8, 'int'], ['timeMs', 8, 'int'], ['sender', 8, 'id']], [], [['name', 48, 1], ['contents', 16000, 1]]]]], []]],
     NearerNode: [1014, [4, [['nodeId', 4, 'int']], [], []]],
     VerifyEmail: [1020, [10, [['callId', 8, 'int'], ['attempt', 1, 'uint'], ['asksForCode', 1, 'bool']], [], [['code', 8192, 0]]]],
+    DatagramsOffered: [1030, [4, [['port', 4, 'int']], [], [['host', 65534, 1], ['secret', 65534, 0], ['certificateHashes', 65534, 0]]]],
+    PlayerNumbering: [1031, [8, [['nextSeq', 8, 'int']], [], []]],
+    SessionNumbering: [1032, [8, [['nextSeq', 8, 'int']], [], []]],
 };

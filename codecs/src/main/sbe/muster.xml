@@ -1024,6 +1024,18 @@
     <sbe:message name="NearerNode" id="1014" semanticType="session>player" sinceVersion="6" description="The instance of the player runs in the process of another session node. A client may send Resume on a second connection to that node, and plays on this connection until Welcome arrives there. It may send its inputs on both meanwhile. This connection then closes with USER_MOVED">
         <field name="nodeId" id="1" type="int32" description="A node of the last SessionNodes"/>
     </sbe:message>
+    <sbe:message name="DatagramsOffered" id="1030" semanticType="session>player" sinceVersion="6" description="The node takes datagrams for this connection. Sent once, after the first Attached. A client accepts by PlayerNumbering, or ignores the offer">
+        <field name="port" id="1" type="int32" description="The UDP port, also for WebTransport"/>
+        <data name="host" id="2" type="varString"/>
+        <data name="secret" id="3" type="varSecret" description="The id of the connection in 8 bytes, and a key of AES-128"/>
+        <data name="certificateHashes" id="4" type="varBytes" description="The SHA-256 of each certificate that WebTransport may show; empty if the node has no WebTransport"/>
+    </sbe:message>
+    <sbe:message name="PlayerNumbering" id="1031" semanticType="player>session" sinceVersion="6" description="Only after DatagramsOffered. The player's next message on the connection has this number. The earlier ones have arrived in datagrams">
+        <field name="nextSeq" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="SessionNumbering" id="1032" semanticType="session>player" sinceVersion="6" description="As PlayerNumbering, for the messages of the session node. The first one follows the first PlayerNumbering">
+        <field name="nextSeq" id="1" type="int64"/>
+    </sbe:message>
     <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat; the reply is Closing with LOGGED_OUT">
         <field name="clientNs" id="1" type="int64" description="The player's clock"/>
         <field name="inputSeq" id="2" type="int64" sinceVersion="5" description="As in Leave"/>
