@@ -32,11 +32,15 @@
             <groupId>io.netty</groupId>
             <artifactId>netty-handler</artifactId>
         </dependency>
-        <!-- For the key of the certificate. -->
+        <!-- WebTransport. A platform without the native library serves browsers over WebSocket alone. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-codec-http3</artifactId>
+        </dependency>
+        <!-- For the key of the certificate, and for the certificates of WebTransport. -->
         <dependency>
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcprov-jdk18on</artifactId>
-            <scope>runtime</scope>
         </dependency>
     </dependencies>
 </project>

@@ -145,7 +145,7 @@ services:
       - secrets:/etc/muster/secrets:ro
       - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: session-0, MUSTER_PLAYER_HOST: 127.0.0.1 }
-    ports: ['127.0.0.1:7000:7000', '127.0.0.1:7001:7001']
+    ports: ['127.0.0.1:7000:7000', '127.0.0.1:7001:7001', '127.0.0.1:7001:7001/udp']
     command: [session, --set, session.plainAllowed=true]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://session-0:8081/readyz'] }
     <<: *after-masters
@@ -156,7 +156,7 @@ services:
       - secrets:/etc/muster/secrets:ro
       - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: session-1, MUSTER_PLAYER_HOST: 127.0.0.1 }
-    ports: ['127.0.0.1:7002:7002', '127.0.0.1:7003:7003']
+    ports: ['127.0.0.1:7002:7002', '127.0.0.1:7003:7003', '127.0.0.1:7003:7003/udp']
     command: [session, --set, session.plainAllowed=true, --set, session.tcpPort=7002, --set, session.webSocketPort=7003]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://session-1:8081/readyz'] }
     <<: *after-masters

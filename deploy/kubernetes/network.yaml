@@ -68,7 +68,7 @@ spec:
     matchLabels: { role: session }
   policyTypes: [Ingress]
   ingress:
-    - ports: [{ port: 7000 }, { port: 7001 }]
+    - ports: [{ port: 7000 }, { port: 7001 }, { port: 7001, protocol: UDP }]
 ---
 # For an ingress controller, scripts and Prometheus: /metrics is at the port of the API.
 # kubectl port-forward needs no policy.

@@ -75,6 +75,7 @@ spec:
             - { name: status, containerPort: 8081 }
             - { name: tcp, containerPort: 7000 }
             - { name: websocket, containerPort: 7001 }
+            - { name: datagrams, containerPort: 7001, protocol: UDP }
           startupProbe: { httpGet: { path: /startedz, port: status }, periodSeconds: 5, failureThreshold: 60 }
           livenessProbe: { httpGet: { path: /livez, port: status }, periodSeconds: 10, failureThreshold: 6 }
           readinessProbe: { httpGet: { path: /readyz, port: status }, periodSeconds: 2, failureThreshold: 2 }

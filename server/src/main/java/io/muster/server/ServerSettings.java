@@ -39,6 +39,7 @@ final class ServerSettings
         Map.entry("master.logTerm", "1m"),
         Map.entry("session.connectionsMax", "10000"),
         Map.entry("session.addressConnectionsMax", "1000"),
+        Map.entry("session.datagrams", "true"),
         Map.entry("game.packetRing", "1m"),
         Map.entry("game.eventRing", "1m"),
         Map.entry("match.ticketsMax", "20000"),

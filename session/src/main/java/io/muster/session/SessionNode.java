@@ -135,7 +135,7 @@ public final class SessionNode implements Node
         final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, SystemNanoClock.INSTANCE,
             pace, counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
         gateway.rings().inbound().onWritten(threads::wake);
-        gateway.start(siteOrNull);
+        gateway.start(siteOrNull, SessionNode::warn);
         return gateway;
     }
 

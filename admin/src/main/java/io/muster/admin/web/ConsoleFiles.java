@@ -18,9 +18,9 @@ import java.util.zip.GZIPOutputStream;
 /** Serves the files of the web console from the class path. They contain no data of the cluster, and need no token. */
 public final class ConsoleFiles
 {
-    /** The page Play connects to session nodes, whose addresses change. */
+    /** The page Play connects to session nodes, whose addresses change. WebTransport counts as https. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; " +
-        "img-src 'self' data:; connect-src 'self' ws: wss:; base-uri 'none'; form-action 'none'; " +
+        "img-src 'self' data:; connect-src 'self' ws: wss: https:; base-uri 'none'; form-action 'none'; " +
         "frame-ancestors 'none'";
     private static final Map<String, String> TYPES = Map.of(
         "html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8", "xml", "application/xml",

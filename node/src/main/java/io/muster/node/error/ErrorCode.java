@@ -88,6 +88,8 @@ public enum ErrorCode
     PEER_REFUSED(160, ErrorCode.SYSTEM,
         "another process sends to a port of this one without the cluster's key; nothing that it sends is read",
         "give a process of your own the file of node.clusterKeyFile; keep others away from these ports"),
+    DATAGRAMS_UNAVAILABLE(170, ErrorCode.SYSTEM, "some players cannot use datagrams, and play over their connections",
+        "choose a free session.udpPort; QUIC needs glibc, and a temporary directory that may hold libraries"),
     NODE_ID_TAKEN(161, ErrorCode.REQUEST,
         "another running process has the same node.id; this one stops, so that the other can continue",
         "give each node an id of its own"),

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** {@code muster dev}: runs a {@link DevServer} in this JVM. */
 @Command(
@@ -25,6 +26,7 @@ import java.util.Map;
         " the client types again. Settings are read from DIRECTORY/muster.conf.",
     footer = {
         "  ./muster dev my-game",
+        "  ./muster dev my-game --lag 80ms --loss 5%%",
         "  ./muster dev my-game --no-page --csharp ../unity/Assets/Games"
     })
 public final class DevCommand implements MusterCommand
@@ -43,6 +45,12 @@ public final class DevCommand implements MusterCommand
     @Option(names = "--no-page", description = "do not serve the page in DIRECTORY/web, which needs Node.js")
     private boolean isPageOff;
 
+    @Option(names = "--lag", paramLabel = "TIME", description = "add this time to each round trip, such as 80ms")
+    private String lag;
+
+    @Option(names = "--loss", paramLabel = "PERCENT", description = "lose this share of packets each way, such as 5%%")
+    private String loss;
+
     @Option(names = "--set", paramLabel = "NAME=VALUE",
         description = "a setting of every node that has it; may be repeated")
     private Map<String, String> settings = new LinkedHashMap<>();
@@ -56,6 +64,8 @@ public final class DevCommand implements MusterCommand
             throw ErrorCode.OPTION_INVALID.exception(
                 "there is no " + root.resolve("pom.xml") + "; `muster new` creates a project");
         }
+        Optional.ofNullable(lag).ifPresent((it) -> settings.put("session.lag", it));
+        Optional.ofNullable(loss).ifPresent((it) -> settings.put("session.lossPercent", it.replaceFirst(" ?%$", "")));
         final PortBlock ports = PortBlock.at(firstPort);
         // The script of the page has the port that the admin API has on other servers.
         final ServerOptions options = new ServerOptions(root.resolve(".muster"), firstPort,

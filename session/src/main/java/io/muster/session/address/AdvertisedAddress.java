@@ -50,6 +50,11 @@ public final class AdvertisedAddress
         }
     }
 
+    public boolean hasWebSocketUrl()
+    {
+        return !webSocketUrl.isEmpty();
+    }
+
     /** Returns the address for the master and for players. @param boundTcpPort the default port, as is the next. */
     public SessionPart of(final int boundTcpPort, final int boundWebSocketPort)
     {

@@ -1,6 +1,7 @@
 package io.muster.session.gateway;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.session.datagram.PlayerDatagrams;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.FrameKind;
 import io.muster.session.limit.ConnectionLimits;
@@ -57,6 +58,10 @@ final class Connection
     boolean isLoggedOut;
     /** The agent knows the connection. */
     boolean isKnownToAgent;
+    /** The version of the schema in the player's last valid message. */
+    int schemaVersion;
+    /** Null until the node has offered datagrams. */
+    PlayerDatagrams datagrams;
 
     private final Framing framing;
     private final FrameCapture capture;
@@ -125,6 +130,12 @@ final class Connection
         capture.onRefused(id, userId, buffer, offset, length);
     }
 
+    /** Captures a message that the player gets by either path. */
+    void onSent(final DirectBuffer buffer, final int offset, final int length)
+    {
+        userId = capture.onSent(id, userId, buffer, offset, length);
+    }
+
     /**
      * Appends a message to the data that the next {@link #flush} writes.
      *
@@ -136,7 +147,6 @@ final class Connection
         {
             outgoing = buffers.take(channel.alloc());
         }
-        userId = capture.onSent(id, userId, buffer, offset, length);
         framing.putHeader(outgoing, length);
         buffers.append(outgoing, buffer, offset, length);
         memory.replace(outgoingBytes, outgoing.capacity());
@@ -271,6 +281,10 @@ final class Connection
     void release()
     {
         isClosed = true;
+        if (datagrams != null)
+        {
+            datagrams.close();
+        }
         if (isOpen)
         {
             capture.onDisconnected(id, userId);

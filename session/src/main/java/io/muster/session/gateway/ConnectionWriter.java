@@ -38,22 +38,38 @@ final class ConnectionWriter
     ConnectionWriter(
         final NanoClock clock,
         final long lingerNs,
-        final boolean hasTls,
+        final boolean needsPipeline,
         final GatewayCounters counters,
         final RefusalPublisher refusals,
         final InboundRing inbound)
     {
         this.clock = clock;
         this.lingerNs = lingerNs;
-        flush = hasTls ? Connection::flush : Connection::flushPlain;
+        flush = needsPipeline ? Connection::flush : Connection::flushPlain;
         this.counters = counters;
         this.refusals = refusals;
         this.inbound = inbound;
     }
 
-    /** Appends a message to the data of the next flush. Closes the connection if too much data is pending. */
+    /** Sends a message with the next flush, on the connection or in a datagram. */
     void send(final Connection connection, final DirectBuffer buffer, final int offset, final int length)
     {
+        connection.onSent(buffer, offset, length);
+        counters.framesSent.increment();
+        counters.bytesSent.getAndAdd(length);
+        if (connection.datagrams == null || !connection.datagrams.send(buffer, offset, length))
+        {
+            write(connection, buffer, offset, length);
+        }
+    }
+
+    /** Appends a message to the data of the next flush. Closes the connection if too much data is pending. */
+    void write(final Connection connection, final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (connection.isClosing || connection.isClosed)
+        {
+            return;
+        }
         if (!connection.hasOutgoing())
         {
             unflushed.add(connection);
@@ -68,8 +84,6 @@ final class ConnectionWriter
             closeIfTooSlow(connection);
         }
         connection.sentNs = clock.nanoTime();
-        counters.framesSent.increment();
-        counters.bytesSent.getAndAdd(length);
     }
 
     /** Sends Refused, with the number of the request or query, or 0. */
@@ -124,6 +138,10 @@ final class ConnectionWriter
     /** Closes a connection with a text in place of the standard sentence. */
     void close(final Connection connection, final RefusalCode code, final DirectBuffer text)
     {
+        if (connection.datagrams != null && code != RefusalCode.CONSUMER_TOO_SLOW)
+        {
+            connection.datagrams.secure();
+        }
         if (connection.isClosing || connection.isClosed)
         {
             return;
@@ -138,7 +156,9 @@ final class ConnectionWriter
         {
             connection.discardOutgoing(); // It is sent again after the player has reconnected.
         }
-        if (append(connection, reply, 0, refusals.closing(reply, 0, code, text)))
+        final int length = refusals.closing(reply, 0, code, text);
+        connection.onSent(reply, 0, length);
+        if (append(connection, reply, 0, length))
         {
             connection.flushAndClose(code);
         }

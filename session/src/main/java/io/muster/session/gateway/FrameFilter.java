@@ -10,6 +10,7 @@ import io.muster.session.limit.ConnectionLimits;
 import io.muster.session.limit.LimitSettings;
 import io.muster.session.ring.InboundRing;
 import io.netty.buffer.ByteBuf;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -110,6 +111,34 @@ final class FrameFilter
         {
             frameBytes[FRAME_OFFSET + i] ^= (byte)(mask >>> 24 - 8 * (i & 3));
         }
+        if (connection.datagrams == null || connection.datagrams.onRead(frame, FRAME_OFFSET, length))
+        {
+            filter(connection, length);
+        }
+    }
+
+    /** Charges a datagram. Unlike a read, it does not show that the connection itself still works. */
+    boolean admitDatagram(final Connection connection, final int bytes)
+    {
+        if (connection.isClosing || !isReadDue(connection))
+        {
+            return false;
+        }
+        connection.bytesFullNs =
+            limits.receivedBytes.take(connection.bytesFullNs, clock.nanoTime(), Math.max(bytes, READ_BYTES_MIN));
+        return true;
+    }
+
+    /** Receives a new message from a datagram, which is shorter than any limit of frames. */
+    void onDatagramMessage(final Connection connection, final DirectBuffer buffer, final int offset, final int length)
+    {
+        onFrame(connection);
+        buffer.getBytes(offset, frameBytes, FRAME_OFFSET, length);
+        filter(connection, length);
+    }
+
+    private void filter(final Connection connection, final int length)
+    {
         counters.framesReceived.increment();
 
         final RefusalCode code = check.check(frame, FRAME_OFFSET, length);
@@ -141,6 +170,7 @@ final class FrameFilter
 
     private void forward(final Connection connection, final int length)
     {
+        connection.schemaVersion = header.wrap(frame, FRAME_OFFSET).version();
         connection.onReceived(frame, FRAME_OFFSET, length);
         if (check.kind() == FrameKind.HEARTBEAT)
         {

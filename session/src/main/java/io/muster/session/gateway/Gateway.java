@@ -7,6 +7,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
 import io.muster.node.tls.CertificateWatcher;
+import io.muster.session.datagram.DatagramPort;
 import io.muster.session.frame.BatchClock;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.RefusalCounters;
@@ -22,6 +23,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
@@ -39,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * The sockets for players, over TCP and WebSocket, with or without TLS. Converts received bytes to messages in {@link
@@ -58,6 +61,8 @@ public final class Gateway implements AutoCloseable
     private final FrameRings frameRings;
     private final MultiThreadIoEventLoopGroup eventLoops;
     private final List<GatewayEventLoop> loops = new ArrayList<>();
+    private final List<GatheringIoHandler> readers = new ArrayList<>();
+    private final DatagramPort datagrams;
     private final CertificateWatcher<SslContext> certificate;
     private Channel tcp;
     private Channel webSocket;
@@ -88,10 +93,12 @@ public final class Gateway implements AutoCloseable
         refusals = new RefusalCounters(counters);
         final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
         eventLoops = new MultiThreadIoEventLoopGroup(settings.eventLoops, new DefaultThreadFactory("gateway"),
-            (executor) -> new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
-            SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound));
+            (executor) -> addReader(new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
+            SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound)));
         pace.setInbound(inbound::isEmpty);
         final GatewayErrorHandler errors = new GatewayErrorHandler(gatewayCounters, onFailure, onBug);
+        datagrams =
+            new DatagramPort(settings.datagrams, settings.lag, settings.advertised.host, counters, errors::codeOf);
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
@@ -101,8 +108,9 @@ public final class Gateway implements AutoCloseable
             rings[index] = new OutboundRing(settings.outboundRingBytes);
             final FrameCapture frameCapture = new FrameCapture(capture.createRing());
             final BatchClock clock = new BatchClock(nanoClock, frameCapture);
-            final ConnectionWriter writer = new ConnectionWriter(clock, settings.lingerNs, certificate.isEnabled(),
-                gatewayCounters, new RefusalPublisher(refusals), inbound);
+            final ConnectionWriter writer = new ConnectionWriter(clock, settings.lingerNs,
+                certificate.isEnabled() || settings.lag.isEnabled(), gatewayCounters,
+                new RefusalPublisher(refusals), inbound);
             final GatewayEventLoop loop = new GatewayEventLoop(
                 eventLoop,
                 clock,
@@ -111,20 +119,30 @@ public final class Gateway implements AutoCloseable
                 writer,
                 rings[index],
                 errors);
+            loop.join(datagrams);
             wakers[index] = loop.wakeUp();
             loops.add(loop);
         }
         frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers));
     }
 
-    /** Binds both ports, and accepts connections from then on. */
-    public void start()
+    private GatheringIoHandler addReader(final GatheringIoHandler reader)
     {
-        start(null);
+        readers.add(reader);
+        return reader;
     }
 
-    /** @param siteOrNull replies to the requests on the WebSocket port that do not ask for a WebSocket. */
-    public void start(final WebSite siteOrNull)
+    /** Binds the ports, and accepts connections from then on. */
+    public void start()
+    {
+        start(null, (warning) -> {});
+    }
+
+    /**
+     * @param siteOrNull replies to the requests on the WebSocket port that do not ask for a WebSocket.
+     * @param warnings   receives an error code and a sentence for the operator.
+     */
+    public void start(final WebSite siteOrNull, final Consumer<String> warnings)
     {
         for (final GatewayEventLoop loop : loops)
         {
@@ -132,6 +150,8 @@ public final class Gateway implements AutoCloseable
         }
         tcp = bind(Framing.TCP, settings.tcpHost, settings.tcpPort, null);
         webSocket = bind(Framing.WEB_SOCKET, settings.host, settings.webSocketPort, siteOrNull);
+        datagrams.open(
+            (EventLoop)loops.get(0).executor(), settings.host, webSocketPort(), readers.get(0)::onDatagram, warnings);
     }
 
     public int tcpPort()

@@ -65,6 +65,7 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
             return;
         }
         final ChannelPipeline pipeline = channel.pipeline();
+        settings.lag.addTo(pipeline);
         pipeline.addLast(new ReadMeter(loop, connection));
         if (isProxied && hasProxyHeader())
         {

@@ -1,6 +1,7 @@
 package io.muster.session.gateway;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.session.datagram.DatagramPort;
 import io.muster.session.frame.BatchClock;
 import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.OutboundListener;
@@ -35,6 +36,7 @@ final class GatewayEventLoop implements OutboundListener
     private final OutboundRing outbound;
     private final GatewayErrorHandler errors;
     private final EventLoopWaker waker;
+    private DatagramOffers offers;
     private int sweepSteps;
     private long sweepStepMs;
     /** Null while this loop has no connections. */
@@ -58,6 +60,12 @@ final class GatewayEventLoop implements OutboundListener
         this.errors = errors;
         final Runnable drain = this::drain;
         waker = new EventLoopWaker(eventLoop, () -> errors.attempt(drain));
+    }
+
+    /** Adds this loop to the port of datagrams, before any connection. */
+    void join(final DatagramPort port)
+    {
+        offers = new DatagramOffers(port.addLoop(eventLoop, clock, this::flush), writer, filter);
     }
 
     /** Returns the executor that runs this loop. */
@@ -146,6 +154,7 @@ final class GatewayEventLoop implements OutboundListener
     /** Writes all data that was appended since the last flush. */
     void flush()
     {
+        offers.loop().flush();
         writer.flush();
     }
 
@@ -221,6 +230,7 @@ final class GatewayEventLoop implements OutboundListener
         if (connection != null)
         {
             writer.send(connection, buffer, offset, length);
+            offers.onSent(connection, buffer, offset);
         }
     }
 
@@ -239,7 +249,8 @@ final class GatewayEventLoop implements OutboundListener
     {
         clock.update();
         connections.sweep(sweepSteps, sweep);
-        writer.flush();
+        offers.loop().pollAll();
+        flush();
         if (connections.isEmpty())
         {
             sweeps.cancel(false);
@@ -264,7 +275,7 @@ final class GatewayEventLoop implements OutboundListener
     {
         clock.update();
         final int drained = outbound.drain(this, DRAIN_MAX);
-        writer.flush();
+        flush();
         clock.endBatch();
         if (drained == DRAIN_MAX)
         {

@@ -7,6 +7,8 @@ import io.muster.node.settings.Settings;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.AdvertisedAddress;
 import io.muster.session.address.TrustedProxies;
+import io.muster.session.datagram.DatagramSettings;
+import io.muster.session.lag.LagSettings;
 import io.muster.session.limit.LimitSettings;
 import io.muster.session.ring.ConnectionIds;
 import io.muster.session.tls.TlsContextFactory;
@@ -35,6 +37,8 @@ public final class GatewaySettings
     public final int eventLoops;
     public final int connectionsMax;
     public final LimitSettings limits;
+    final DatagramSettings datagrams;
+    final LagSettings lag;
     final Path tlsCertFile;
     final Path tlsKeyFile;
     final int frameBytesMax;
@@ -58,6 +62,8 @@ public final class GatewaySettings
         proxies = new TrustedProxies(settings);
         tcpPort = settings.count("session.tcpPort", 0, 0, 65_535, "TCP port for players; 0: any free one");
         webSocketPort = settings.count("session.webSocketPort", 0, 0, 65_535, "WebSocket port; 0: any free one");
+        datagrams = new DatagramSettings(settings, advertised.hasWebSocketUrl());
+        lag = new LagSettings(settings);
         eventLoops = settings.count("session.eventLoops", 1, 1, ConnectionIds.LOOPS_MAX, "threads for connections");
         gatherNs = settings.durationNs("session.gather", "4ms", "0ms", "20ms",
             "a busy event loop reads its connections once in this time; 0ms: each at once");

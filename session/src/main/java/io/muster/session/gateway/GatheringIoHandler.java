@@ -53,6 +53,7 @@ final class GatheringIoHandler implements IoHandler
 
     private long intervalEndNs;
     private int reads;
+    private int datagrams;
     private volatile Thread pausedThread;
 
     GatheringIoHandler(
@@ -91,9 +92,16 @@ final class GatheringIoHandler implements IoHandler
             intervalEndNs = readNs + gatherNs;
             reads = 0;
         }
-        reads += served;
+        reads += served + Math.max(0, datagrams - 1);
+        datagrams = 0;
         inbound.wakeAgent(pace.onRead(readNs));
         return served;
+    }
+
+    /** Counts a datagram like a socket, since all players share one socket for them. */
+    void onDatagram()
+    {
+        datagrams++;
     }
 
     /** Marks the thread before it looks for tasks, so that no task is missed. */

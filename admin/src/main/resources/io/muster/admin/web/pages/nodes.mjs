@@ -79,11 +79,18 @@ function health(status)
         ['Health', status.healthy ? state('healthy', 'ok') : state(status.problem ?? 'not ready', 'warn')],
         ['Longest duty cycle', span(status.thread_cycle_max_us / 1_000)],
         ['Garbage collection', span(status.jvm_gc_ms_total) + ' in all'],
+        status.datagrams_received_total && ['Datagrams', datagrams(status)],
         ...workers.map(name => [`Tick lateness, worker ${name.split('_')[1]}`, `p99 ${span(status[name] / 1_000)}`]),
         workers.length && ['Skipped ticks', `${number(status.ticks_skipped_total)} of ${number(status.ticks_total)}`],
         workers.length && ['Stuck workers', status.workers_stuck]
     ])}<details><summary>All counters that are not 0</summary>
         ${facts(Object.entries(status).filter(([, value]) => Number.isFinite(value) && value), 'mono')}</details>`;
+}
+
+function datagrams({ datagrams_received_total: received, datagrams_lost_total: lost, ...status })
+{
+    return `${plural(status.udp_players, 'player')} on UDP, ${number(status.web_transport_players)} on WebTransport; ` +
+        `${(100 * lost / (lost + received)).toFixed(1)} % lost since the start`;
 }
 
 function nodeSettings(settings)

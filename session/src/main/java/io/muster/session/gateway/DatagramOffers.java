@@ -1,0 +1,61 @@
+package io.muster.session.gateway;
+
+import io.muster.codecs.AttachedEncoder;
+import io.muster.codecs.DatagramsOfferedEncoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.frame.MusterFrames;
+import io.muster.session.datagram.DatagramLoop;
+import io.muster.session.datagram.PlayerConnection;
+import org.agrona.DirectBuffer;
+
+/** Offers datagrams to a connection when it first has a seat, and joins them to the connection's writer and filter. */
+record DatagramOffers(DatagramLoop loop, ConnectionWriter writer, FrameFilter filter)
+{
+    private static final int SINCE_VERSION = MusterFrames.FRAMES.sinceVersion(DatagramsOfferedEncoder.TEMPLATE_ID);
+
+    /** Sees each message of the agent after it was sent. */
+    void onSent(final Connection connection, final DirectBuffer buffer, final int offset)
+    {
+        if (connection.datagrams == null && FrameSchema.templateId(buffer, offset) == AttachedEncoder.TEMPLATE_ID &&
+            connection.schemaVersion >= SINCE_VERSION && !connection.isClosing &&
+            !connection.isClosed)
+        {
+            connection.datagrams = loop.offer(new Offered(connection));
+        }
+    }
+
+    private final class Offered implements PlayerConnection
+    {
+        private final Connection connection;
+
+        Offered(final Connection connection)
+        {
+            this.connection = connection;
+        }
+
+        @Override
+        public long id()
+        {
+            return connection.id;
+        }
+
+        @Override
+        public void write(final DirectBuffer buffer, final int offset, final int length)
+        {
+            writer.write(connection, buffer, offset, length);
+        }
+
+        @Override
+        public boolean admit(final int bytes)
+        {
+            return filter.admitDatagram(connection, bytes);
+        }
+
+        @Override
+        public boolean receive(final DirectBuffer buffer, final int offset, final int length)
+        {
+            filter.onDatagramMessage(connection, buffer, offset, length);
+            return !connection.isClosing && !connection.isClosed;
+        }
+    }
+}
