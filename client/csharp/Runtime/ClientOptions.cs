@@ -34,6 +34,9 @@ namespace Muster
         /// <summary>Decides on the certificate of a node. Without it, the system's authorities are trusted.</summary>
         public RemoteCertificateValidationCallback? ValidateCertificate { get; set; }
 
+        /// <summary>False keeps play on the connection, also where the session node offers UDP.</summary>
+        public bool Datagrams { get; set; } = true;
+
         internal List<(string Name, string Shape)> Games { get; } = new();
 
         /// <summary>

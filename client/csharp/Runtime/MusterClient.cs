@@ -89,6 +89,12 @@ namespace Muster
         /// <summary>The round trip of the last heartbeat.</summary>
         public double RoundTripMs => _session.Connection.RoundTripMs;
 
+        /// <summary>The way on which play travels now. It changes by itself, and loses nothing then.</summary>
+        public TransportKind Transport => _session.Connection.Kind;
+
+        /// <summary>The recent loss of datagrams in the worse direction, from 0 to 1; 0 without datagrams.</summary>
+        public double Loss => _session.Connection.Loss;
+
         /// <summary>The present epoch time of the session node.</summary>
         public long ServerMs => _session.Connection.ServerMs;
 

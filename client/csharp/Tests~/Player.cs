@@ -34,6 +34,7 @@ namespace Muster.Driver
         private SeatReason? _closed;
         private Enum? _ticket;
         private bool _wasDisconnected;
+        private bool _hasDatagrams = true;
         private bool _isAsleep;
         private RefusalCode? _ended;
 
@@ -72,6 +73,9 @@ namespace Muster.Driver
             "name" => _client.Name,
             "nodes" => _client.SessionNodes.Count,
             "wasDisconnected" => _wasDisconnected,
+            "withoutDatagrams" => _hasDatagrams = false,
+            "hasDatagrams" => _client.Transport == TransportKind.Udp,
+            "loss" => _client.Loss < 0.5,
             "clock" => _client.RoundTripMs > 0 &&
                 Math.Abs(_client.ServerMs - DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()) < 60_000,
 
@@ -261,7 +265,7 @@ namespace Muster.Driver
         private Task<object?> LogInAsync(Auth auth)
         {
             _client?.Dispose();
-            _options = new ClientOptions(auth, _url) { Storage = this }.WithGame(Game);
+            _options = new ClientOptions(auth, _url) { Storage = this, Datagrams = _hasDatagrams }.WithGame(Game);
             if (_certificate != null)
             {
                 using var trusted = new X509Certificate2(_certificate);

@@ -58,6 +58,10 @@ namespace Muster.Driver
                     return MirrorSteps.Execute(words[1..]);
                 }
 #endif
+                if (words[0] == "seal")
+                {
+                    return Seal(words[1], int.Parse(words[2], CultureInfo.InvariantCulture));
+                }
                 if (words[0] == "end")
                 {
                     await Task.WhenAll(Players.Values.Select(player => player.RunAsync("logout", "", "")));
@@ -75,6 +79,15 @@ namespace Muster.Driver
                 return "!" + (failure is RefusalException refusal ? TextOf(refusal.Code) :
                     failure is ArgumentException ? "RANGE" : failure.ToString().Replace('\n', ' '));
             }
+        }
+
+        /// <summary>Returns a packet vector of RFC 3610 without its header. Key and packet count upwards.</summary>
+        private static string Seal(string nonce, int length)
+        {
+            using var cipher = new CcmCipher(Enumerable.Range(0xC0, 16).Select(it => (byte)it).ToArray(), 8);
+            byte[] packet = Enumerable.Range(0, length + 8).Select(it => (byte)it).ToArray();
+            cipher.Seal(nonce.Split('-').Select(it => Convert.ToByte(it, 16)).ToArray(), packet, 8);
+            return BitConverter.ToString(packet, 8).Replace("-", "");
         }
 
         /// <summary>Spells values as the other drivers do.</summary>

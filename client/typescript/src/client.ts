@@ -30,6 +30,9 @@ export interface ConnectOptions {
     /** Up to four typed games in which the player may get a seat without asking: from a party or a transfer. */
     games?: Game<unknown, unknown, unknown>[];
 
+    /** False keeps play on the WebSocket, also where the node and the browser have WebTransport. */
+    datagrams?: boolean;
+
     /** For Node.js before version 22, which has none of its own. */
     WebSocket?: typeof WebSocket;
 }
@@ -67,6 +70,7 @@ export async function connect(urls: string | string[], options: ConnectOptions):
         await leaveCopiedTab(storageKey);
     }
     const session = open(urls, options, new Login(auth, storage, storageKey));
+    session.connection.takesDatagrams = options.datagrams ?? true;
     const client = new Client(session, options.games ?? []);
     await session.welcomed.promise;
     return client;
@@ -168,6 +172,16 @@ export class Client extends Entries {
     /** The round trip of the last heartbeat. */
     get roundTripMs(): number {
         return this.#session.connection.roundTripMs;
+    }
+
+    /** The way on which play travels now. It changes by itself, and loses nothing then. */
+    get transport(): 'websocket' | 'webtransport' {
+        return this.#session.connection.datagrams?.path?.isUp ? 'webtransport' : 'websocket';
+    }
+
+    /** The recent loss of datagrams in the worse direction, from 0 to 1; 0 without datagrams. */
+    get loss(): number {
+        return this.#session.connection.datagrams?.path?.loss ?? 0;
     }
 
     /** The present epoch time of the session node. */

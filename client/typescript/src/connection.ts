@@ -2,6 +2,7 @@
 
 import { decode, encode, type Message, type Name, type Values } from './codec.js';
 import type { Code } from './refusal.js';
+import { WebTransportLink } from './web-transport.js';
 
 const WELCOME_MS = 10_000;
 const SILENT_HEARTBEATS_MAX = 3;
@@ -14,6 +15,9 @@ const STOP_SPREAD_MS = 1_000;
 
 /** The time to connect to a nearer node, and to wait for its Welcome once the first connection is closed. */
 const NEARER_MS = 2_000;
+
+/** The messages that concern the connection itself, and so never travel in datagrams. */
+const UNNUMBERED = /^(PlayerHeartbeat|SessionHeartbeat|Closing)$/;
 
 export interface SessionNode {
     nodeId: number;
@@ -39,6 +43,8 @@ export class Connection {
     failures = 0;
     nodes: SessionNode[];
     roundTripMs = 0;
+    takesDatagrams = true;
+    datagrams?: WebTransportLink;
 
     readonly #listener: ConnectionListener;
     readonly #Socket: typeof WebSocket;
@@ -90,7 +96,13 @@ export class Connection {
     send<N extends Name>(name: N, values: Values<N>): void {
         if (this.isAttached) {
             const frame = encode(name, values);
-            this.enter(frame);
+            const path = UNNUMBERED.test(name) ? undefined : this.datagrams?.path;
+            if (path) {
+                path.send(frame, name === 'Input' || name === 'OutputAck');
+                queueMicrotask(() => this.datagrams?.path?.poll());
+            } else {
+                this.enter(frame);
+            }
             if (name === 'Input' && this.#nearer?.isResumed) {
                 this.#nearer.socket.send(frame);
             }
@@ -118,6 +130,8 @@ export class Connection {
     close(): void {
         clearTimeout(this.#timer);
         clearInterval(this.#heartbeats);
+        this.datagrams?.close();
+        this.datagrams = undefined;
         drop(this.#socket);
         drop(this.#takeNearer());
         this.#socket = undefined;
@@ -133,7 +147,7 @@ export class Connection {
                 this.enter(encode('CheckIn', { sdkVersion: 1 }));
                 this.#listener.onOpen();
             },
-            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#receive(decode(new Uint8Array(event.data))),
+            onmessage: (event: MessageEvent<ArrayBuffer>) => this.#read(decode(new Uint8Array(event.data))),
             onerror: onEnd, // Node.js sends no close event after a failed handshake.
             onclose: onEnd
         });
@@ -179,7 +193,7 @@ export class Connection {
                     this.close();
                     [this.#socket, this.#url, this.#isUnsure, this.#move] = [socket, url, false, undefined];
                     this.#listen(socket, true);
-                    this.#receive(message);
+                    this.#read(message);
                 } else if (message?.message === 'Refused' || message?.message === 'Closing') {
                     giveUp();
                 }
@@ -205,6 +219,29 @@ export class Connection {
         return nearer?.socket;
     }
 
+    /** Only the connection's own messages show that it works. */
+    #read(message: Message | undefined): void {
+        const path = UNNUMBERED.test(message?.message ?? '') ? undefined : this.datagrams?.path;
+        if (message?.message === 'Welcome') {
+            this.#onWelcome(message);
+        }
+        this.#expectMessage(this.#silenceMaxMs);
+        if (message?.message === 'SessionNumbering') {
+            path?.onNumbering(message.nextSeq);
+        } else if (path?.onRead() !== false) {
+            this.#receive(message);
+        }
+    }
+
+    #onOffer(offer: Message<'DatagramsOffered'>): void {
+        if (this.takesDatagrams && !this.datagrams) {
+            const link: WebTransportLink = this.datagrams = new WebTransportLink(offer, this.#url, {
+                write: frame => this.enter(frame),
+                receive: frame => (this.#receive(decode(frame)), this.datagrams === link)
+            });
+        }
+    }
+
     #receive(message: Message | undefined): void {
         if (message?.message === 'Closing' && this.isAttached && this.#isUnsure && message.code === 'USER_MOVED') {
             this.#isUnsure = false;
@@ -214,10 +251,9 @@ export class Connection {
             case 'NearerNode': this.#approach(message); break;
             case 'SessionNodes': this.#onNodes(message); break;
             case 'MoveToNode': this.#move = message; break;
-            case 'Welcome': this.#onWelcome(message); break;
+            case 'DatagramsOffered': this.#onOffer(message); break;
             case 'SessionHeartbeat': this.#onHeartbeat(message); break;
         }
-        this.#expectMessage(this.#silenceMaxMs);
         if (message) {
             this.#listener.onMessage(message);
         }

@@ -29,6 +29,7 @@ class Player {
     #options;
     #items = new Map();
     #ended;
+    #datagrams;
     /** The frames that a sleeping device has yet to send. */
     #unsent;
     #client;
@@ -73,6 +74,9 @@ class Player {
     name = () => this.#client.name;
     nodes = () => this.#client.sessionNodes.length;
     wasDisconnected = () => this.#wasDisconnected;
+    withoutDatagrams = () => void (this.#datagrams = false);
+    hasDatagrams = () => this.#client.transport === 'webtransport';
+    loss = () => this.#client.loss < 0.5;
     clock = () => this.#client.roundTripMs > 0 && Math.abs(this.#client.serverMs - Date.now()) < 60_000;
 
     sleep() {
@@ -239,6 +243,7 @@ class Player {
         this.#client?.close();
         this.#options = { auth, storage: { getItem: key => items.get(key) ?? null, setItem: items.set.bind(items) } };
         this.#options.games = [tavern];
+        this.#options.datagrams = this.#datagrams;
         this.#options.WebSocket = class extends WebSocket {
             send = frame => whenAwake(() => super.send(frame));
         };

@@ -31,7 +31,9 @@ namespace Muster
         /// <summary>The addresses of the application, which may lead to new nodes if the listed are gone.</summary>
         private readonly List<SessionNode> _given;
         private Uri _url;
+        private readonly bool _takesDatagrams;
         private Transport? _transport;
+        private UdpLink? _udp;
         /// <summary>The connection to the node that runs the player's instance, until its Welcome.</summary>
         private (Transport Transport, Uri Url)? _nearer;
         /// <summary>When the move began, or when the first connection closed.</summary>
@@ -48,6 +50,7 @@ namespace Muster
         {
             _session = session;
             _validate = options.ValidateCertificate;
+            _takesDatagrams = options.Datagrams;
             Nodes = _given = options.Addresses.Select(SessionNode.Parse).ToList();
             _url = Nodes.Count > 0 ? Nodes[_random.Next(Nodes.Count)].Url :
                 throw new ArgumentException("a client needs the address of a session node");
@@ -63,6 +66,11 @@ namespace Muster
 
         internal double RoundTripMs { get; private set; }
 
+        internal TransportKind Kind => _udp?.Path.IsUp == true ? TransportKind.Udp :
+            SessionNode.IsWebSocket(_url) ? TransportKind.WebSocket : TransportKind.Tcp;
+
+        internal double Loss => _udp?.Path.Loss ?? 0;
+
         /// <summary>The epoch time of the session node, by the recent heartbeat with the shortest round trip.</summary>
         internal long ServerMs => _clock.Count == 0 ? DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() :
             (long)(Loop.NowMs + _clock.OrderBy(sample => sample.RoundTripMs).First().OffsetMs);
@@ -77,7 +85,17 @@ namespace Muster
         }
 
         /// <summary>Sends a message of the login, which does not wait for Welcome.</summary>
-        internal void Enter(Message message) => _transport?.Send(message.Encode());
+        internal void Enter(Message message)
+        {
+            if (_udp == null || message is PlayerHeartbeat)
+            {
+                _transport?.Send(message.Encode());
+            }
+            else
+            {
+                _udp.Path.Send(message.Encode(), message is Input or OutputAck);
+            }
+        }
 
         /// <summary>Sends a message, or drops it if the player is not attached.</summary>
         internal void Send(Message message)
@@ -95,36 +113,58 @@ namespace Muster
         /// <summary>Passes one message to the session. Returns false if none has arrived.</summary>
         internal bool ReceiveNext()
         {
+            if (_udp != null && _udp.Path.Incoming.TryDequeue(out byte[] bytes))
+            {
+                Receive(bytes.Length == 0 ? null : Message.Decode(bytes), Loop.NowMs);
+                return true;
+            }
             if (_transport == null || !_transport.Incoming.TryDequeue(out (byte[] Bytes, double Ms) frame))
             {
-                return ReceiveFromNearer();
+                return _udp?.ReceiveNext() == true || ReceiveFromNearer();
             }
-            _receivedMs = Loop.NowMs;
+            _receivedMs = Loop.NowMs; // Only the connection's own messages show that it works.
             Message? message = Message.Decode(frame.Bytes);
+            if (message is SessionNumbering numbering)
+            {
+                _udp?.Path.OnNumbering(numbering.NextSeq);
+            }
+            else if (message is SessionHeartbeat or Closing || _udp?.Path.OnRead() != false)
+            {
+                Receive(message, frame.Ms);
+            }
+            return true;
+        }
+
+        private void Receive(Message? message, double arrivedMs)
+        {
             switch (message)
             {
+                case DatagramsOffered { Port: > 0 and <= ushort.MaxValue } offer
+                    when _takesDatagrams && _udp == null && offer.Secret.Length == UdpLink.SecretBytes:
+                    _udp = UdpLink.Accept(offer, _transport!.Send);
+                    break;
                 case SessionNodes list: OnNodes(SessionNode.Listed(list, _url)); break;
                 case MoveToNode move: _move = move; break;
                 case NearerNode nearer: Approach(Nodes.Find(node => node.NodeId == nearer.NodeId)?.Url); break;
                 case Closing { Code: RefusalCode.UserMoved } closing when IsAttached && _isUnsure:
                     _isUnsure = false;
                     OnLoss(closing.Sentence);
-                    return true;
+                    return;
                 case Welcome welcome:
                     (IsAttached, Failures, _heartbeatMs, _beatMs) = (true, 0, welcome.HeartbeatMs, 0);
-                    _transport.KeepAlive(new PlayerHeartbeat().Encode(), (int)welcome.HeartbeatMs);
+                    _transport!.KeepAlive(new PlayerHeartbeat().Encode(), (int)welcome.HeartbeatMs);
                     break;
-                case SessionHeartbeat { ClientNs: > 0 } heartbeat: OnHeartbeat(heartbeat, frame.Ms); break;
+                case SessionHeartbeat { ClientNs: > 0 } heartbeat: OnHeartbeat(heartbeat, arrivedMs); break;
             }
             if (message != null)
             {
                 _session.Receive(message);
             }
-            return true;
         }
 
         internal void Poll()
         {
+            _udp?.Path.Poll();
             double nowMs = Loop.NowMs;
             double silenceMaxMs = IsAttached ? SilentHeartbeatsMax * _heartbeatMs : WelcomeMs;
             if (nowMs >= _connectMs)
@@ -174,18 +214,25 @@ namespace Muster
 
         internal void Close()
         {
-            _transport?.Dispose();
+            DropTransport();
             _nearer?.Transport.Dispose();
-            (_transport, _nearer) = (null, null);
+            _nearer = null;
             _connectMs = double.MaxValue;
             IsAttached = false;
+        }
+
+        private void DropTransport()
+        {
+            _transport?.Dispose();
+            _udp?.Dispose();
+            (_transport, _udp) = (null, null);
         }
 
         /// <summary>While the Welcome of a nearer node is on its way, the first connection is not missed.</summary>
         private void OnLoss(string sentence, RefusalCode code = RefusalCode.None)
         {
-            _transport?.Dispose();
-            (_transport, _nearerMs) = (null, Loop.NowMs);
+            DropTransport();
+            _nearerMs = Loop.NowMs;
             if (_nearer?.Transport.WasOpened != true)
             {
                 _session.OnLoss(code, sentence);
@@ -214,7 +261,7 @@ namespace Muster
             switch (Message.Decode(frame.Bytes))
             {
                 case Welcome:
-                    _transport?.Dispose();
+                    DropTransport();
                     (_transport, _url, _nearer, _isUnsure, _move) = (nearer, url, null, false, null);
                     break;
                 case Refused or Closing: GiveUpNearer(); break;

@@ -3,6 +3,7 @@ package io.muster.client;
 import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.KnownNodes;
+import io.muster.client.wire.UdpPath;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -25,7 +26,7 @@ import javax.net.ssl.SSLContext;
  */
 public final class Client implements AutoCloseable
 {
-    /** Interval for checking the timers of some players. The timers are at least 100 ms long. */
+    /** Interval for checking the timers of some players. The timers are at least 60 ms long. */
     private static final long TIMERS_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Players that are checked at a time, at least; and the number of intervals in which all are checked. */
@@ -45,7 +46,7 @@ public final class Client implements AutoCloseable
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(RECEIVE_BYTES);
     private final SecureRandom clientIds = new SecureRandom();
     private final Random random;
-    private final Consumer<SelectionKey> onReady = (key) -> ((Connection)key.attachment()).onReady();
+    private final Consumer<SelectionKey> onReady = Client::onReady;
     private final ArrayList<Player> players = new ArrayList<>();
     private final ArrayList<Player> unflushed = new ArrayList<>();
     private final CallbackFailures failures = new CallbackFailures();
@@ -241,6 +242,18 @@ public final class Client implements AutoCloseable
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
+        }
+    }
+
+    private static void onReady(final SelectionKey key)
+    {
+        if (key.attachment() instanceof UdpPath datagrams)
+        {
+            datagrams.onReady();
+        }
+        else
+        {
+            ((Connection)key.attachment()).onReady();
         }
     }
 

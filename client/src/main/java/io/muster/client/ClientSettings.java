@@ -20,6 +20,9 @@ public final class ClientSettings
      */
     public SSLContext tls;
 
+    /** True if play travels over UDP where the session node offers that, and the network lets it through. */
+    public boolean datagrams = true;
+
     /** Maximum number of unacknowledged inputs of one player, 1 to 4,096; {@link Player#input} refuses more. */
     public int inputsMax = 64;
 

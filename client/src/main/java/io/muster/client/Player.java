@@ -373,6 +373,18 @@ public final class Player
         return seatEvents.code();
     }
 
+    /** Returns the way on which play travels now. It changes by itself, and loses nothing then. */
+    public Transport transport()
+    {
+        return session.transport();
+    }
+
+    /** Returns the recent loss of datagrams in the worse direction, from 0 to 1; 0 without datagrams. */
+    public double loss()
+    {
+        return session.loss();
+    }
+
     /** Returns the round-trip time of the last heartbeat; 0 before the first. */
     public long roundTripNs()
     {

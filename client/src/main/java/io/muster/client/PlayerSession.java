@@ -9,7 +9,9 @@ import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
 import io.muster.client.wire.KnownNodes;
+import io.muster.client.wire.UdpPath;
 import io.muster.codecs.AccountAcceptedDecoder;
+import io.muster.codecs.DatagramsOfferedDecoder;
 import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.seat.Causes;
@@ -46,6 +48,8 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     /** The node that the present one has named before it closes the connection, or null. */
     private SessionNode nextNode;
     private long nextDelayNs;
+    /** Null unless the present connection has an offer that is not accepted yet. */
+    private DatagramOffer offer;
 
     private PlayerState state = PlayerState.IDLE;
     private long stateNs;
@@ -83,7 +87,8 @@ final class PlayerSession implements ConnectionListener, AccountChannel
 
     Connection newConnection(final ConnectionListener events)
     {
-        return new Connection(events, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN));
+        return new Connection(events, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN),
+            settings.datagrams ? UdpPath.RESERVE_BYTES : 0);
     }
 
     SessionPublisher publisher()
@@ -104,6 +109,31 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     long roundTripNs()
     {
         return roundTripNs;
+    }
+
+    Transport transport()
+    {
+        return connection.datagrams() != null && connection.datagrams().isUp() ? Transport.UDP :
+            node == null || node.url() == null ? Transport.TCP : Transport.WEB_SOCKET;
+    }
+
+    double loss()
+    {
+        return connection.datagrams() == null ? 0 : connection.datagrams().loss();
+    }
+
+    void on(final DatagramsOfferedDecoder message)
+    {
+        offer = settings.datagrams ? DatagramOffer.of(message) : null;
+    }
+
+    private void pollDatagrams()
+    {
+        offer = offer == null || offer.accept(client, connection) ? null : offer;
+        if (connection.datagrams() != null)
+        {
+            client.flushLater(player);
+        }
     }
 
     RefusalCode resumeRefusalCode()
@@ -260,6 +290,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             {
                 keepAlive(nowNs);
                 move.poll(nowNs);
+                pollDatagrams();
             }
             default ->
             {
@@ -489,7 +520,10 @@ final class PlayerSession implements ConnectionListener, AccountChannel
 
     void onFrameReceived()
     {
-        receivedNs = client.nowNs();
+        if (connection.datagrams() == null || !connection.datagrams().isReceiving())
+        {
+            receivedNs = client.nowNs();
+        }
     }
 
     void interrupt()
@@ -662,6 +696,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             throw new IllegalStateException("a player that is " + state + " cannot become " + next);
         }
         state = next;
+        offer = null;
         stateNs = client.nowNs();
         receivedNs = stateNs;
     }

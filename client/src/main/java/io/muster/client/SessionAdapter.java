@@ -17,6 +17,7 @@ import io.muster.codecs.ChatReadDecoder;
 import io.muster.codecs.ChatStoredDecoder;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.CredentialConfirmedDecoder;
+import io.muster.codecs.DatagramsOfferedDecoder;
 import io.muster.codecs.DocumentReadDecoder;
 import io.muster.codecs.DocumentWrittenDecoder;
 import io.muster.codecs.DocumentsListedDecoder;
@@ -186,6 +187,8 @@ final class SessionAdapter
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
             case NearerNodeDecoder.TEMPLATE_ID ->
                 session.onNearerNode(nearerNode.wrapAndApplyHeader(frame, 0, header).nodeId());
+            case DatagramsOfferedDecoder.TEMPLATE_ID ->
+                session.on(new DatagramsOfferedDecoder().wrapAndApplyHeader(frame, 0, header));
             case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> player.onAttached(attached.wrapAndApplyHeader(frame, 0, header));
             case TicketStatusDecoder.TEMPLATE_ID ->

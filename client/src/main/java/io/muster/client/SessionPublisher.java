@@ -15,6 +15,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckEncoder;
 import io.muster.codecs.PlayerHeartbeatEncoder;
 import io.muster.codecs.ResumeEncoder;
+import io.muster.codecs.datagram.DatagramPath;
 import io.muster.codecs.frame.FrameSchema;
 import org.agrona.DirectBuffer;
 
@@ -63,7 +64,7 @@ final class SessionPublisher
         this.frameListener = tap;
     }
 
-    /** Returns the time at which the last message was sent. */
+    /** Returns the time at which the connection surely last carried a message. */
     long sentNs()
     {
         return sentNs;
@@ -206,11 +207,12 @@ final class SessionPublisher
 
     private boolean sent(final int templateId, final long seq)
     {
-        sentNs = client.nowNs();
+        final boolean isOnConnection = connection.datagrams() == null || !DatagramPath.isNumbered(templateId);
+        sentNs = isOnConnection ? client.nowNs() : sentNs;
         client.flushLater(player);
         if (frameListener != null)
         {
-            frameListener.onSent(templateId, seq, sentNs);
+            frameListener.onSent(templateId, seq, client.nowNs());
         }
         return true;
     }

@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
@@ -45,7 +46,10 @@ public final class Connection implements AutoCloseable
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final ByteBuffer sendBytes;
     private final UnsafeBuffer sendBuffer;
+    private final int sendBytesMax;
     private ConnectionListener listener;
+    /** Null without datagrams. */
+    private UdpPath udp;
     private byte[] incomplete = new byte[0];
     private int incompleteLength;
     private int sendHead;
@@ -69,10 +73,19 @@ public final class Connection implements AutoCloseable
      */
     public Connection(final ConnectionListener listener, final ByteBuffer receiveBytes, final int sendBytesMax)
     {
+        this(listener, receiveBytes, sendBytesMax, 0);
+    }
+
+    /** @param reserveBytes {@link UdpPath#RESERVE_BYTES} for a connection that may open datagrams, and otherwise 0. */
+    public Connection(
+        final ConnectionListener listener, final ByteBuffer receiveBytes, final int sendBytesMax,
+        final int reserveBytes)
+    {
+        this.sendBytesMax = sendBytesMax;
         this.listener = listener;
         this.receiveBytes = receiveBytes;
         receiveBuffer = new UnsafeBuffer(receiveBytes);
-        sendBytes = ByteBuffer.allocateDirect(sendBytesMax);
+        sendBytes = ByteBuffer.allocateDirect(sendBytesMax + reserveBytes);
         sendBuffer = new UnsafeBuffer(sendBytes);
     }
 
@@ -136,6 +149,29 @@ public final class Connection implements AutoCloseable
         }
     }
 
+    /**
+     * Accepts DatagramsOffered, unless the operating system has no socket left. Call {@link #flush} every few
+     * milliseconds from then on.
+     */
+    public void openDatagrams(
+        final InetSocketAddress address, final byte[] secret, final Selector selector, final NanoClock clock)
+    {
+        try
+        {
+            udp = udp == null && isOpen() ? new UdpPath(this, address, secret, selector, clock) : udp;
+        }
+        catch (final IOException ignored)
+        {
+            // Play stays on the connection.
+        }
+    }
+
+    /** Returns the datagrams of the present connection, or null. */
+    public UdpPath datagrams()
+    {
+        return udp;
+    }
+
     /** True if the connection is open or being opened. */
     public boolean isOpen()
     {
@@ -150,20 +186,34 @@ public final class Connection implements AutoCloseable
      */
     public int claim(final int length)
     {
-        return claim(WebSocketFraming.BINARY, length);
+        if (udp == null)
+        {
+            return claim(WebSocketFraming.BINARY, length, sendBytesMax);
+        }
+        udp.commit();
+        return sendTail - sendHead + frameBytes(length) <= sendBytesMax ? udp.claim(length) : -1;
     }
 
-    private int claim(final int opcode, final int length)
+    void writeReserved(final DirectBuffer message, final int offset, final int length)
     {
-        final int frameLength = length +
-            (webSocket == null ? FRAME_HEADER_BYTES : WebSocketFraming.headerBytes(length));
-        if (sendTail + frameLength > sendBuffer.capacity())
+        sendBuffer.putBytes(claim(WebSocketFraming.BINARY, length, sendBuffer.capacity()), message, offset, length);
+    }
+
+    private int frameBytes(final int length)
+    {
+        return length + (webSocket == null ? FRAME_HEADER_BYTES : WebSocketFraming.headerBytes(length));
+    }
+
+    private int claim(final int opcode, final int length, final int limit)
+    {
+        final int frameLength = frameBytes(length);
+        if (sendTail + frameLength > limit)
         {
             sendBuffer.putBytes(0, sendBuffer, sendHead, sendTail - sendHead);
             sendTail -= sendHead;
             sendHead = 0;
         }
-        if (channel == null || handshake != null || sendTail + frameLength > sendBuffer.capacity())
+        if (channel == null || handshake != null || sendTail + frameLength > limit)
         {
             return -1;
         }
@@ -183,12 +233,16 @@ public final class Connection implements AutoCloseable
     /** Returns the buffer for claimed messages. */
     public MutableDirectBuffer buffer()
     {
-        return sendBuffer;
+        return udp == null ? sendBuffer : udp.claimed;
     }
 
     /** Writes claimed messages to the socket. Data that it does not accept now is written later. */
     public void flush()
     {
+        if (udp != null)
+        {
+            udp.poll();
+        }
         if (sendHead == sendTail && tls == null || channel == null || !channel.isConnected())
         {
             return;
@@ -257,6 +311,11 @@ public final class Connection implements AutoCloseable
     @Override
     public void close()
     {
+        if (udp != null)
+        {
+            udp.close();
+            udp = null;
+        }
         CloseHelper.quietClose(channel);
         channel = null;
         key = null;
@@ -268,6 +327,14 @@ public final class Connection implements AutoCloseable
 
     void onMessage(final DirectBuffer buffer, final int offset, final int length)
     {
+        if (udp == null || udp.onRead(buffer, offset, length))
+        {
+            deliver(buffer, offset, length);
+        }
+    }
+
+    void deliver(final DirectBuffer buffer, final int offset, final int length)
+    {
         frame.wrap(buffer, offset, length);
         listener.onFrame(frame);
     }
@@ -275,7 +342,7 @@ public final class Connection implements AutoCloseable
     /** Replies with a pong, unless the send buffer is full. */
     void onPing(final DirectBuffer buffer, final int offset, final int length)
     {
-        final int at = claim(WebSocketFraming.PONG, length);
+        final int at = claim(WebSocketFraming.PONG, length, sendBytesMax);
         if (at >= 0)
         {
             sendBuffer.putBytes(at, buffer, offset, length);

@@ -38,8 +38,10 @@ final class ConsoleTab implements AutoCloseable
         page.onPageError(errors::add);
         page.onConsoleMessage((message) ->
         {
-            // Refused requests are logged too, and the tests check those themselves.
-            if (message.type().equals("error") && !message.text().matches("(Failed to load|WebSocket connection).*"))
+            // Refused requests are logged too, and the tests check those themselves. So is a session of
+            // WebTransport whose connection has ended during the handshake.
+            if (message.type().equals("error") && !message.text().matches(
+                "(Failed to load|WebSocket connection|Failed to establish a connection (?!.*CERTIFICATE)).*"))
             {
                 errors.add(message.text());
             }

@@ -45,7 +45,7 @@ class SdkScenariosIT
             assertTrue(sdks.isBuilt("npm") && sdks.isBuilt("dotnet"));
             // Three heartbeats are shorter than the pause of a scenario.
             operator.up(ports, Stream.concat(Operator.PATIENT.stream().filter((it) -> !it.contains("heartbeat")),
-                Stream.of("session.heartbeat=3s", "mail.url=print")).toList(), jar);
+                Stream.of("session.heartbeat=3s", "mail.url=print", "session.datagrams=true")).toList(), jar);
             drivers.addAll(sdks.drivers(operator.cluster()));
             drivers.add(sdks.mono("csmo", "tcp://" + operator.cluster().playerEndpoints().get(0)));
             drivers.add(sdks.mono("csmws", Sdks.webSocketUrl(operator.cluster())));
@@ -59,6 +59,8 @@ class SdkScenariosIT
         }
         finally
         {
+            // The check of a tab for errors would hide the failure of a scenario, and the tab ends with its browser.
+            drivers.removeIf(PageDriver.class::isInstance);
             CloseHelper.quietCloseAll(drivers);
             site.stop(0);
             operator.downIfUp();

@@ -6,6 +6,7 @@ import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.Refusal;
+import io.muster.client.Transport;
 import io.muster.client.account.AccountDescription;
 import io.muster.client.account.Credential;
 import io.muster.client.call.CallRefusedException;
@@ -98,6 +99,8 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
                 .thenCompose((it) -> firstState);
             case "logout" -> logOut();
             case "interrupt" -> done(player::interrupt);
+            case "hasDatagrams" -> player.transport() == Transport.UDP;
+            case "loss" -> player.loss() < 0.5;
             case "user" -> player.userId();
             case "account" -> player.account().id();
             case "name" -> player.account().name();

@@ -25,7 +25,7 @@ final class SharedCluster implements AutoCloseable
         "master.grace=600s", "master.sessionTimeout=600s", "master.startTimeout=600s", "master.usersMax=10000",
         "master.createInterval=0s", "link.messageTimeout=60s", "link.newLeaderTimeout=15s", "queries.timeout=60s",
         "session.heartbeat=60s", "session.loginMax=600s", "session.enterMax=600s", "session.drainSettle=0s",
-        "game.standbyTimeout=60s", "game.durable=lobby", "mail.url=print");
+        "game.standbyTimeout=60s", "game.durable=lobby", "mail.url=print", "session.datagrams=true");
 
     final Operator operator;
     final TestCluster players;

@@ -1,0 +1,10 @@
+namespace Muster
+{
+    /// <summary>The way on which the inputs and outputs of a player travel.</summary>
+    public enum TransportKind
+    {
+        Tcp,
+        WebSocket,
+        Udp,
+    }
+}

@@ -1,0 +1,75 @@
+// The WebTransport session beside a connection. While there is none, the path finds its datagrams lost.
+
+import type { Message } from './codec.js';
+import { DatagramPath, type PathEnd } from './datagram-path.js';
+
+const POLL_MS = 20;
+const HASH_BYTES = 32;
+const RETRY_MIN_MS = 1_000;
+const RETRY_MAX_MS = 60_000;
+const LOOPBACK = /^(localhost|127\..*|\[?::1]?)$/;
+
+/** Safari has only the method. */
+type Datagrams = WebTransportDatagramDuplexStream & { createWritable?(): WritableStream };
+
+export class WebTransportLink {
+    /** Undefined until the first session is open. */
+    path?: DatagramPath;
+
+    readonly #end: Omit<PathEnd, 'transmit'>;
+    #session?: WebTransport;
+    #writer?: WritableStreamDefaultWriter;
+    #timer?: ReturnType<typeof setInterval>;
+    #isClosed = false;
+
+    /** A browser would ask the player before a public page reaches the loopback address of a tunnelled node. */
+    constructor(offer: Message<'DatagramsOffered'>, url: string, end: Omit<PathEnd, 'transmit'>) {
+        this.#end = end;
+        if (globalThis.WebTransport && offer.certificateHashes.length > 0 &&
+            (!LOOPBACK.test(offer.host) || LOOPBACK.test(new URL(url).hostname))) {
+            void this.#run(offer);
+        }
+    }
+
+    close(): void {
+        this.#isClosed = true;
+        this.path = undefined;
+        clearInterval(this.#timer);
+        this.#session?.close();
+    }
+
+    async #run({ host, port, secret, certificateHashes }: Message<'DatagramsOffered'>): Promise<void> {
+        const hex = [...secret].map(byte => byte.toString(16).padStart(2, '0')).join('');
+        const serverCertificateHashes = [0, HASH_BYTES]
+            .map(at => ({ algorithm: 'sha-256', value: certificateHashes.slice(at, at + HASH_BYTES) }));
+        for (let pauseMs = RETRY_MIN_MS; !this.#isClosed; pauseMs = Math.min(RETRY_MAX_MS, 2 * pauseMs)) {
+            try {
+                this.#session = new WebTransport(
+                    `https://${host.includes(':') ? `[${host}]` : host}:${port}/${hex}`, { serverCertificateHashes });
+                await Promise.all([this.#session.closed, this.#serve(this.#session)]);
+            } catch {
+                // Play goes on over the connection.
+            }
+            this.#session?.close();
+            this.#session = this.#writer = undefined;
+            await new Promise(resolve => setTimeout(resolve, pauseMs));
+        }
+    }
+
+    async #serve(session: WebTransport): Promise<void> {
+        await session.ready;
+        const datagrams: Datagrams = session.datagrams;
+        const reader = datagrams.readable.getReader() as ReadableStreamDefaultReader<Uint8Array>;
+        this.#writer = (datagrams.createWritable?.() ?? datagrams.writable).getWriter();
+        if (!this.path && !this.#isClosed) {
+            this.path = new DatagramPath(
+                { ...this.#end, transmit: body => void this.#writer?.write(body).catch(() => undefined) });
+            this.#timer = setInterval(() => this.path?.poll(), POLL_MS);
+        }
+        // Timers are slow in a hidden tab, so each datagram polls too.
+        for (let read = await reader.read(); read.value; read = await reader.read()) {
+            this.path?.onDatagram(read.value);
+            this.path?.poll();
+        }
+    }
+}
