@@ -2,6 +2,8 @@ package io.muster.failover.drill;
 
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
+import io.muster.failover.fault.datagram.BlockedDatagrams;
+import io.muster.failover.fault.datagram.HostileDatagrams;
 import io.muster.failover.fault.disk.ClockJump;
 import io.muster.failover.fault.disk.Corruption;
 import io.muster.failover.fault.disk.Corruption.CorruptionKind;
@@ -153,10 +155,12 @@ final class FaultCatalog
         new ChangedAddress(),
         new SlowLookups(),
         new SuspendedMachine(),
+        new BlockedDatagrams(),
         new SlowReaders(),
         new Ghosts(),
         new FrameFloods(),
         new Churn(),
+        new HostileDatagrams(),
         new HostilePeers());
 
     private FaultCatalog()

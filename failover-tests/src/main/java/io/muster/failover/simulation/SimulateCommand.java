@@ -84,6 +84,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--services", description = "simulate calls, timers and trades of a service")
     private boolean isServices;
 
+    @Option(names = "--datagrams", description = "simulate play in datagrams on a bad network")
+    private boolean isDatagrams;
+
     @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
@@ -103,17 +106,18 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas, isVersions, isServices)
+        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas, isVersions, isServices, isDatagrams)
             .filter((it) -> it).count() > 1)
         {
             throw new ParameterException(
                 spec.commandLine(),
-                "give only one of --match, --store, --party, --social, --areas, --versions and --services");
+                "give only one of --match, --store, --party, --social, --areas, --versions, --services and " +
+                "--datagrams");
         }
         final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
             isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL :
             isAreas ? SimulationFocus.AREAS : isVersions ? SimulationFocus.VERSIONS :
-            isServices ? SimulationFocus.SERVICES : SimulationFocus.ALL;
+            isServices ? SimulationFocus.SERVICES : isDatagrams ? SimulationFocus.DATAGRAMS : SimulationFocus.ALL;
         if (isMutants)
         {
             return new MutantReport(System.out).run(json, focus.mutantPrefix());

@@ -3,6 +3,7 @@ package io.muster.failover.simulation;
 import io.muster.failover.simulation.area.AreaFeature;
 import io.muster.failover.simulation.asset.AssetFeature;
 import io.muster.failover.simulation.chat.ChatFeature;
+import io.muster.failover.simulation.datagram.DatagramFeature;
 import io.muster.failover.simulation.device.DeviceFeature;
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.friend.FriendFeature;
@@ -44,7 +45,10 @@ public enum SimulationFocus
     /** Worlds in which an operator deploys versions and rolls them back. */
     VERSIONS(" --versions", 1_200),
     /** Worlds in which players with accounts call a service, and trade. */
-    SERVICES(" --services", 2_000);
+    SERVICES(" --services", 2_000),
+
+    /** Worlds in which play travels in datagrams that are lost, repeated, reordered and blocked. */
+    DATAGRAMS(" --datagrams", 2_000);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -104,6 +108,7 @@ public enum SimulationFocus
             case AREAS -> List.of(new AreaFeature());
             case VERSIONS -> List.of(new VersionFeature());
             case SERVICES -> withServices(new StoreFeature());
+            case DATAGRAMS -> List.of(new DatagramFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }

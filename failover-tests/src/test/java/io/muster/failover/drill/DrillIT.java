@@ -140,6 +140,13 @@ class DrillIT
         assertNothingIsLost(drill(fault, "--front"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "datagrams-blocked", "hostile-datagrams" })
+    void shouldLoseNothingThroughDatagrams(final String fault) throws Exception
+    {
+        assertNothingIsLost(drill(fault));
+    }
+
     @Test
     void shouldDeliverEveryEventAfterTheOutageOfASink() throws Exception
     {

@@ -30,7 +30,7 @@ public final class SystemTool
     }
 
     /** Runs a tool with a text as its input. */
-    static String runWithInput(final String text, final String... command)
+    public static String runWithInput(final String text, final String... command)
     {
         return run(text, List.of(command));
     }

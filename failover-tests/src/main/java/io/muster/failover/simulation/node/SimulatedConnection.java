@@ -7,6 +7,7 @@ import io.muster.failover.simulation.runtime.SimulationScheduler;
 import io.muster.session.ring.InboundRing;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,6 +30,9 @@ public final class SimulatedConnection
     private boolean isOpen = true;
     private boolean isEnding;
     private boolean isReadDue;
+    /** Both are null without datagrams. */
+    private SimulatedPathEnd playerEnd;
+    private SimulatedPathEnd nodeEnd;
 
     SimulatedConnection(
         final long id,
@@ -49,12 +53,31 @@ public final class SimulatedConnection
         return id;
     }
 
+    /** A frame that finds the node's ring full is dropped, as the gateway does it. */
+    void addDatagrams(final DatagramNetwork network)
+    {
+        playerEnd = new SimulatedPathEnd(schedule, network, latencyNs, this::receive);
+        nodeEnd = new SimulatedPathEnd(schedule, network, latencyNs, (frame) ->
+        {
+            final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET + frame.capacity()]);
+            buffer.putBytes(InboundRing.FRAME_OFFSET, frame, 0, frame.capacity());
+            port.send(id, buffer, frame.capacity());
+        });
+        playerEnd.peer = nodeEnd;
+        nodeEnd.peer = playerEnd;
+    }
+
     /** Sends a frame, which begins at {@code InboundRing.FRAME_OFFSET}. @return false if the node's ring is full. */
     public boolean send(final MutableDirectBuffer buffer, final int length)
     {
         if (nearer != null && FrameSchema.templateId(buffer, InboundRing.FRAME_OFFSET) == InputEncoder.TEMPLATE_ID)
         {
             nearer.send(buffer, length);
+        }
+        if (isOpen && !isEnding && playerEnd != null)
+        {
+            playerEnd.send(buffer, InboundRing.FRAME_OFFSET, length);
+            return true;
         }
         return isOpen && !isEnding && port.send(id, buffer, length);
     }
@@ -75,6 +98,7 @@ public final class SimulatedConnection
     public void close()
     {
         isOpen = false;
+        closeDatagrams();
         port.closed(this);
     }
 
@@ -82,11 +106,33 @@ public final class SimulatedConnection
     public void lose()
     {
         isOpen = false;
+        closeDatagrams();
         port.closedLater(this);
+    }
+
+    private void closeDatagrams()
+    {
+        if (nodeEnd != null)
+        {
+            nodeEnd.close();
+            playerEnd.close();
+        }
     }
 
     /** Receives a frame of the session node. */
     void onFrame(final DirectBuffer frame)
+    {
+        if (nodeEnd == null)
+        {
+            receive(frame);
+        }
+        else
+        {
+            nodeEnd.send(frame, 0, frame.capacity());
+        }
+    }
+
+    private void receive(final DirectBuffer frame)
     {
         if (isOpen && !isEnding)
         {
@@ -98,6 +144,19 @@ public final class SimulatedConnection
     /** Ends the connection on behalf of the session node. */
     void onClosing(final RefusalCode code)
     {
+        if (nodeEnd == null)
+        {
+            end(code);
+        }
+        else
+        {
+            nodeEnd.closeInOrder(() -> end(code));
+        }
+    }
+
+    private void end(final RefusalCode code)
+    {
+        closeDatagrams();
         isEnding = true;
         closing = code;
         readLater();
@@ -107,7 +166,7 @@ public final class SimulatedConnection
     void onReset()
     {
         unread.clear();
-        onClosing(RefusalCode.NONE);
+        end(RefusalCode.NONE);
     }
 
     private void readLater()

@@ -38,6 +38,7 @@ public final class SimulatedSessionNode extends SimulatedNode
     private SimulatedConnections players;
     private SimulatedBackend backend;
     private SessionAgent agent;
+    private DatagramNetwork datagrams;
 
     public SimulatedSessionNode(final int nodeId, final SimulationContext context, final SeededRandom random)
     {
@@ -106,6 +107,17 @@ public final class SimulatedSessionNode extends SimulatedNode
     /** Opens a connection of a player. @return null if the node is down or full. */
     public SimulatedConnection connect(final ConnectionListener player)
     {
-        return isUp() && !isStopping() ? players.connect(player) : null;
+        final SimulatedConnection connection = isUp() && !isStopping() ? players.connect(player) : null;
+        if (connection != null && datagrams != null)
+        {
+            connection.addDatagrams(datagrams);
+        }
+        return connection;
+    }
+
+    /** Gives all later connections datagrams. */
+    public void offerDatagrams(final DatagramNetwork network)
+    {
+        datagrams = network;
     }
 }
