@@ -34,17 +34,23 @@ final class MusterArenaClient implements ArenaClient
     private final String game;
     private int disconnects;
 
-    MusterArenaClient(final LocalCluster cluster, final boolean isTyped, final SSLContext tlsOrNull)
+    MusterArenaClient(final ClientSettings settings, final boolean isTyped)
     {
         this.isTyped = isTyped;
         game = isTyped ? "typed-arena" : "arena";
+        settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
+        client = new Client(settings);
+    }
+
+    static ClientSettings settingsOf(final LocalCluster cluster, final SSLContext tlsOrNull, final boolean hasDatagrams)
+    {
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = cluster.nodes(ProcessKind.SESSION).stream()
             .map((node) -> SessionNode.of((tlsOrNull == null ? "ws://" : "wss://") + node.spec()
                 .host() + ":" + node.spec().webSocketPort())).toList();
         settings.tls = tlsOrNull;
-        settings.inputsMax = 10 * ArenaLoad.RATE; // A whole round: a stall is latency, and no loss.
-        client = new Client(settings);
+        settings.datagrams = hasDatagrams;
+        return settings;
     }
 
     /** Returns the number of lost connections. Their players have resumed. */

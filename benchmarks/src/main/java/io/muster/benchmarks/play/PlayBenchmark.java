@@ -73,7 +73,8 @@ final class PlayBenchmark
         final boolean isFront = server == PlayServer.FRONT;
         final boolean hasStandbys = server == PlayServer.STANDBY || isFront && options.hasStandbys();
         final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing()
-            .with(ProcessKind.GAME, "game.standbys", String.valueOf(hasStandbys));
+            .with(ProcessKind.GAME, "game.standbys", String.valueOf(hasStandbys))
+            .with(ProcessKind.SESSION, "session.datagrams", String.valueOf(options.hasDatagrams()));
         settingsOf(tlsOrNull).forEach((name, value) -> plan.with(ProcessKind.SESSION, name, '"' + value + '"'));
         try (LocalCluster cluster = new LocalCluster(isFront ? plan.withFronts().optimizingFronts() : plan, true);
             MusterArenaClient client = newClient(cluster, server == PlayServer.TYPED, tlsOrNull))
@@ -110,15 +111,17 @@ final class PlayBenchmark
         return tlsOrNull == null ? Map.of() : tlsOrNull.settings();
     }
 
-    private static MusterArenaClient newClient(
+    private MusterArenaClient newClient(
         final LocalCluster cluster, final boolean isTyped, final BenchCertificate tlsOrNull) throws IOException
     {
-        return new MusterArenaClient(cluster, isTyped, tlsOrNull == null ? null : tlsOrNull.trust());
+        return new MusterArenaClient(MusterArenaClient.settingsOf(
+            cluster, tlsOrNull == null ? null : tlsOrNull.trust(), options.hasDatagrams()), isTyped);
     }
 
     private void addChecks(final MusterArenaClient client, final LocalCluster cluster)
     {
         report.require(client.disconnects() == 0, "players lost " + client.disconnects() + " connections");
+        report.require(!options.hasDatagrams() || sum(cluster, "udp_players") > 0, "nobody played over UDP");
         report.addCapture(sum(cluster, "capture_messages_total"), sum(cluster, "capture_dropped_total"),
             sum(cluster, "capture_suspended") > 0);
     }
@@ -169,7 +172,7 @@ final class PlayBenchmark
     {
         final Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (ArenaClient client =
-            new ReferenceArenaClient(awaitPort(process), reservation, server.has(PlayServer.LOOP)))
+            new ReferenceArenaClient("127.0.0.1", awaitPort(process), reservation, server.has(PlayServer.LOOP)))
         {
             final List<ProcessHandle> measured = List.of(process.toHandle());
             final PlayMeasurement run = play(client, measured);
@@ -181,7 +184,7 @@ final class PlayBenchmark
         }
     }
 
-    private static int awaitPort(final Process process) throws IOException
+    static int awaitPort(final Process process) throws IOException
     {
         return Integer.parseInt(CompletableFuture
             .supplyAsync(() -> process.inputReader().lines().filter((line) -> line.matches("[0-9]{1,5}")).findFirst())

@@ -31,6 +31,7 @@ import java.util.Optional;
         "  ./muster bench play --json play.json",
         "  ./muster bench play --servers front,serve,colyseus",
         "  ./muster bench play --servers muster,floor --players 1000",
+        "  ./muster bench play --lossy",
         "  ./muster bench play --servers typed,colyseus --entities 1000,10000"
     })
 public final class PlayCommand implements MusterCommand
@@ -72,6 +73,13 @@ public final class PlayCommand implements MusterCommand
 
     @Option(names = "--tls", description = "front and serve encrypt; the other servers do not")
     private boolean hasTls;
+
+    @Option(names = "--datagrams", description = "the players of Muster play over UDP")
+    private boolean hasDatagrams;
+
+    @Option(names = "--lossy", description = "measure instead the latency of " + LossyBenchmark.PLAYERS +
+        " players on a link that loses packets: on datagrams, on WebSocket and on Colyseus; needs root and python3")
+    private boolean isLossy;
 
     @Option(names = "--capacity",
         description = "also find the most players of each server with a p99 of at most 80 ms; takes many runs")
@@ -117,7 +125,12 @@ public final class PlayCommand implements MusterCommand
         }
         OpenFileLimit.ofThisProcess().require(players);
         final boolean isUntilCompiled = !spec.commandLine().getParseResult().hasMatchedOption("--warm-up");
-        final PlayOptions options = new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls);
+        final PlayOptions options =
+            new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls, hasDatagrams);
+        if (isLossy)
+        {
+            return runLossy(colyseus, options);
+        }
         final PlayReport report = new PlayBenchmark(players, options).run(servers, colyseus);
         for (final PlayServer server : isCapacity ? servers.stream().distinct().toList() : List.<PlayServer>of())
         {
@@ -126,6 +139,20 @@ public final class PlayCommand implements MusterCommand
         }
         report.print(System.out);
         json.write(report.json());
+        return 0;
+    }
+
+    private int runLossy(final ColyseusServer colyseus, final PlayOptions options)
+    {
+        final ParseResult given = spec.commandLine().getParseResult();
+        List.of("--servers", "--standbys", "--tls", "--datagrams", "--capacity")
+            .forEach((name) -> require(!given.hasMatchedOption(name), "--lossy has its own servers; omit " + name));
+        if (!LossyBenchmark.isInside())
+        {
+            return LossyBenchmark.rerunInside(colyseus, spec.root().commandLine().getParseResult().originalArgs());
+        }
+        json.write(new LossyBenchmark(given.hasMatchedOption("--players") ? players : LossyBenchmark.PLAYERS, options)
+            .run(colyseus));
         return 0;
     }
 

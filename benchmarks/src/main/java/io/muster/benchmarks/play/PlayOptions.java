@@ -6,7 +6,9 @@ package io.muster.benchmarks.play;
  * @param isUntilCompiled true if the warm-up goes on while the optimizing compiler of a server is busy.
  * @param hasStandbys     true if each instance on front nodes has a standby.
  * @param hasTls          true if front nodes and {@code serve} encrypt.
+ * @param hasDatagrams    true if the players of Muster play over UDP.
  */
-record PlayOptions(int warmUpSeconds, boolean isUntilCompiled, int seconds, boolean hasStandbys, boolean hasTls)
+record PlayOptions(
+    int warmUpSeconds, boolean isUntilCompiled, int seconds, boolean hasStandbys, boolean hasTls, boolean hasDatagrams)
 {
 }

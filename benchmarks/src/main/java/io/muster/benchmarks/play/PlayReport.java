@@ -27,6 +27,7 @@ final class PlayReport
         plannedPerSecond = 2 * ArenaLoad.RATE * players;
         json.put("players", players).put("warmUpSeconds", options.warmUpSeconds()).put("seconds", options.seconds())
             .put("hasStandbys", options.hasStandbys()).put("hasTls", options.hasTls())
+            .put("hasDatagrams", options.hasDatagrams())
             .put("processors", Runtime.getRuntime().availableProcessors()).put("valid", true).putArray("notes");
     }
 

@@ -44,14 +44,17 @@ final class ReferenceArenaClient implements ArenaClient
     private final InputEncoder inputEncoder = new InputEncoder();
     private final OutputDecoder outputDecoder = new OutputDecoder();
     private final boolean isLoop;
+    private final String host;
     private final int port;
     private final SeatReservation reservation;
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(4 * Connection.FRAME_BYTES_MAX);
     private final List<Connection> connections = new ArrayList<>();
 
-    ReferenceArenaClient(final int port, final SeatReservation reservation, final boolean isLoop) throws IOException
+    ReferenceArenaClient(final String host, final int port, final SeatReservation reservation, final boolean isLoop)
+        throws IOException
     {
+        this.host = host;
         this.isLoop = isLoop;
         this.port = port;
         this.reservation = reservation;
@@ -66,7 +69,7 @@ final class ReferenceArenaClient implements ArenaClient
             final Connection connection = new SeatConnection(players.get(seat), seat).connection;
             connections.add(connection);
             connection.webSocket(reservation.reserve(port, room, seat));
-            connection.open(new InetSocketAddress("127.0.0.1", port), selector);
+            connection.open(new InetSocketAddress(host, port), selector);
         }
     }
 

@@ -47,5 +47,5 @@ process.stdin.on('end', () => process.exit(0)).resume();
 const transport = new WebSocketTransport({});
 const server = new Server({ transport, greet: false });
 server.define('arena', Arena).filterBy(['room']);
-await server.listen(0, '127.0.0.1');
+await server.listen(0, process.env.ARENA_HOST ?? '127.0.0.1');
 console.log(String(transport.server.address().port));

@@ -41,7 +41,7 @@ class ArenaPlayerTest
     void shouldInvalidateARunWithALostInputOrFewPacketsOrADroppedCapture(
         final long acked, final int packetsPerSecond, final long dropped, final boolean isValid)
     {
-        final PlayReport report = new PlayReport(1, new PlayOptions(1, false, 1, false, false));
+        final PlayReport report = new PlayReport(1, new PlayOptions(1, false, 1, false, false, false));
         player.onRoundOver(acked, 170);
 
         report.add(PlayServer.MUSTER, new PlayMeasurement(
