@@ -60,6 +60,17 @@ class BenchPlayIT
     }
 
     @Test
+    void shouldCompareTheTransportsOnALossyLink() throws IOException
+    {
+        assumeTrue("root".equals(System.getProperty("user.name")), "a network namespace needs root");
+
+        final JsonNode json = bench("--lossy --players 16 --warm-up 6 --seconds 3", NODE);
+
+        assertPositive(json, "lossyP99RatioToColyseus", "webSocketP99Ms");
+        assertTrue(json.get("valid").asBoolean() && json.get("cleanP50Ms").asDouble() >= 60, json::toPrettyString);
+    }
+
+    @Test
     void shouldSkipColyseusWithoutNodeJs() throws IOException
     {
         final JsonNode json = run("colyseus", folder.resolve("missing").toString(), "1");
