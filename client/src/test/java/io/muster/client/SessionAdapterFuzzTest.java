@@ -17,6 +17,7 @@ import io.muster.codecs.ChatReadEncoder;
 import io.muster.codecs.ClosingEncoder;
 import io.muster.codecs.CredentialConfirmedEncoder;
 import io.muster.codecs.CredentialKind;
+import io.muster.codecs.DatagramsOfferedEncoder;
 import io.muster.codecs.DocumentReadEncoder;
 import io.muster.codecs.DocumentsListedEncoder;
 import io.muster.codecs.FoundEncoder;
@@ -219,6 +220,9 @@ class SessionAdapterFuzzTest implements PlayerListener
         return switch (templateId)
         {
             case SessionNodesEncoder.TEMPLATE_ID -> encodeSessionNodes();
+            case DatagramsOfferedEncoder.TEMPLATE_ID -> new DatagramsOfferedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header).port(1).host("127.0.0.1").putSecret(BYTES, 0, 3)
+                .putCertificateHashes(BYTES, 0, 3).limit();
             case FoundEncoder.TEMPLATE_ID -> encodeFound(small);
             case WelcomeEncoder.TEMPLATE_ID -> new WelcomeEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .userId(9).instanceId(INSTANCE).heartbeatMs(1_000).gameType("arena").putKey(BYTES, 0, 3).limit();
