@@ -15,6 +15,7 @@ import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.MarkChatReadDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
+import io.muster.codecs.PlayerNumberingDecoder;
 import io.muster.codecs.ReadChatDecoder;
 import io.muster.codecs.ReadVersionFileDecoder;
 import io.muster.codecs.ResumeDecoder;
@@ -71,6 +72,8 @@ public enum FrameKind
             case FollowChatDecoder.TEMPLATE_ID, UnfollowChatDecoder.TEMPLATE_ID, SendChatDecoder.TEMPLATE_ID,
                 ReadChatDecoder.TEMPLATE_ID, MarkChatReadDecoder.TEMPLATE_ID -> CALL;
             case InputDecoder.TEMPLATE_ID, OutputAckDecoder.TEMPLATE_ID, EventAckDecoder.TEMPLATE_ID -> PLAY;
+            // The datagrams of a connection take this message before any check. Without an offer the agent refuses it.
+            case PlayerNumberingDecoder.TEMPLATE_ID -> PLAY;
             default -> ofForwarded(FRAMES.flowOf(templateId));
         };
     }
