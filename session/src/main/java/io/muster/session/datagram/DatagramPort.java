@@ -164,7 +164,8 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
         final ByteBuf bytes = packet.content();
         final int length = bytes.readableBytes();
         onRead.run();
-        if (length > 0 && webTransport != null && WebTransportServer.isQuic(bytes.getByte(bytes.readerIndex())))
+        if (length > 0 && webTransport != null &&
+            WebTransportServer.isQuic(bytes.getByte(bytes.readerIndex()), length))
         {
             context.fireChannelRead(packet);
             return;

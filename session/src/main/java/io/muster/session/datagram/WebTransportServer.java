@@ -26,6 +26,9 @@ final class WebTransportServer
     private static final int QUEUED_MAX = 16;
     /** A bit of the long header, or the fixed bit of the short one. */
     private static final int HEADER_BITS = 0xC0;
+    private static final int TYPE_BITS = 0xB0;
+    private static final int INITIAL = 0x80;
+    private static final int INITIAL_BYTES_MIN = 1_200;
 
     final WebTransportCertificates certificates;
 
@@ -63,9 +66,10 @@ final class WebTransportServer
             });
     }
 
-    static boolean isQuic(final byte firstByte)
+    /** False for an Initial packet below the length of RFC 9000, whose reply could be longer than the packet. */
+    static boolean isQuic(final byte firstByte, final int length)
     {
-        return (firstByte & HEADER_BITS) != 0;
+        return (firstByte & HEADER_BITS) != 0 && ((firstByte & TYPE_BITS) != INITIAL || length >= INITIAL_BYTES_MIN);
     }
 
     private static Http3Settings settings()

@@ -117,6 +117,15 @@ class UdpPlayerTest
     }
 
     @Test
+    void shouldDropAShortInitialPacketOfQuicWithoutAReply()
+    {
+        send(wifi, Arrays.copyOf(new byte[]{ (byte)0xC0, 0, 0, 0, 1, 20 }, 40));
+
+        node.await(() -> node.counters.value("datagrams_malformed_total") == 1);
+        assertNull(bodyOf(wifi));
+    }
+
+    @Test
     void shouldWriteAnUnacknowledgedOutputToTheConnectionAfterAStall()
     {
         prove(wifi);

@@ -75,7 +75,7 @@ public final class BlockedDatagrams implements Fault
         {
             cluster.addViolation("no player returned to UDP");
         }
-        return fallbacks + " players fell back to their connections, with " +
+        return "play fell back to the connections " + fallbacks + " times, with " +
             (sum(cluster, "connections_accepted_total") - connections) + " new connections";
     }
 
