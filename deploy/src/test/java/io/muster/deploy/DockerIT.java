@@ -151,10 +151,12 @@ class DockerIT
             assertEquals(name, process.settings().get("node.statusHost"));
             assertTrue(check.contains("http://" + name + ":" + process.httpPort() + "/readyz"), name);
         }
-        assertEquals(
+        final List<String> ports =
             Stream.of("admin.port", "session.tcpPort", "session.webSocketPort").filter(process.settings()::containsKey)
-                .map(process::number).map((port) -> "127.0.0.1:" + port + ":" + port).toList(),
-            texts(service.path("ports")));
+            .map(process::number).map((port) -> "127.0.0.1:" + port + ":" + port).toList();
+        final Stream<String> udp = "true".equals(process.settings().get("session.datagrams")) ?
+            Stream.of(ports.get(1) + "/udp") : Stream.empty();
+        assertEquals(Stream.concat(ports.stream(), udp).toList(), texts(service.path("ports")));
     }
 
     private static List<String> texts(final JsonNode array)
