@@ -227,7 +227,7 @@ export class Connection {
         }
         this.#expectMessage(this.#silenceMaxMs);
         if (message?.message === 'SessionNumbering') {
-            path?.onNumbering(message.nextSeq);
+            path?.onNumbering(message.nextSeq, message.lastDatagram);
         } else if (path?.onRead() !== false) {
             this.#receive(message);
         }

@@ -6,6 +6,8 @@ const HEADER_BYTES = 18;
 const BODY_BYTES_MAX = 1_100;
 const UNACKED_BYTES_MAX = 4_096;
 const REPEAT_MS = 60;
+const COPY_MS = 8;
+const COPY_LOSS_MAX = 42;
 const ACK_MS = 70;
 const STALL_MS = 400;
 const PROBE_MIN_MS = 200;
@@ -41,6 +43,7 @@ export class DatagramPath {
     #highest = 0;
     #received = 0;
     #nextRead = 0;
+    #stalePacket = 0;
     #loss = 0;
     #peerLoss = 0;
     #progressMs = 0;
@@ -100,7 +103,8 @@ export class DatagramPath {
         }
     }
 
-    onNumbering(next: number): void {
+    onNumbering(next: number, lastPacket: number): void {
+        this.#stalePacket = next - 1 > this.#received ? lastPacket : this.#stalePacket;
         this.#nextRead = next;
         this.#received = Math.max(this.#received, next - 1);
     }
@@ -117,25 +121,27 @@ export class DatagramPath {
         return true;
     }
 
-    /** QUIC has dropped forged and repeated datagrams. */
+    /** QUIC has dropped forged and repeated datagrams. An overtaken datagram is dropped here. */
     onDatagram(body: Uint8Array): void {
         const view = new DataView(body.buffer, body.byteOffset);
         const [packet, echo, acked, first] = [0, 4, 8, 12].map(offset => view.getInt32(offset, true));
-        if (packet > this.#highest) {
-            const kept = (31 / 32) ** Math.min(packet - this.#highest - 1, 4);
-            this.#loss = (1 - (1 - this.#loss) * kept) * 31 / 32;
-            this.#highest = packet;
-            this.#peerLoss = body[17];
-            this.#progressMs = this.isUp ? this.#progressMs : performance.now();
-            this.isUp ||= echo > this.#downPacket && !this.#isUnusable;
-            this.#probeIntervalMs = this.#peerLoss > LOSS_MAX ? PROBE_MIN_MS : this.#probeIntervalMs;
+        if (packet <= this.#highest) {
+            return;
         }
+        const kept = (31 / 32) ** Math.min(packet - this.#highest - 1, 4);
+        this.#loss = (1 - (1 - this.#loss) * kept) * 31 / 32;
+        this.#highest = packet;
+        this.#peerLoss = body[17];
+        this.#progressMs = this.isUp ? this.#progressMs : performance.now();
+        this.isUp ||= echo > this.#downPacket && !this.#isUnusable;
+        this.#probeIntervalMs = this.#peerLoss > LOSS_MAX ? PROBE_MIN_MS : this.#probeIntervalMs;
         if (acked > this.#acked) {
             [this.#acked, this.#secured, this.#progressMs] = [acked, Math.max(this.#secured, acked), performance.now()];
             this.#removeUpTo(acked);
         }
         this.#acknowledgeWithin(body[16] & 1 ? 0 : body.length > HEADER_BYTES ? ACK_MS : Infinity);
-        for (let at = HEADER_BYTES, number = first; at < body.length && this.#nextRead > 0; number++) {
+        const isTaken = this.#nextRead > 0 && packet > this.#stalePacket;
+        for (let at = HEADER_BYTES, number = first; at < body.length && isTaken; number++) {
             const frame = body.slice(at + 2, at += 2 + view.getUint16(at, true));
             if (number === this.#received + 1) {
                 this.#received++;
@@ -167,8 +173,10 @@ export class DatagramPath {
     #transmitMessages(nowMs: number): void {
         const repeated = Math.max(0, this.#transmitted - this.#base);
         const mayRepeat = this.#repeatsPaidMs - nowMs < REPEAT_BURST_MS;
-        this.#repeatIntervalMs = this.#transmitted < this.#last ? REPEAT_MS : this.#repeatIntervalMs + REPEAT_MS / 2;
-        this.#repeatMs = nowMs + this.#repeatIntervalMs;
+        const isNew = this.#transmitted < this.#last;
+        const isCopied = isNew && this.#peerLoss > 0 && this.#peerLoss <= COPY_LOSS_MAX;
+        this.#repeatIntervalMs = isNew ? REPEAT_MS : this.#repeatIntervalMs + REPEAT_MS / 2;
+        this.#repeatMs = nowMs + (isCopied ? COPY_MS : this.#repeatIntervalMs);
         this.#repeatsPaidMs = Math.max(nowMs, this.#repeatsPaidMs) +
             (mayRepeat ? bytesOf(this.#unacked.slice(0, repeated)) / REPEATED_BYTES_PER_MS : 0);
         for (let from = mayRepeat ? 0 : repeated, to = from; from < this.#unacked.length; from = to) {

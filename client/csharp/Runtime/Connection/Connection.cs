@@ -126,7 +126,7 @@ namespace Muster
             Message? message = Message.Decode(frame.Bytes);
             if (message is SessionNumbering numbering)
             {
-                _udp?.Path.OnNumbering(numbering.NextSeq);
+                _udp?.Path.OnNumbering(numbering.NextSeq, numbering.LastDatagram);
             }
             else if (message is SessionHeartbeat or Closing || _udp?.Path.OnRead() != false)
             {

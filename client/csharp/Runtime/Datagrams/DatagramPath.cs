@@ -17,6 +17,8 @@ namespace Muster
 
         private const int UnackedBytesMax = 4_096;
         private const double RepeatMs = 60;
+        private const double CopyMs = 8;
+        private const int CopyLossMax = 42;
         private const double AckMs = 70;
         private const double StallMs = 400;
         private const double ProbeMinMs = 200;
@@ -40,6 +42,7 @@ namespace Muster
         private int _highest;
         private long _received;
         private long _nextRead;
+        private int _stalePacket;
         private double _loss;
         private int _peerLoss;
         private double _progressMs;
@@ -106,7 +109,11 @@ namespace Muster
 
         internal void AcknowledgeWithin(double delayMs) => _ackMs = Math.Min(_ackMs, Loop.NowMs + delayMs);
 
-        internal void OnNumbering(long next) => (_nextRead, _received) = (next, Math.Max(_received, next - 1));
+        internal void OnNumbering(long next, int lastPacket)
+        {
+            _stalePacket = next - 1 > _received ? lastPacket : _stalePacket;
+            (_nextRead, _received) = (next, Math.Max(_received, next - 1));
+        }
 
         /// <summary>Counts a numbered message on the connection. Returns false if a datagram has brought it.</summary>
         internal bool OnRead()
@@ -144,7 +151,7 @@ namespace Muster
             RemoveUpTo(acked);
             AcknowledgeWithin((body[16] & 1) != 0 ? 0 : body.Length > HeaderBytes ? AckMs : double.PositiveInfinity);
             long number = ReadInt32LittleEndian(body[12..]);
-            for (body = body[HeaderBytes..]; body.Length >= 2 && _nextRead > 0; number++)
+            for (body = body[HeaderBytes..]; body.Length >= 2 && _nextRead > 0 && packet > _stalePacket; number++)
             {
                 int end = Math.Min(body.Length, 2 + ReadUInt16LittleEndian(body));
                 if (number == _received + 1)
@@ -186,8 +193,9 @@ namespace Muster
             }
             int repeated = (int)Math.Max(0, _transmitted - _base);
             bool mayRepeat = _repeatsPaidMs - nowMs < RepeatBurstMs;
-            _repeatIntervalMs = _transmitted < Last ? RepeatMs : _repeatIntervalMs + RepeatMs / 2;
-            _repeatMs = nowMs + _repeatIntervalMs;
+            bool isNew = _transmitted < Last;
+            _repeatIntervalMs = isNew ? RepeatMs : _repeatIntervalMs + RepeatMs / 2;
+            _repeatMs = nowMs + (isNew && _peerLoss > 0 && _peerLoss <= CopyLossMax ? CopyMs : _repeatIntervalMs);
             _repeatsPaidMs = Math.Max(nowMs, _repeatsPaidMs) +
                 (mayRepeat ? BytesOf(0, repeated) : 0) / RepeatedBytesPerMs;
             for (int from = mayRepeat ? 0 : repeated, to = from; from < _unacked.Count; from = to)

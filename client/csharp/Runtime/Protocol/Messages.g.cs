@@ -5114,17 +5114,20 @@ namespace Muster.Protocol
     public sealed class SessionNumbering : Message
     {
         public long NextSeq { get; set; }
+        public int LastDatagram { get; set; }
         internal override int TemplateId => 1032;
-        internal override int Length => 8;
+        internal override int Length => 12;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, NextSeq);
+            block.PutNumber(8, 4, (long)LastDatagram);
         }
 
         internal override void Read(Block block)
         {
             NextSeq = block.Number(0, 8);
+            LastDatagram = (int)block.Number(8, 4);
         }
     }
 

@@ -209,7 +209,7 @@ export interface Messages {
     VerifyEmail: { callId: number, attempt: number, asksForCode: boolean, code: Uint8Array };
     DatagramsOffered: { port: number, host: string, secret: Uint8Array, certificateHashes: Uint8Array };
     PlayerNumbering: { nextSeq: number };
-    SessionNumbering: { nextSeq: number };
+    SessionNumbering: { nextSeq: number, lastDatagram: number };
 }
 
 export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {
@@ -356,5 +356,5 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     VerifyEmail: [1020, [10, [['callId', 8, 'int'], ['attempt', 1, 'uint'], ['asksForCode', 1, 'bool']], [], [['code', 8192, 0]]]],
     DatagramsOffered: [1030, [4, [['port', 4, 'int']], [], [['host', 65534, 1], ['secret', 65534, 0], ['certificateHashes', 65534, 0]]]],
     PlayerNumbering: [1031, [8, [['nextSeq', 8, 'int']], [], []]],
-    SessionNumbering: [1032, [8, [['nextSeq', 8, 'int']], [], []]],
+    SessionNumbering: [1032, [12, [['nextSeq', 8, 'int'], ['lastDatagram', 4, 'int']], [], []]],
 };

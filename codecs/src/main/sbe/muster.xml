@@ -1035,6 +1035,7 @@
     </sbe:message>
     <sbe:message name="SessionNumbering" id="1032" semanticType="session>player" sinceVersion="6" description="As PlayerNumbering, for the messages of the session node. The first one follows the first PlayerNumbering">
         <field name="nextSeq" id="1" type="int64"/>
+        <field name="lastDatagram" id="2" type="int32" description="The last datagram so far. If nextSeq skips a message that you lack, drop the entries of the datagrams up to this number"/>
     </sbe:message>
     <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat; the reply is Closing with LOGGED_OUT">
         <field name="clientNs" id="1" type="int64" description="The player's clock"/>

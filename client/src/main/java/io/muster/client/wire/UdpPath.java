@@ -120,9 +120,10 @@ public final class UdpPath
     {
         final int templateId =
             length < MessageHeaderDecoder.ENCODED_LENGTH ? 0 : FrameSchema.templateId(buffer, offset);
-        if (templateId == SessionNumberingDecoder.TEMPLATE_ID && length >= NUMBERING_BYTES)
+        if (templateId == SessionNumberingDecoder.TEMPLATE_ID &&
+            length >= MessageHeaderDecoder.ENCODED_LENGTH + SessionNumberingDecoder.BLOCK_LENGTH)
         {
-            path.onNumbering(numbering.wrapAndApplyHeader(buffer, offset, header).nextSeq());
+            path.onNumbering(numbering.wrapAndApplyHeader(buffer, offset, header).nextSeq(), numbering.lastDatagram());
             return false;
         }
         return !DatagramPath.isNumbered(templateId) || path.onRead(clock.nanoTime());
@@ -170,7 +171,7 @@ public final class UdpPath
         }
 
         @Override
-        public void writeNumbering(final long next)
+        public void writeNumbering(final long next, final int lastPacket)
         {
             new PlayerNumberingEncoder().wrapAndApplyHeader(out, 0, new MessageHeaderEncoder()).nextSeq(next);
             write(out, 0, NUMBERING_BYTES);

@@ -44,7 +44,7 @@ public final class DatagramPath
     {
         /** No datagram with a higher number has arrived. */
         NEWEST,
-        /** It was overtaken. */
+        /** It was overtaken. Its messages are dropped: a state may name a predecessor that was replaced since. */
         LATE,
         REPEATED,
         MALFORMED
@@ -52,6 +52,10 @@ public final class DatagramPath
 
     /** Longer than a tick of 50 ms, so that a running game needs no datagram for a repetition or an acknowledgement. */
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(60);
+    /** On a link that loses a little, a copy follows each new message, so that a loss costs less than a tick. */
+    private static final long COPY_NS = TimeUnit.MILLISECONDS.toNanos(8);
+    /** Above a sixth, the loss may come from congestion, which copies would worsen. */
+    private static final int COPY_LOSS_MAX = 42;
     private static final long ACK_NS = TimeUnit.MILLISECONDS.toNanos(70);
     /** An input and its output may each wait so long, and still arrive within a second. */
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(400);
@@ -94,6 +98,8 @@ public final class DatagramPath
     private long received;
     /** The number of the next message on the connection; 0 before the peer has begun to number them. */
     private long nextRead;
+    /** A state in a datagram up to this number may name a predecessor that the connection has skipped. */
+    private int stalePacket;
     private boolean isAckDue;
     private long ackNs;
 
@@ -108,7 +114,7 @@ public final class DatagramPath
         this.body = body;
         probeNs = nowNs;
         repeatsPaidNs = nowNs;
-        end.writeNumbering(nextWritten);
+        end.writeNumbering(nextWritten, packet);
     }
 
     /** False for the messages that concern the connection itself. They bypass the path. */
@@ -183,7 +189,7 @@ public final class DatagramPath
     {
         if (number != nextWritten)
         {
-            end.writeNumbering(number);
+            end.writeNumbering(number, packet);
         }
         nextWritten = number + 1;
         end.write(buffer, offset, length);
@@ -228,8 +234,10 @@ public final class DatagramPath
 
     private void transmitMessages(final long nowNs)
     {
-        repeatIntervalNs = transmitted < unacked.last ? REPEAT_NS : repeatIntervalNs + REPEAT_NS / 2;
-        repeatNs = nowNs + repeatIntervalNs;
+        final boolean isNew = transmitted < unacked.last;
+        final boolean isCopied = isNew && peerLoss > 0 && peerLoss <= COPY_LOSS_MAX;
+        repeatIntervalNs = isNew ? REPEAT_NS : repeatIntervalNs + REPEAT_NS / 2;
+        repeatNs = nowNs + (isCopied ? COPY_NS : repeatIntervalNs);
         final boolean mayRepeat = repeatsPaidNs - nowNs < REPEAT_BURST_NS;
         if (mayRepeat)
         {
@@ -275,9 +283,14 @@ public final class DatagramPath
         }
     }
 
-    /** Receives PlayerNumbering or SessionNumbering. The messages before it were acknowledged or replaced. */
-    public void onNumbering(final long next)
+    /**
+     * Receives PlayerNumbering or SessionNumbering. The messages before it were acknowledged or replaced.
+     *
+     * @param lastPacket the peer's last datagram before it; 0 from a player, which sends no states.
+     */
+    public void onNumbering(final long next, final int lastPacket)
     {
+        stalePacket = next - 1 > received ? lastPacket : stalePacket;
         nextRead = Math.max(1, next);
         received = Math.max(received, nextRead - 1);
     }
@@ -327,8 +340,15 @@ public final class DatagramPath
         {
             acknowledgeBy(isProbe ? nowNs : nowNs + ACK_NS);
         }
-        receiveMessages(buffer, offset, length);
-        return isNewest ? Verdict.NEWEST : Verdict.LATE;
+        if (!isNewest)
+        {
+            return Verdict.LATE;
+        }
+        if (packets.highest > stalePacket)
+        {
+            receiveMessages(buffer, offset, length);
+        }
+        return Verdict.NEWEST;
     }
 
     private void onAcked(final long number, final long nowNs)

@@ -9,7 +9,7 @@ public interface PathEnd
     void write(DirectBuffer buffer, int offset, int length);
 
     /** Writes PlayerNumbering or SessionNumbering to the connection. */
-    void writeNumbering(long next);
+    void writeNumbering(long next, int lastPacket);
 
     /** Sends a datagram, or drops it. */
     void transmit(DirectBuffer body, int length);

@@ -41,7 +41,7 @@ class DatagramPathTest
     }
 
     @Test
-    void shouldRepairALossWithTheNextTickAlsoBehindOtherMessages()
+    void shouldRepairALossByACopyAlsoBehindOtherMessages()
     {
         link.loss = 0.05;
         for (int i = 0; i < 200; i++)
@@ -51,7 +51,7 @@ class DatagramPathTest
         }
 
         final List<Long> sorted = link.player.latenciesMs.stream().sorted().toList();
-        assertEquals(30 + TICK_MS, sorted.get(sorted.size() * 99 / 100));
+        assertEquals(30 + 8, sorted.get(sorted.size() * 99 / 100));
         assertEquals(0.05, link.node.path.loss(), 0.08);
         assertComplete(link);
     }
@@ -101,7 +101,7 @@ class DatagramPathTest
     }
 
     @ParameterizedTest
-    @ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+    @ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8, 91, 110, 116 })
     void shouldDeliverEachMessageOnceAndInOrderOnAnyNetwork(final long seed)
     {
         final TestLink any = new TestLink(seed);
@@ -144,7 +144,7 @@ class DatagramPathTest
                 bytes[random.nextInt(Math.min(bytes.length, 24))] = (byte)random.nextInt(256);
             }
             end.path = i % 100 == 0 ? new DatagramPath(end, end.body, 0) : end.path;
-            end.path.onNumbering(random.nextInt(100) == 0 ? random.nextLong() : 1);
+            end.path.onNumbering(random.nextInt(100) == 0 ? random.nextLong() : 1, 0);
             verdicts.add(end.path.onDatagram(new UnsafeBuffer(bytes), 0, bytes.length, i * 1_000_000L));
             end.path.poll(i * 1_000_000L);
         }
@@ -160,7 +160,7 @@ class DatagramPathTest
         final StateEncoder encoder = new StateEncoder().wrapAndApplyHeader(state, 0, new MessageHeaderEncoder());
         final Loopback end = new Loopback();
         end.path = new DatagramPath(end, end.body, 0);
-        end.path.onNumbering(1);
+        end.path.onNumbering(1, 0);
         long leastBytes = Long.MAX_VALUE;
         for (int round = 0, tick = 1; round < 5; round++)
         {
@@ -216,7 +216,7 @@ class DatagramPathTest
         }
 
         @Override
-        public void writeNumbering(final long next)
+        public void writeNumbering(final long next, final int lastPacket)
         {
         }
 

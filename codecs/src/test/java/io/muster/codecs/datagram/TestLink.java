@@ -134,9 +134,9 @@ final class TestLink
         }
 
         @Override
-        public void writeNumbering(final long next)
+        public void writeNumbering(final long next, final int lastPacket)
         {
-            onConnection(() -> peer().path.onNumbering(next));
+            onConnection(() -> peer().path.onNumbering(next, lastPacket));
         }
 
         @Override

@@ -25,6 +25,7 @@ public final class DatagramLoop
 {
     /** Datagrams that wait for this loop after another loop has read them. Further ones are dropped. */
     private static final int WAITING_MAX = 4_096;
+    private static final int FLUSHED_TOGETHER = 64;
 
     final UnsafeBuffer body = new UnsafeBuffer(new byte[DatagramFormat.BODY_BYTES_MAX]);
     final SecureRandom random = new SecureRandom();
@@ -139,8 +140,10 @@ public final class DatagramLoop
             {
                 receive(connectionId, datagram, sender);
                 datagram.release();
-                waiting.decrementAndGet();
-                flushAll.run();
+                if (waiting.decrementAndGet() % FLUSHED_TOGETHER == 0)
+                {
+                    flushAll.run();
+                }
             });
         }
     }
@@ -176,9 +179,10 @@ public final class DatagramLoop
         });
     }
 
-    void writeNumbering(final PlayerConnection connection, final long next)
+    void writeNumbering(final PlayerConnection connection, final long next, final int lastPacket)
     {
-        connection.write(message, 0, numbering.wrapAndApplyHeader(message, 0, header).nextSeq(next).limit());
+        connection.write(message, 0,
+            numbering.wrapAndApplyHeader(message, 0, header).nextSeq(next).lastDatagram(lastPacket).limit());
     }
 
     void transmit(

@@ -71,7 +71,7 @@ public final class PlayerDatagrams implements PathEnd
         if (templateId == PlayerNumberingDecoder.TEMPLATE_ID && length >= NEXT_OFFSET + Long.BYTES)
         {
             path = path == null ? new DatagramPath(this, loop.body, loop.nowNs()) : path;
-            path.onNumbering(buffer.getLong(offset + NEXT_OFFSET, ByteOrder.LITTLE_ENDIAN));
+            path.onNumbering(buffer.getLong(offset + NEXT_OFFSET, ByteOrder.LITTLE_ENDIAN), 0);
             return false;
         }
         return path == null || !DatagramPath.isNumbered(templateId) || path.onRead(loop.nowNs());
@@ -203,9 +203,9 @@ public final class PlayerDatagrams implements PathEnd
     }
 
     @Override
-    public void writeNumbering(final long next)
+    public void writeNumbering(final long next, final int lastPacket)
     {
-        loop.writeNumbering(connection, next);
+        loop.writeNumbering(connection, next, lastPacket);
     }
 
     @Override

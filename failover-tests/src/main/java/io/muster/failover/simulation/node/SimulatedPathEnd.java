@@ -85,9 +85,9 @@ final class SimulatedPathEnd implements PathEnd
     }
 
     @Override
-    public void writeNumbering(final long next)
+    public void writeNumbering(final long next, final int lastPacket)
     {
-        schedule.schedule(latencyNs, () -> peer.path.onNumbering(next));
+        schedule.schedule(latencyNs, () -> peer.path.onNumbering(next, lastPacket));
     }
 
     @Override
