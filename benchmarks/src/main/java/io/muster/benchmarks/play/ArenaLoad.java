@@ -168,7 +168,7 @@ final class ArenaLoad
         return Arrays.stream(players).mapToInt(ArenaPlayer::pending).sum();
     }
 
-    private static double processorNs(final ProcessHandle process)
+    static double processorNs(final ProcessHandle process)
     {
         return process.info().totalCpuDuration().orElseThrow(() -> new CodedException(ErrorCode.PROCESSOR_TIME_UNKNOWN,
             "process " + process.pid() + " has ended, or the system does not report its time")).toNanos();

@@ -81,6 +81,10 @@ public final class PlayCommand implements MusterCommand
         " players on a link that loses packets: on datagrams, on WebSocket and on Colyseus; needs root and python3")
     private boolean isLossy;
 
+    @Option(names = "--browser", paramLabel = "FILE", description = "measure instead a packet of " +
+        BrowserBenchmark.PLAYERS + " players in this Chromium: on WebTransport, and on WebSocket")
+    private Path browser;
+
     @Option(names = "--capacity",
         description = "also find the most players of each server with a p99 of at most 80 ms; takes many runs")
     private boolean isCapacity;
@@ -127,6 +131,13 @@ public final class PlayCommand implements MusterCommand
         final boolean isUntilCompiled = !spec.commandLine().getParseResult().hasMatchedOption("--warm-up");
         final PlayOptions options =
             new PlayOptions(warmUpSeconds, isUntilCompiled, seconds, hasStandbys, hasTls, hasDatagrams);
+        if (browser != null)
+        {
+            requireOwnServers("--browser");
+            require(!isLossy, "--browser has no lossy link; omit --lossy");
+            json.write(new BrowserBenchmark(playersOr(BrowserBenchmark.PLAYERS), options, browser).run());
+            return 0;
+        }
         if (isLossy)
         {
             return runLossy(colyseus, options);
@@ -144,16 +155,25 @@ public final class PlayCommand implements MusterCommand
 
     private int runLossy(final ColyseusServer colyseus, final PlayOptions options)
     {
-        final ParseResult given = spec.commandLine().getParseResult();
-        List.of("--servers", "--standbys", "--tls", "--datagrams", "--capacity")
-            .forEach((name) -> require(!given.hasMatchedOption(name), "--lossy has its own servers; omit " + name));
+        requireOwnServers("--lossy");
         if (!LossyBenchmark.isInside())
         {
             return LossyBenchmark.rerunInside(colyseus, spec.root().commandLine().getParseResult().originalArgs());
         }
-        json.write(new LossyBenchmark(given.hasMatchedOption("--players") ? players : LossyBenchmark.PLAYERS, options)
-            .run(colyseus));
+        json.write(new LossyBenchmark(playersOr(LossyBenchmark.PLAYERS), options).run(colyseus));
         return 0;
+    }
+
+    private void requireOwnServers(final String option)
+    {
+        final ParseResult given = spec.commandLine().getParseResult();
+        List.of("--servers", "--standbys", "--tls", "--datagrams", "--capacity")
+            .forEach((name) -> require(!given.hasMatchedOption(name), option + " has its own servers; omit " + name));
+    }
+
+    private int playersOr(final int usual)
+    {
+        return spec.commandLine().getParseResult().hasMatchedOption("--players") ? players : usual;
     }
 
     /** A server that loses players under its load has not carried them. */

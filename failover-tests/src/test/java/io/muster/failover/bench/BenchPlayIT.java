@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,6 +69,16 @@ class BenchPlayIT
 
         assertPositive(json, "lossyP99RatioToColyseus", "webSocketP99Ms");
         assertTrue(json.get("valid").asBoolean() && json.get("cleanP50Ms").asDouble() >= 60, json::toPrettyString);
+    }
+
+    @Test
+    void shouldCompareTheTransportsOfABrowser() throws IOException
+    {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/chromium")), "there is no Chromium");
+
+        final JsonNode json = bench("--browser /usr/bin/chromium --players 8 --warm-up 1 --seconds 3", NODE);
+
+        assertPositive(json, "webTransportUsPerPacket", "webSocketUsPerPacket");
     }
 
     @Test
