@@ -27,6 +27,7 @@ public final class ElectionBackoff implements LongConsumer
     private ElectionState state = ElectionState.INIT;
     private long changedMs;
     private int failures;
+    private boolean hasVoted;
 
     /** @param context of the consensus module, which reads the timeouts at each step of an election. */
     public ElectionBackoff(final ConsensusModule.Context context)
@@ -53,10 +54,16 @@ public final class ElectionBackoff implements LongConsumer
         {
             failures = 0;
         }
+        else if (state == ElectionState.FOLLOWER_BALLOT && !hasVoted)
+        {
+            // After a crash the winner waits the whole timeout for the missing vote, so a voter's ballot expires first.
+            hasVoted = true;
+        }
         else if (hasFailed(state, current))
         {
             failures = Math.min(DOUBLINGS_MAX + 1, failures + 1);
         }
+        hasVoted &= current != ElectionState.CLOSED;
         state = current;
         changedMs = nowMs;
         final int doublings = Math.max(0, failures - 1);
@@ -66,12 +73,15 @@ public final class ElectionBackoff implements LongConsumer
             current == ElectionState.CANVASS ? leaderTimeoutNs : leaderTimeoutNs << doublings);
     }
 
-    /** An election also returns to the canvass after it has copied or replayed a part of the log. */
+    /**
+     * An election also returns to the canvass after it has copied or replayed a part of the log. Nor is the loss of a
+     * leader a failure: a replica that counted crashes would always nominate itself later than the restarted replica.
+     */
     private static boolean hasFailed(final ElectionState from, final ElectionState to)
     {
         return switch (from)
         {
-            case INIT, CANVASS, NOMINATE, FOLLOWER_LOG_REPLICATION, FOLLOWER_REPLAY -> false;
+            case CLOSED, INIT, CANVASS, NOMINATE, FOLLOWER_LOG_REPLICATION, FOLLOWER_REPLAY -> false;
             default -> to == ElectionState.INIT || to == ElectionState.CANVASS;
         };
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import static io.aeron.cluster.ElectionState.CANDIDATE_BALLOT;
 import static io.aeron.cluster.ElectionState.CANVASS;
 import static io.aeron.cluster.ElectionState.CLOSED;
+import static io.aeron.cluster.ElectionState.FOLLOWER_BALLOT;
 import static io.aeron.cluster.ElectionState.FOLLOWER_LOG_AWAIT;
 import static io.aeron.cluster.ElectionState.FOLLOWER_LOG_REPLICATION;
 import static io.aeron.cluster.ElectionState.INIT;
@@ -64,10 +65,32 @@ class ElectionBackoffTest
         pass(CANVASS, CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS, FOLLOWER_LOG_AWAIT, CLOSED);
         nowMs += 9_000;
         pass(INIT, CANVASS, FOLLOWER_LOG_AWAIT);
-        assertTimeouts(4, 4);
+        assertTimeouts(2, 2);
         pass(CLOSED);
         nowMs += 10_000;
         pass(INIT, CANVASS, CANDIDATE_BALLOT);
+        assertTimeouts(1, 1);
+    }
+
+    @Test
+    void shouldNotCountTheExpiredBallotOfAVoterAsAFailure()
+    {
+        pass(CANVASS, CANDIDATE_BALLOT, CANVASS, FOLLOWER_BALLOT, CANVASS, FOLLOWER_LOG_AWAIT);
+        assertTimeouts(1, 1);
+
+        pass(CANVASS, FOLLOWER_BALLOT, CANVASS, FOLLOWER_LOG_AWAIT);
+        assertTimeouts(4, 4);
+    }
+
+    @Test
+    void shouldGiveTheWitnessOfManyCrashesTheChanceOfARestartedReplica()
+    {
+        for (int crash = 0; crash < 6; crash++)
+        {
+            pass(CANVASS, FOLLOWER_BALLOT, CANVASS, FOLLOWER_LOG_AWAIT, CLOSED);
+        }
+        pass(CANVASS, NOMINATE);
+
         assertTimeouts(1, 1);
     }
 

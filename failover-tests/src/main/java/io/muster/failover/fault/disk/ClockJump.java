@@ -1,14 +1,13 @@
 package io.muster.failover.fault.disk;
 
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
-import io.muster.console.operate.leader.LeaderChangeRequest;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.Interposer;
-import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 
@@ -21,6 +20,7 @@ import java.util.Set;
  */
 public final class ClockJump implements Fault
 {
+    private static final int ELECTIONS_MAX = 10;
     private static final long HOUR_MS = 3_600_000;
     private static final long DAY_MS = 24 * HOUR_MS;
     private static final long SHIFT_MS = 2_000;
@@ -71,7 +71,7 @@ public final class ClockJump implements Fault
         cluster.restartIfStopped(leader);
         final LocalNode ahead = restartADayAhead(cluster);
         final long warnings = cluster.errors(ahead, ErrorCode.CLOCK_DIFFERS);
-        promote(cluster, ahead);
+        elect(cluster, ahead);
         if (!Await.within(WARNING_MAX_MS, () -> cluster.errors(ahead, ErrorCode.CLOCK_DIFFERS) > warnings))
         {
             cluster.addViolation(ahead + " leads with a clock a day ahead, and logs no warning");
@@ -95,12 +95,19 @@ public final class ClockJump implements Fault
         return follower;
     }
 
-    /** Killing leaders is not enough: the other two masters can win ten elections in turn. */
-    private static void promote(final FaultyCluster cluster, final LocalNode master)
+    /** Kills leaders until the given master is elected. Each of the two survivors has the same chance. */
+    private static void elect(final FaultyCluster cluster, final LocalNode master)
     {
-        final LeaderChangeRequest request = LeaderChangeRequest.promote(cluster.processes(), master, "drill");
-        request.begin();
-        IneffectiveFaultException.unless(request.awaitLeader().equals(master.name()), master + " was not elected");
+        LocalNode leader = cluster.awaitLeader();
+        for (int i = 0; i < ELECTIONS_MAX && !leader.equals(master); i++)
+        {
+            cluster.kill(leader);
+            final LocalNode next = cluster.awaitLeaderOtherThan(leader);
+            cluster.restart(leader);
+            cluster.awaitAllHealthy();
+            leader = next;
+        }
+        IneffectiveFaultException.unless(leader.equals(master), master + " was never elected");
     }
 
     /** Checks that the time of the log passes although its timestamps are a day behind earlier ones. */
