@@ -33,6 +33,7 @@ final class ReplicaStartup
     private final InvalidatedSnapshots invalidatedSnapshots;
     private final ReplicaCompaction compaction;
     private long trustedPosition;
+    private boolean isSeeded;
 
     /** @param warnings receives an error code and a sentence for the operator. */
     ReplicaStartup(
@@ -83,7 +84,7 @@ final class ReplicaStartup
         }
         final RestoredState restored = restoreOrReplaceLog();
         seeder.checkHistory(restored.engine().settings().clusterId());
-        invalidatedSnapshots.clear();
+        invalidatedSnapshots.clear(!isSeeded);
         return restored;
     }
 
@@ -124,6 +125,12 @@ final class ReplicaStartup
             seedLog();
             return;
         }
+        // No checksum covers the length of a frame, so only the witnesses find a flipped bit there.
+        if (invalidatedSnapshots.isRepeated() && seeder.isPossible())
+        {
+            replaceLog(ErrorCode.FILES_CORRUPT, "the other replicas have twice contradicted the result of this log");
+            return;
+        }
         final long logEnd = logEnd();
         if (seeder.isLogBehind(logEnd))
         {
@@ -160,6 +167,7 @@ final class ReplicaStartup
     private void seedLog()
     {
         trustedPosition = Long.MAX_VALUE;
+        isSeeded = true;
         seeder.seed();
     }
 

@@ -18,11 +18,13 @@ public final class InvalidatedSnapshots
     private static final String FILE = "distrust";
 
     private final Path file;
+    private final Path replayed;
 
     /** @param dir of the replica. */
     public InvalidatedSnapshots(final Path dir)
     {
         file = dir.resolve(FILE);
+        replayed = dir.resolve(FILE + ".replayed");
     }
 
     /** Writes the note and syncs it. @throws UncheckedIOException if that fails. */
@@ -57,11 +59,30 @@ public final class InvalidatedSnapshots
         }
     }
 
-    /** Deletes the note, after a successful recovery. @throws UncheckedIOException if that fails. */
-    public void clear()
+    /** True if the replica is contradicted again after it has replayed its own log, so that the log is suspect. */
+    public boolean isRepeated()
+    {
+        return Files.exists(file) && Files.exists(replayed);
+    }
+
+    /**
+     * Deletes the note, after a successful recovery.
+     *
+     * @param isOwnLog false if the log was replaced by a copy.
+     * @throws UncheckedIOException if that fails.
+     */
+    public void clear(final boolean isOwnLog)
     {
         try
         {
+            if (!isOwnLog)
+            {
+                DurableFiles.delete(replayed);
+            }
+            else if (Files.exists(file))
+            {
+                DurableFiles.overwrite(replayed, "");
+            }
             DurableFiles.delete(file);
         }
         catch (final IOException ex)

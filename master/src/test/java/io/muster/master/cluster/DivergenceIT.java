@@ -50,6 +50,8 @@ class DivergenceIT
             node.await("the diverged replica to stop again", () -> !cluster.member(2).isAlive());
 
             final int outputBefore = cluster.member(2).output().length();
+            // With this note the replica would copy the files of the others, and never look at its own snapshots.
+            assertTrue(dir.resolve("master-2/distrust.replayed").toFile().delete());
             cluster.member(2).useBuild(null);
             cluster.member(2).start();
             node.await("the replica to recover", () ->

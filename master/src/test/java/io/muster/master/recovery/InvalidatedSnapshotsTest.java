@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class InvalidatedSnapshotsTest
 {
@@ -19,7 +21,7 @@ class InvalidatedSnapshotsTest
     void shouldAcceptEverySnapshotWithoutANote()
     {
         assertEquals(Long.MAX_VALUE, new InvalidatedSnapshots(dir).lastValidPosition());
-        new InvalidatedSnapshots(dir).clear();
+        new InvalidatedSnapshots(dir).clear(true);
     }
 
     @Test
@@ -29,8 +31,25 @@ class InvalidatedSnapshotsTest
         new InvalidatedSnapshots(dir).invalidateAfter(96);
         assertEquals(96, new InvalidatedSnapshots(dir).lastValidPosition());
 
-        new InvalidatedSnapshots(dir).clear();
+        new InvalidatedSnapshots(dir).clear(true);
         assertEquals(Long.MAX_VALUE, new InvalidatedSnapshots(dir).lastValidPosition());
+    }
+
+    @Test
+    void shouldSuspectTheLogWhenItsReplayIsContradictedAgain()
+    {
+        final InvalidatedSnapshots note = new InvalidatedSnapshots(dir);
+        note.invalidateAfter(96);
+        assertFalse(note.isRepeated());
+        note.clear(true);
+        assertFalse(note.isRepeated());
+
+        note.invalidateAfter(96);
+        assertTrue(note.isRepeated());
+
+        note.clear(false);
+        note.invalidateAfter(96);
+        assertFalse(note.isRepeated());
     }
 
     @Test

@@ -1,11 +1,12 @@
 package io.muster.failover.fault.disk;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.master.witness.DivergenceException;
 import io.muster.node.Await;
 
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ public final class Corruption implements Fault
     public enum CorruptionKind
     {
         LOG_FLIP("log-flip", ".rec", true, false),
+        LOG_LENGTH_FLIP("log-length-flip", ".rec", true, false),
         LOG_TRUNCATED("log-truncated", ".rec", false, false),
         SNAPSHOT_FLIP("snapshot-flip", ".rec", true, true),
         CATALOG_FLIP("catalog-flip", "archive.catalog", true, false),
@@ -48,6 +50,8 @@ public final class Corruption implements Fault
     private static final Pattern REFUSAL = Pattern.compile("muster: (M\\d{4}) ");
     private static final String SNAPSHOTS = "snapshots_total";
     private static final long BACK_MS = 60_000;
+    private static final String CONTRADICTED = DivergenceException.class.getName();
+    private static final long CONTRADICTED_MS = 3_000;
     private static final long DOWN_MS = 500;
 
     private final CorruptionKind kind;
@@ -69,6 +73,7 @@ public final class Corruption implements Fault
     public String description()
     {
         return (kind.isFlip ? "a bit flipped in " : "the second half removed from ") +
+            (kind == CorruptionKind.LOG_LENGTH_FLIP ? "the length of a frame in " : "") +
             (kind.isOfSnapshot ? "a snapshot" : "*" + kind.end) + " of a follower that is down";
     }
 
@@ -82,9 +87,16 @@ public final class Corruption implements Fault
     }
 
     @Override
+    public boolean mayDiverge()
+    {
+        return kind == CorruptionKind.LOG_FLIP || kind == CorruptionKind.LOG_LENGTH_FLIP;
+    }
+
+    @Override
     public List<String> expectedLogLines()
     {
         return List.of(
+            ".*" + CONTRADICTED + ".*|\\s+at .*",
             "muster: M01(3\\d|41) .*",
             "muster: (survived|\\d+ x) .*(CRC|checksum|Archive|catalog|recording).*");
     }
@@ -103,14 +115,31 @@ public final class Corruption implements Fault
         final Path file = kind.isOfSnapshot ? FileCorruptor.lastRecording(cluster.directory(node)) :
             FileCorruptor.largest(cluster.directory(node), kind.end);
         IneffectiveFaultException.unless(file != null, "there is no file " + kind.end);
-        final String result = (kind.isFlip ? corruptor.flip(file) : corruptor.truncate(file)) + ", seed " + seed;
+        final String result = (kind == CorruptionKind.LOG_LENGTH_FLIP ? corruptor.flipLength(file) :
+            kind.isFlip ? corruptor.flip(file) : corruptor.truncate(file)) + ", seed " + seed;
         cluster.restart(node);
         return result + "; " + node + " " + outcome(cluster, node);
     }
 
+    /** A follower that the others contradict stops, perhaps only after it was healthy. A supervisor starts it again. */
+    private static boolean isDecided(final FaultyCluster cluster, final LocalNode node)
+    {
+        if (cluster.isHealthy(node) && !Await.within(CONTRADICTED_MS, () -> !node.isAlive()))
+        {
+            return true;
+        }
+        final boolean hasEnded = !node.isAlive();
+        if (hasEnded && node.logText().contains(CONTRADICTED))
+        {
+            cluster.restart(node);
+            return false;
+        }
+        return hasEnded;
+    }
+
     private static String outcome(final FaultyCluster cluster, final LocalNode node)
     {
-        final boolean decided = Await.within(BACK_MS, () -> !node.isAlive() || cluster.isHealthy(node));
+        final boolean decided = Await.within(BACK_MS, () -> isDecided(cluster, node));
         if (node.isAlive() && decided)
         {
             return "recovered";

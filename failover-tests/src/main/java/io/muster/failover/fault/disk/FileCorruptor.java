@@ -1,6 +1,8 @@
 package io.muster.failover.fault.disk;
 
 import io.muster.failover.fault.IneffectiveFaultException;
+import org.agrona.BitUtil;
+import org.agrona.collections.LongArrayList;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
+
+import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 
 /** Flips a bit of a file, or cuts off its second half. The seed in the result repeats the same corruption. */
 final class FileCorruptor
@@ -119,6 +123,37 @@ final class FileCorruptor
             throw new UncheckedIOException(ex);
         }
         throw new IneffectiveFaultException("no byte of " + path.getFileName() + " has data");
+    }
+
+    /** Flips one of the low bits in the length of a frame of a log, which no checksum covers. */
+    String flipLength(final Path path)
+    {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw"))
+        {
+            final LongArrayList frames = new LongArrayList();
+            for (long at = 0; lengthAt(file, at) > 0; at += BitUtil.align(lengthAt(file, at), FRAME_ALIGNMENT))
+            {
+                frames.addLong(at);
+            }
+            IneffectiveFaultException.unless(!frames.isEmpty(), path.getFileName() + " has no frames");
+            final long at = frames.getLong(random.nextInt(frames.size()));
+            final int was = lengthAt(file, at);
+            final int is = was ^ 1 << random.nextInt(BITS);
+            file.seek(at);
+            file.writeInt(Integer.reverseBytes(is));
+            return String.format(Locale.ROOT,
+                "the frame at %,d of %s has the length %d instead of %d", at, path.getFileName(), is, was);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private static int lengthAt(final RandomAccessFile file, final long at) throws IOException
+    {
+        file.seek(at);
+        return at < file.length() ? Integer.reverseBytes(file.readInt()) : 0;
     }
 
     /** Cuts off the second half of the written data. */
