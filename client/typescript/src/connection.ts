@@ -237,7 +237,8 @@ export class Connection {
         if (this.takesDatagrams && !this.datagrams) {
             const link: WebTransportLink = this.datagrams = new WebTransportLink(offer, this.#url, {
                 write: frame => this.enter(frame),
-                receive: frame => (this.#receive(decode(frame)), this.datagrams === link)
+                receive: frame => (this.#receive(decode(frame)), this.datagrams === link),
+                onConnectionDead: () => this.#onLoss()
             });
         }
     }

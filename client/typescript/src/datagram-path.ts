@@ -15,6 +15,11 @@ const PROBE_MAX_MS = 5_000;
 const LOSS_MAX = 85;
 const REPEATED_BYTES_PER_MS = 32;
 const REPEAT_BURST_MS = 250;
+const DELAY_MAX_MS = 120;
+const HOLD_MIN_MS = 5_000;
+const HOLD_MAX_MS = 80_000;
+const GAP_MS = 150;
+const DEAD_MS = 800;
 const NUMBER_MAX = 2 ** 31 - UNACKED_BYTES_MAX;
 
 export interface PathEnd {
@@ -29,6 +34,8 @@ const bytesOf = (frames: Uint8Array[]): number => frames.reduce((sum, { length }
 
 export class DatagramPath {
     isUp = false;
+    /** True if datagrams pass but the connection does not, as after a change of the address. */
+    isConnectionDead = false;
 
     readonly #end: PathEnd;
     /** The latest messages. The first has the number after #base. */
@@ -51,6 +58,13 @@ export class DatagramPath {
     #repeatMs = 0;
     #repeatIntervalMs = 0;
     #repeatsPaidMs = 0;
+    #repeatedMs = 0;
+    #timed?: { packet: number, sentMs: number };
+    #shortestMs = Infinity;
+    #wasLate = false;
+    #congestedMs = -Infinity;
+    #holdMs = 0;
+    #stuckMs = Infinity;
     #probeMs = 0;
     #probeIntervalMs = PROBE_MIN_MS;
     #ackMs = Infinity;
@@ -89,7 +103,7 @@ export class DatagramPath {
         const nowMs = performance.now();
         if (this.isUp && (this.#acked < this.#last && nowMs - this.#progressMs >= STALL_MS || this.#isUnusable)) {
             this.#secure();
-            this.isUp = false;
+            [this.isUp, this.#timed] = [false, undefined];
             [this.#downPacket, this.#probeMs, this.#probeIntervalMs] = [this.#packet, 0, PROBE_MIN_MS];
         } else if (this.#secured < this.#last && (this.#transmitted < this.#last || nowMs >= this.#repeatMs)) {
             this.#transmitMessages(nowMs);
@@ -135,6 +149,10 @@ export class DatagramPath {
         this.#progressMs = this.isUp ? this.#progressMs : performance.now();
         this.isUp ||= echo > this.#downPacket && !this.#isUnusable;
         this.#probeIntervalMs = this.#peerLoss > LOSS_MAX ? PROBE_MIN_MS : this.#probeIntervalMs;
+        this.#onEcho(echo);
+        this.#stuckMs = acked >= this.#base ? Infinity :
+            Math.min(performance.now(), acked > this.#acked ? Infinity : this.#stuckMs);
+        this.isConnectionDead = performance.now() - this.#stuckMs >= DEAD_MS;
         if (acked > this.#acked) {
             [this.#acked, this.#secured, this.#progressMs] = [acked, Math.max(this.#secured, acked), performance.now()];
             this.#removeUpTo(acked);
@@ -170,11 +188,29 @@ export class DatagramPath {
         }
     }
 
+    #onEcho(packet: number): void {
+        if (this.#timed && packet >= this.#timed.packet) {
+            const tookMs = performance.now() - this.#timed.sentMs;
+            const isLate = tookMs - this.#shortestMs > DELAY_MAX_MS;
+            if (isLate && this.#wasLate) {
+                const holds = (performance.now() - this.#congestedMs) / this.#holdMs;
+                this.#holdMs = holds < 2 ? Math.min(HOLD_MAX_MS, this.#holdMs * (holds < 1 ? 1 : 2)) : HOLD_MIN_MS;
+                this.#congestedMs = performance.now();
+            }
+            this.#shortestMs = Math.min(tookMs, (63 * this.#shortestMs + tookMs) / 64);
+            [this.#wasLate, this.#timed] = [isLate, undefined];
+        }
+    }
+
     #transmitMessages(nowMs: number): void {
         const repeated = Math.max(0, this.#transmitted - this.#base);
-        const mayRepeat = this.#repeatsPaidMs - nowMs < REPEAT_BURST_MS;
+        const isCongested = nowMs - this.#congestedMs < this.#holdMs;
+        const mayRepeat = this.#repeatsPaidMs - nowMs < REPEAT_BURST_MS &&
+            (!isCongested || nowMs - Math.max(this.#progressMs, this.#repeatedMs) >= GAP_MS);
         const isNew = this.#transmitted < this.#last;
-        const isCopied = isNew && this.#peerLoss > 0 && this.#peerLoss <= COPY_LOSS_MAX;
+        const isCopied = isNew && !isCongested && this.#peerLoss > 0 && this.#peerLoss <= COPY_LOSS_MAX;
+        this.#timed ??= isNew ? { packet: this.#packet + 1, sentMs: nowMs } : undefined;
+        this.#repeatedMs = mayRepeat ? nowMs : this.#repeatedMs;
         this.#repeatIntervalMs = isNew ? REPEAT_MS : this.#repeatIntervalMs + REPEAT_MS / 2;
         this.#repeatMs = nowMs + (isCopied ? COPY_MS : this.#repeatIntervalMs);
         this.#repeatsPaidMs = Math.max(nowMs, this.#repeatsPaidMs) +

@@ -12,18 +12,20 @@ const LOOPBACK = /^(localhost|127\..*|\[?::1]?)$/;
 /** Safari has only the method. */
 type Datagrams = WebTransportDatagramDuplexStream & { createWritable?(): WritableStream };
 
+type LinkEnd = Omit<PathEnd, 'transmit'> & { onConnectionDead(): void };
+
 export class WebTransportLink {
     /** Undefined until the first session is open. */
     path?: DatagramPath;
 
-    readonly #end: Omit<PathEnd, 'transmit'>;
+    readonly #end: LinkEnd;
     #session?: WebTransport;
     #writer?: WritableStreamDefaultWriter;
     #timer?: ReturnType<typeof setInterval>;
     #isClosed = false;
 
     /** A browser would ask the player before a public page reaches the loopback address of a tunnelled node. */
-    constructor(offer: Message<'DatagramsOffered'>, url: string, end: Omit<PathEnd, 'transmit'>) {
+    constructor(offer: Message<'DatagramsOffered'>, url: string, end: LinkEnd) {
         this.#end = end;
         if (globalThis.WebTransport && offer.certificateHashes.length > 0 &&
             (!LOOPBACK.test(offer.host) || LOOPBACK.test(new URL(url).hostname))) {
@@ -50,6 +52,8 @@ export class WebTransportLink {
             } catch {
                 // Play goes on over the connection.
             }
+            // A browser ends a working session when its address changes.
+            pauseMs = this.#writer ? RETRY_MIN_MS / 8 : pauseMs;
             this.#session?.close();
             this.#session = this.#writer = undefined;
             await new Promise(resolve => setTimeout(resolve, pauseMs));
@@ -70,6 +74,9 @@ export class WebTransportLink {
         for (let read = await reader.read(); read.value; read = await reader.read()) {
             this.path?.onDatagram(read.value);
             this.path?.poll();
+            if (this.path?.isConnectionDead) {
+                this.#end.onConnectionDead();
+            }
         }
     }
 }

@@ -186,6 +186,10 @@ namespace Muster
             {
                 _session.OnLoss(RefusalCode.None, $"{_url} has sent nothing for {silenceMaxMs} ms");
             }
+            else if (_udp?.Path.IsConnectionDead == true)
+            {
+                _session.OnLoss(RefusalCode.None, $"datagrams reach {_url}, but the connection does not");
+            }
             else if (IsAttached && nowMs >= _beatMs)
             {
                 _beatMs = nowMs + _heartbeatMs / 2;

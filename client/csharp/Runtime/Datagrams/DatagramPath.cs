@@ -26,6 +26,11 @@ namespace Muster
         private const int LossMax = 85;
         private const double RepeatedBytesPerMs = 32;
         private const double RepeatBurstMs = 250;
+        private const double DelayMaxMs = 120;
+        private const double HoldMinMs = 5_000;
+        private const double HoldMaxMs = 80_000;
+        private const double GapMs = 150;
+        private const double DeadMs = 800;
         private const int NumberMax = int.MaxValue - UnackedBytesMax;
 
         private readonly Action<byte[]> _write;
@@ -50,6 +55,13 @@ namespace Muster
         private double _repeatMs;
         private double _repeatIntervalMs;
         private double _repeatsPaidMs;
+        private double _repeatedMs;
+        private (long Packet, double SentMs) _timed;
+        private double _shortestMs = double.PositiveInfinity;
+        private bool _wasLate;
+        private double _congestedMs = double.NegativeInfinity;
+        private double _holdMs;
+        private double _stuckMs = double.PositiveInfinity;
         private double _probeMs;
         private double _probeIntervalMs = ProbeMinMs;
         private double _ackMs = double.PositiveInfinity;
@@ -61,6 +73,9 @@ namespace Muster
         }
 
         internal bool IsUp { get; private set; }
+
+        /// <summary>True if datagrams pass but the connection does not, as after a change of the address.</summary>
+        internal bool IsConnectionDead { get; private set; }
 
         internal double Loss => Math.Max(_loss, _peerLoss / 256.0);
 
@@ -93,6 +108,7 @@ namespace Muster
             {
                 Secure();
                 (IsUp, _downPacket, _probeMs, _probeIntervalMs) = (false, _packet, 0, ProbeMinMs);
+                _timed = default;
             }
             TransmitMessages(nowMs);
             if (nowMs >= (IsUp ? _transmittedMs + ProbeMaxMs : _probeMs))
@@ -147,6 +163,10 @@ namespace Muster
             _progressMs = IsUp && acked <= _acked ? _progressMs : Loop.NowMs;
             IsUp |= ReadInt32LittleEndian(body[4..]) > _downPacket && !IsUnusable;
             _probeIntervalMs = _peerLoss > LossMax ? ProbeMinMs : _probeIntervalMs;
+            OnEcho(ReadInt32LittleEndian(body[4..]));
+            _stuckMs = acked >= _base ? double.PositiveInfinity :
+                acked > _acked ? Loop.NowMs : Math.Min(Loop.NowMs, _stuckMs);
+            IsConnectionDead = Loop.NowMs - _stuckMs >= DeadMs;
             (_acked, _secured) = (Math.Max(_acked, acked), Math.Max(_secured, acked));
             RemoveUpTo(acked);
             AcknowledgeWithin((body[16] & 1) != 0 ? 0 : body.Length > HeaderBytes ? AckMs : double.PositiveInfinity);
@@ -162,6 +182,23 @@ namespace Muster
                 body = body[end..];
             }
             return true;
+        }
+
+        private void OnEcho(int packet)
+        {
+            if (_timed.Packet != 0 && packet >= _timed.Packet)
+            {
+                double tookMs = Loop.NowMs - _timed.SentMs;
+                bool isLate = tookMs - _shortestMs > DelayMaxMs;
+                if (isLate && _wasLate)
+                {
+                    double holds = (Loop.NowMs - _congestedMs) / _holdMs;
+                    _holdMs = holds < 2 ? Math.Min(HoldMaxMs, _holdMs * (holds < 1 ? 1 : 2)) : HoldMinMs;
+                    _congestedMs = Loop.NowMs;
+                }
+                _shortestMs = Math.Min(tookMs, (63 * _shortestMs + tookMs) / 64);
+                (_wasLate, _timed) = (isLate, default);
+            }
         }
 
         private int BytesOf(int from, int to) => _unacked.Take(to).Skip(from).Sum(frame => 2 + frame.Length);
@@ -192,10 +229,15 @@ namespace Muster
                 return;
             }
             int repeated = (int)Math.Max(0, _transmitted - _base);
-            bool mayRepeat = _repeatsPaidMs - nowMs < RepeatBurstMs;
+            bool isCongested = nowMs - _congestedMs < _holdMs;
+            bool mayRepeat = _repeatsPaidMs - nowMs < RepeatBurstMs &&
+                (!isCongested || nowMs - Math.Max(_progressMs, _repeatedMs) >= GapMs);
             bool isNew = _transmitted < Last;
+            bool isCopied = isNew && !isCongested && _peerLoss > 0 && _peerLoss <= CopyLossMax;
+            _timed = isNew && _timed.Packet == 0 ? (_packet + 1, nowMs) : _timed;
+            _repeatedMs = mayRepeat ? nowMs : _repeatedMs;
             _repeatIntervalMs = isNew ? RepeatMs : _repeatIntervalMs + RepeatMs / 2;
-            _repeatMs = nowMs + (isNew && _peerLoss > 0 && _peerLoss <= CopyLossMax ? CopyMs : _repeatIntervalMs);
+            _repeatMs = nowMs + (isCopied ? CopyMs : _repeatIntervalMs);
             _repeatsPaidMs = Math.Max(nowMs, _repeatsPaidMs) +
                 (mayRepeat ? BytesOf(0, repeated) : 0) / RepeatedBytesPerMs;
             for (int from = mayRepeat ? 0 : repeated, to = from; from < _unacked.Count; from = to)

@@ -71,6 +71,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private long heartbeatNs;
     private long receivedNs;
     private long roundTripNs;
+    private long beatNs;
 
     PlayerSession(
         final Player player, final Client client, final ClientSettings settings, final GuardedListener listener)
@@ -423,6 +424,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.key = key;
         loginId = Math.max(0, newLoginId);
         heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
+        beatNs = client.nowNs();
         failures = 0;
         isLogoutSent = false;
         isFirstEntry = false;
@@ -599,12 +601,19 @@ final class PlayerSession implements ConnectionListener, AccountChannel
                 TimeUnit.NANOSECONDS.toMillis(nowNs - receivedNs) + " ms");
             return;
         }
+        if (connection.datagrams() != null && connection.datagrams().isConnectionDead())
+        {
+            onLost(RefusalCode.NONE, "datagrams pass, but the connection does not");
+            return;
+        }
         if (isLeaving && !isLogoutSent && !player.hasInputsToSend(player.instanceId()))
         {
             isLogoutSent = endToken() && publisher.logout(player.lastInputSeq(player.instanceId()));
         }
-        if (nowNs - publisher.sentNs() >= heartbeatNs / 2)
+        // A busy player needs no heartbeat to stay connected, but its round trip is measured by one.
+        if (nowNs - publisher.sentNs() >= heartbeatNs / 2 || nowNs - beatNs >= heartbeatNs)
         {
+            beatNs = nowNs;
             publisher.heartbeat();
         }
     }

@@ -75,6 +75,12 @@ public final class UdpPath
         return path.isUp();
     }
 
+    /** True if datagrams pass, but the connection does not. */
+    public boolean isConnectionDead()
+    {
+        return path.isConnectionDead();
+    }
+
     /** Returns the recent loss of datagrams, from 0 to 1. */
     public double loss()
     {

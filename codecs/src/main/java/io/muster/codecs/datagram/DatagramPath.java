@@ -67,11 +67,15 @@ public final class DatagramPath
     /** Repetitions may take 32 KB a second, and a quarter of that at once. */
     private static final long REPEATED_BYTE_NS = TimeUnit.SECONDS.toNanos(1) / 32_000;
     private static final long REPEAT_BURST_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    /** On a congested link, only so long a time without progress shows a gap that needs a repetition. */
+    private static final long GAP_NS = TimeUnit.MILLISECONDS.toNanos(150);
+    private static final long DEAD_NS = TimeUnit.MILLISECONDS.toNanos(800);
     /** A connection that reaches this number of messages or datagrams continues without datagrams. */
     private static final int NUMBER_MAX = Integer.MAX_VALUE - UnackedMessages.BYTES_MAX;
 
     private final UnackedMessages unacked = new UnackedMessages();
     private final ReceivedPackets packets = new ReceivedPackets();
+    private final QueueDelay delay = new QueueDelay();
     private final PathEnd end;
     private final MutableDirectBuffer body;
 
@@ -94,6 +98,11 @@ public final class DatagramPath
     private long repeatNs;
     private long repeatIntervalNs;
     private long repeatsPaidNs;
+    private long repeatedNs;
+    /** Since this time, datagrams show no progress of the messages that only the connection has. */
+    private long stuckNs;
+    private boolean isStuck;
+    private boolean isConnectionDead;
 
     private long received;
     /** The number of the next message on the connection; 0 before the peer has begun to number them. */
@@ -114,6 +123,7 @@ public final class DatagramPath
         this.body = body;
         probeNs = nowNs;
         repeatsPaidNs = nowNs;
+        repeatedNs = nowNs;
         end.writeNumbering(nextWritten, packet);
     }
 
@@ -138,6 +148,12 @@ public final class DatagramPath
     public boolean isUp()
     {
         return isUp;
+    }
+
+    /** True if datagrams pass but the connection does not, as after a change of the address. A client reconnects. */
+    public boolean isConnectionDead()
+    {
+        return isConnectionDead;
     }
 
     /** Returns the recent loss of datagrams in the worse direction, from 0 to 1. */
@@ -227,6 +243,7 @@ public final class DatagramPath
     {
         secure();
         isUp = false;
+        delay.cancel();
         downPacket = packet;
         probeNs = nowNs;
         probeIntervalNs = PROBE_MIN_NS;
@@ -235,12 +252,19 @@ public final class DatagramPath
     private void transmitMessages(final long nowNs)
     {
         final boolean isNew = transmitted < unacked.last;
-        final boolean isCopied = isNew && peerLoss > 0 && peerLoss <= COPY_LOSS_MAX;
+        final boolean isCongested = delay.isCongested(nowNs);
+        final boolean isCopied = isNew && !isCongested && peerLoss > 0 && peerLoss <= COPY_LOSS_MAX;
         repeatIntervalNs = isNew ? REPEAT_NS : repeatIntervalNs + REPEAT_NS / 2;
         repeatNs = nowNs + (isCopied ? COPY_NS : repeatIntervalNs);
-        final boolean mayRepeat = repeatsPaidNs - nowNs < REPEAT_BURST_NS;
+        final boolean mayRepeat = repeatsPaidNs - nowNs < REPEAT_BURST_NS &&
+            (!isCongested || nowNs - progressNs >= GAP_NS && nowNs - repeatedNs >= GAP_NS);
+        if (isNew)
+        {
+            delay.onSending(packet + 1, nowNs);
+        }
         if (mayRepeat)
         {
+            repeatedNs = nowNs;
             repeatsPaidNs =
                 nowNs + Math.max(0, repeatsPaidNs - nowNs) + unacked.offsetAfter(transmitted) * REPEATED_BYTE_NS;
         }
@@ -333,6 +357,8 @@ public final class DatagramPath
             progressNs = isUp ? progressNs : nowNs;
             isUp |= numberAt(buffer, offset + ECHO) > downPacket && !isUnusable();
             probeIntervalNs = peerLoss > LOSS_MAX ? PROBE_MIN_NS : probeIntervalNs;
+            delay.onEcho(numberAt(buffer, offset + ECHO), nowNs);
+            watchConnection(numberAt(buffer, offset + ACKED), nowNs);
         }
         onAcked(numberAt(buffer, offset + ACKED), nowNs);
         final boolean isProbe = (buffer.getByte(offset + FLAGS) & PROBE) != 0;
@@ -349,6 +375,14 @@ public final class DatagramPath
             receiveMessages(buffer, offset, length);
         }
         return Verdict.NEWEST;
+    }
+
+    private void watchConnection(final long number, final long nowNs)
+    {
+        final boolean wasStuck = isStuck && number <= acked;
+        isStuck = number < unacked.base;
+        stuckNs = wasStuck ? stuckNs : nowNs;
+        isConnectionDead = isStuck && nowNs - stuckNs >= DEAD_NS;
     }
 
     private void onAcked(final long number, final long nowNs)

@@ -100,6 +100,44 @@ class DatagramPathTest
         assertComplete(link);
     }
 
+    @Test
+    void shouldEmptyTheQueueOfANarrowLinkAfterADip()
+    {
+        link.bytesPerMs = 14;
+        play(100);
+        link.bytesPerMs = 5;
+        play(30);
+        link.bytesPerMs = 14;
+        play(40);
+        link.player.latenciesMs.clear();
+
+        play(1_200);
+
+        final long slow = link.player.latenciesMs.stream().filter((ms) -> ms > 100).count();
+        assertTrue(slow < 60, slow + " outputs were slow");
+        assertTrue(link.node.path.isUp());
+        assertComplete(link);
+    }
+
+    @Test
+    void shouldNoticeThatOnlyTheConnectionIsDead()
+    {
+        play(20);
+        link.isBlocked = true;
+        play(20);
+        link.isBlocked = false;
+        play(100);
+        assertFalse(link.player.path.isConnectionDead());
+
+        link.isConnectionDead = true;
+        link.isBlocked = true;
+        play(10);
+        link.isBlocked = false;
+        play(30);
+
+        assertTrue(link.player.path.isConnectionDead());
+    }
+
     @ParameterizedTest
     @ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8, 91, 110, 116 })
     void shouldDeliverEachMessageOnceAndInOrderOnAnyNetwork(final long seed)

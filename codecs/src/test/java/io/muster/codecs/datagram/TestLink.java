@@ -33,6 +33,9 @@ final class TestLink
     double duplication;
     int jitterMs;
     boolean isBlocked;
+    boolean isConnectionDead;
+    /** Bytes of datagrams that each direction carries in a millisecond, behind a queue of 300 ms; 0 for any number. */
+    double bytesPerMs;
     long nowMs;
 
     private final TreeMap<Long, List<Runnable>> arrivals = new TreeMap<>();
@@ -78,6 +81,7 @@ final class TestLink
         private long sentStateSeq;
         private long stateSeq;
         private long connectionMs;
+        private double freeMs;
 
         void output(final int bytes)
         {
@@ -116,7 +120,7 @@ final class TestLink
         private void onConnection(final Runnable arrival)
         {
             connectionMs = Math.max(connectionMs, nowMs + DELAY_MS + (random.nextDouble() < loss ? 300 : 0));
-            at(connectionMs, arrival);
+            at(isConnectionDead ? Long.MAX_VALUE : connectionMs, arrival);
         }
 
         @Override
@@ -145,10 +149,13 @@ final class TestLink
             final UnsafeBuffer copy = copyOf(body, 0, length);
             datagrams++;
             datagramBytes += length;
-            final int copies = isBlocked || random.nextDouble() < loss ? 0 : random.nextDouble() < duplication ? 2 : 1;
+            final long queuedMs = (long)Math.max(0, freeMs - nowMs);
+            freeMs = bytesPerMs == 0 || queuedMs > 300 ? freeMs : Math.max(freeMs, nowMs) + (length + 60) / bytesPerMs;
+            final int copies = isBlocked || queuedMs > 300 ||
+                random.nextDouble() < loss ? 0 : random.nextDouble() < duplication ? 2 : 1;
             for (int i = 0; i < copies; i++)
             {
-                at(nowMs + DELAY_MS + random.nextInt(jitterMs + 1), () -> assertNotEquals(
+                at(nowMs + DELAY_MS + queuedMs + random.nextInt(jitterMs + 1), () -> assertNotEquals(
                     DatagramPath.Verdict.MALFORMED, peer().path.onDatagram(copy, 0, length, nowMs * MS)));
             }
         }

@@ -68,7 +68,7 @@ function describe(node)
         ${facts([['State', state(node.state)], ['Id', node.id], ['Build', node.build],
             records && ['Load', link(href(records, { where: 'node=' + node.id }), plural(node.load, unit))],
             node.status.game_types && ['Games', node.status.game_types.replaceAll(',', ', ')]])}
-        <h3>Threads</h3><div>${loaded(read('/v1/processes/' + node.name), health)}</div>
+        <h3>Process</h3><div>${loaded(read('/v1/processes/' + node.name), health)}</div>
         <h3>Settings</h3><div>${settingsOf(node.name, nodeSettings)}</div>`;
 }
 
