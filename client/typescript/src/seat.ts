@@ -12,6 +12,9 @@ const REWIND_MS = 100;
 
 /** A session node drops inputs above its rate limit, so those without progress are sent again. */
 const STALL_MS = 1_000;
+/** Inputs are sent again below that limit, or each attempt would cause the next gap. */
+const RESENT_INPUT_MS = 6;
+const RESENT_BURST_MS = 32 * RESENT_INPUT_MS;
 
 export interface SeatLink {
     readonly eventSeq: number;
@@ -52,6 +55,8 @@ export class Seat extends Emitter<{
     #outputSeq = 0;
     #stateSeq = 0;
     #sentSeq = 0;
+    #resentSeq = 0;
+    #resendMs = 0;
     #isAckDue = false;
     #ackedMs = 0;
     #progressMs = 0;
@@ -87,12 +92,19 @@ export class Seat extends Emitter<{
         return true;
     }
 
-    /** Sends the inputs that this connection has not carried yet. Returns false if some wait for their numbers. */
+    /** Sends the inputs that this connection has not carried yet. Returns false if some must wait. */
     flush(): boolean {
         if (!this.#isNumbered) {
             return this.inputs.length === 0;
         }
         for (const { inputSeq, payload } of this.inputs.filter(it => it.inputSeq > this.#sentSeq)) {
+            if (inputSeq <= this.#resentSeq) {
+                if (this.#resendMs > performance.now()) {
+                    return false;
+                }
+                this.#resendMs = Math.max(this.#resendMs, performance.now() - RESENT_BURST_MS) + RESENT_INPUT_MS;
+            }
+            this.#sentSeq = inputSeq;
             this.#link.send('Input', { ...this.#acks(), ackedOutputSeq: this.#outputSeq, inputSeq, payload });
         }
         this.#sentSeq = this.inputSeq;
@@ -100,13 +112,14 @@ export class Seat extends Emitter<{
     }
 
     onWelcome(): void {
-        this.#sentSeq = 0;
-        this.#rewoundMs = -Infinity;
+        [this.#sentSeq, this.#resentSeq, this.#rewoundMs] = [0, this.inputSeq, -Infinity];
     }
 
     poll(): void {
         if (this.inputs.length > 0 && performance.now() - Math.max(this.#progressMs, this.#rewoundMs) > STALL_MS) {
             this.#rewind();
+        } else if (this.#sentSeq < this.inputSeq && this.#rewoundMs > -Infinity) {
+            this.flush();
         }
         this.emit('poll');
         if (this.#isAckDue && performance.now() - this.#ackedMs >= ACK_MS) {
@@ -150,8 +163,7 @@ export class Seat extends Emitter<{
     }
 
     #rewind(): void {
-        this.#sentSeq = 0;
-        this.#rewoundMs = performance.now();
+        [this.#sentSeq, this.#resentSeq, this.#rewoundMs] = [0, this.inputSeq, performance.now()];
         this.flush();
     }
 

@@ -24,6 +24,10 @@ namespace Muster
         /// </summary>
         private const double StallMs = 1_000;
 
+        /// <summary>Inputs are sent again below that limit, or each attempt would cause the next gap.</summary>
+        private const double ResentInputMs = 6;
+        private const double ResentBurstMs = 32 * ResentInputMs;
+
         /// <summary>The unacknowledged inputs.</summary>
         private readonly List<Input> _inputs = new();
         private readonly Session _session;
@@ -31,6 +35,8 @@ namespace Muster
         private long _outputSeq;
         private long _stateSeq;
         private long _sentSeq;
+        private long _resentSeq;
+        private double _resendMs;
         private bool _isAckDue;
         private double _ackedMs;
         private double _progressMs;
@@ -69,7 +75,7 @@ namespace Muster
         }
 
         /// <summary>
-        /// Sends the inputs that this connection has not carried. Returns false if some lack their numbers.
+        /// Sends the inputs that this connection has not carried. Returns false if some must wait.
         /// </summary>
         internal bool Flush()
         {
@@ -79,6 +85,15 @@ namespace Muster
             }
             foreach (Input input in _inputs.Where(it => it.InputSeq > _sentSeq))
             {
+                if (input.InputSeq <= _resentSeq)
+                {
+                    if (_resendMs > Loop.NowMs)
+                    {
+                        return false;
+                    }
+                    _resendMs = Math.Max(_resendMs, Loop.NowMs - ResentBurstMs) + ResentInputMs;
+                }
+                _sentSeq = input.InputSeq;
                 (input.AckedOutputSeq, input.AckedStateSeq) = (_outputSeq, _stateSeq);
                 SendAcknowledging(input);
             }
@@ -92,13 +107,17 @@ namespace Muster
         /// <summary>Returns the tick that an OutputAck acknowledges, or 0.</summary>
         internal Func<int>? ReportTick { get; set; }
 
-        internal void OnWelcome() => (_sentSeq, _rewoundMs) = (0, double.MinValue);
+        internal void OnWelcome() => (_sentSeq, _resentSeq, _rewoundMs) = (0, InputSeq, double.MinValue);
 
         internal void Poll()
         {
             if (InputsPending > 0 && Loop.NowMs - Math.Max(_progressMs, _rewoundMs) > StallMs)
             {
                 Rewind();
+            }
+            else if (_sentSeq < InputSeq && _rewoundMs > double.MinValue)
+            {
+                Flush();
             }
             Polled?.Invoke();
             if (_isAckDue && Loop.NowMs - _ackedMs >= AckMs)
@@ -166,7 +185,7 @@ namespace Muster
 
         private void Rewind()
         {
-            (_sentSeq, _rewoundMs) = (0, Loop.NowMs);
+            (_sentSeq, _resentSeq, _rewoundMs) = (0, InputSeq, Loop.NowMs);
             Flush();
         }
 

@@ -28,6 +28,10 @@ public final class Seat
     /** Maximum time for which a leave waits for the numbers of a restored seat. */
     static final long NUMBERS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Inputs are sent again below the rate limit of a session node, which would drop them and cause the next gap. */
+    private static final long RESENT_INPUT_NS = TimeUnit.MILLISECONDS.toNanos(6);
+    private static final int RESENT_BURST = 32;
+
     private final InputWindow inputs;
     private long instanceId;
     private int index;
@@ -42,6 +46,10 @@ public final class Seat
     private long nextInputSeq;
     private long progressNs;
     private long rewoundNs;
+    /** The inputs up to this number are paced. */
+    private long resentSeq;
+    private int resendCredit = RESENT_BURST;
+    private long creditedNs;
     private long outputSeq;
     private long ackedOutputSeq;
     private long unackedNs;
@@ -64,6 +72,7 @@ public final class Seat
         this.index = index;
         this.seatsMax = seatsMax;
         inputs.clear();
+        resentSeq = 0;
         outputSeq = 0;
         ackedOutputSeq = 0;
         stateSeq = 0;
@@ -205,6 +214,9 @@ public final class Seat
     /** Sends all unacknowledged inputs again after a time without progress, even if the seat is not attached. */
     public void checkProgress(final long nowNs)
     {
+        final long earned = Math.max(0, nowNs - creditedNs) / RESENT_INPUT_NS;
+        resendCredit = (int)Math.min(RESENT_BURST, resendCredit + earned);
+        creditedNs = resendCredit == RESENT_BURST ? nowNs : creditedNs + earned * RESENT_INPUT_NS;
         if (isNumbered && inputs.ackedSeq() < inputs.lastSeq() && nowNs - progressNs >= RESEND_NS)
         {
             isAttached = true;
@@ -216,13 +228,14 @@ public final class Seat
     /** Returns the next input to be sent, or 0. */
     public long inputToSend()
     {
-        return isAttached && nextInputSeq <= inputs.lastSeq() ? nextInputSeq : 0;
+        final boolean isDue = nextInputSeq > resentSeq || resendCredit > 0;
+        return isAttached && isDue && nextInputSeq <= inputs.lastSeq() ? nextInputSeq : 0;
     }
 
     /** The input was sent, and all acknowledgements with it. */
     public void onInputSent()
     {
-        nextInputSeq++;
+        resendCredit -= nextInputSeq++ <= resentSeq ? 1 : 0;
         onAcksSent();
     }
 
@@ -317,5 +330,6 @@ public final class Seat
     {
         nextInputSeq = inputs.ackedSeq() + 1;
         rewoundNs = nowNs;
+        resentSeq = inputs.lastSeq();
     }
 }

@@ -79,6 +79,21 @@ class SeatTest
     }
 
     @Test
+    void shouldRepeatManyInputsBelowTheRateLimitOfASessionNode()
+    {
+        seat.onAttached(0, START_NS);
+        add(64);
+        assertEquals(64, sent().size());
+
+        seat.checkProgress(START_NS + Seat.RESEND_NS);
+        assertEquals(32, sent().size());
+        seat.checkProgress(START_NS + Seat.RESEND_NS + Seat.ATTACHED_REPEAT_NS);
+        seat.onAttached(0, START_NS + Seat.RESEND_NS + Seat.ATTACHED_REPEAT_NS);
+
+        assertEquals(16, sent().size());
+    }
+
+    @Test
     void shouldRepeatInputsOnceForSeveralAttachedMessages()
     {
         seat.onAttached(0, START_NS);

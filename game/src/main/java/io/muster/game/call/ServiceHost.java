@@ -30,6 +30,7 @@ public final class ServiceHost
     /** A run has its reply after this time at the latest. */
     static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(2);
 
+    private static final long CYCLE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
     /** Runs without a reply. A further run is dropped, and its world node repeats it. */
     private static final int RUNS_MAX = 4_096;
 
@@ -55,6 +56,8 @@ public final class ServiceHost
     private long offerNs;
     private long offerPauseNs;
     private long nowNs;
+    /** A clock that stands still while the process is paused, so that a pause fails no method. */
+    private long runningNs;
 
     public ServiceHost(final ServiceTools tools, final VersionReports versions, final HostListener reports)
     {
@@ -83,7 +86,7 @@ public final class ServiceHost
         }
         final byte[] message = new byte[length];
         packet.getBytes(offset, message);
-        final PendingRun run = new PendingRun(message, nowNs, (it) ->
+        final PendingRun run = new PendingRun(message, runningNs, (it) ->
         {
             answered.add(it);
             tools.wake().run();
@@ -112,8 +115,9 @@ public final class ServiceHost
     /** Sends replies and offers. Allocates nothing without them. @return work done. */
     public int poll(final long cycleNs, final MessageHandler toNodes)
     {
+        runningNs += Math.max(0, Math.min(cycleNs - nowNs, CYCLE_NS_MAX));
         nowNs = cycleNs;
-        while (!pending.isEmpty() && (pending.peek().isAnswered() || nowNs - pending.peek().arrivedNs >= ANSWER_NS))
+        while (!pending.isEmpty() && (pending.peek().isAnswered() || runningNs - pending.peek().arrivedNs >= ANSWER_NS))
         {
             pending.remove().expire();
         }

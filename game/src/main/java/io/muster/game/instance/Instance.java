@@ -452,6 +452,10 @@ public final class Instance implements InstanceAccounts.JoinListener
         else if (!steps.isStalled())
         {
             correctClock(newTick, nowNs);
+            if (newTick % type.ticksPerSecond() == 0 && !diskSteps.awaitsPlayers())
+            {
+                AbsentPlayers.detach(this, nowNs);
+            }
             tick(newTick, accounts != null && accounts.isPaused(), nowNs);
         }
     }

@@ -67,7 +67,10 @@ final class PlayerInputs
         {
             final boolean isRepeated = inputSeq <= seat.queuedInputSeq;
             (isRepeated ? host.counters().inputsRepeated : host.counters().inputsOutOfOrder).increment();
-            requestMissing(seat, nowNs);
+            if (!isRepeated || seat.mayReplyToRepeat(nowNs))
+            {
+                requestMissing(seat, nowNs);
+            }
         }
         else if (length > inputBytesMax || seat.inputsQueued() == host.limits().seatInputsMax() ||
             seat.inputBytesQueued + length > SEAT_BYTES_MAX)

@@ -14,6 +14,8 @@ import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
 import org.agrona.DirectBuffer;
 
+import java.util.concurrent.TimeUnit;
+
 /** One seat, or the place of a spectator: its user, the user's session node, and the numbers of its traffic. */
 final class Seat
 {
@@ -26,6 +28,9 @@ final class Seat
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
     private static final int RESTARTS_SINCE_VERSION = Causes.SINCE_VERSION;
     private static final int TICK_OUTPUTS_SINCE_VERSION = 5;
+
+    /** Shorter than the second after which a client without progress repeats its inputs. */
+    private static final long REPEAT_REPLY_NS = TimeUnit.MILLISECONDS.toNanos(900);
 
     final int number;
     final boolean isSpectator;
@@ -58,6 +63,7 @@ final class Seat
     boolean isOverrun;
     /** Earliest time of the next reply to an input that is out of order. */
     long nextReplyNs;
+    long takenNs;
 
     /** False for a session node with an earlier schema version, which needs a packet for each output. */
     boolean supportsTickOutputs;
@@ -65,6 +71,7 @@ final class Seat
     /** False for a player with an earlier schema version, which receives states as outputs. */
     boolean supportsStates;
 
+    private long repeatRepliedNs;
     private final OutputLimits limits;
     private final BufferBudget memory;
     private final ResendTimer outputsTimer = new ResendTimer();
@@ -108,6 +115,8 @@ final class Seat
         inputBytesQueued = 0;
         isTickQueued = false;
         nextReplyNs = nowNs;
+        takenNs = nowNs;
+        repeatRepliedNs = nowNs - REPEAT_REPLY_NS;
     }
 
     void vacate()
@@ -139,6 +148,18 @@ final class Seat
         supportsStates = packet.playerVersion() >= STATES_SINCE_VERSION;
         supportsTickOutputs = packet.actingVersion() >= TICK_OUTPUTS_SINCE_VERSION;
         rewind(nowNs);
+    }
+
+    /**
+     * The reply to a repeated input makes the player repeat its inputs in flight. More frequent replies would keep that
+     * going for ever on a link with a long round trip.
+     */
+    boolean mayReplyToRepeat(final long nowNs)
+    {
+        // A standby that has taken over has another clock.
+        final boolean isDue = nowNs - repeatRepliedNs >= REPEAT_REPLY_NS || nowNs - repeatRepliedNs < 0;
+        repeatRepliedNs = isDue ? nowNs : repeatRepliedNs;
+        return isDue;
     }
 
     /** Schedules all unacknowledged outputs and states to be sent again. */

@@ -53,13 +53,15 @@ class PlayTest
     {
         fixture.input(GAME, ANN, 1, "n");
         fixture.input(GAME, ANN, 1, "n");
-        fixture.advance(100);
+        fixture.advance(200);
+        fixture.input(GAME, ANN, 1, "n"); // A reply so soon would make a distant player repeat its inputs for ever.
+        fixture.advance(800);
         fixture.input(GAME, ANN, 1, "n");
         fixture.advance(100);
 
         assertEquals(List.of("join 0 ann", "input 0 n", "nothing"), fixture.scriptedGame().received);
         assertEquals(List.of("3 attached 1", "3 attached 1"), fixture.packets());
-        assertEquals(2, fixture.counted.inputsRepeated.get());
+        assertEquals(3, fixture.counted.inputsRepeated.get());
     }
 
     @Test

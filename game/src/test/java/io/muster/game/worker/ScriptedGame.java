@@ -70,6 +70,7 @@ public final class ScriptedGame implements Game
 
     /** The calls of the game in order, except ticks. */
     public final List<String> received = new ArrayList<>();
+    public final List<String> connections = new ArrayList<>();
     public final List<Long> ticks = new ArrayList<>();
 
     private final UnsafeBuffer large = new UnsafeBuffer(new byte[Stage.OUTPUT_BYTES_MAX + 1]);
@@ -107,6 +108,18 @@ public final class ScriptedGame implements Game
     public void leave(final int seat, final Player player, final LeaveReason reason)
     {
         received.add("leave " + seat + " " + reason);
+    }
+
+    @Override
+    public void disconnect(final int seat)
+    {
+        connections.add("disconnect " + seat);
+    }
+
+    @Override
+    public void reconnect(final int seat)
+    {
+        connections.add("reconnect " + seat);
     }
 
     @Override
