@@ -448,6 +448,7 @@ namespace Muster.Protocol
         MailCodeWrong = 512,
         MailsTooMany = 513,
         EmailNone = 514,
+        Overloaded = 520,
     }
 
     public enum ResetStep

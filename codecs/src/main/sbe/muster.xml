@@ -926,6 +926,7 @@
             <validValue name="MAIL_CODE_WRONG" sinceVersion="6" description="The code is wrong, has been used, or has expired">512</validValue>
             <validValue name="MAILS_TOO_MANY" sinceVersion="6" description="Too many mails were asked for; wait before the next one">513</validValue>
             <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514</validValue>
+            <validValue name="OVERLOADED" sinceVersion="6" description="The server is at its limit; retry in five seconds">520</validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>

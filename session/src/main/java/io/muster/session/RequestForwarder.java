@@ -12,6 +12,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.limit.WrongCodes;
+import io.muster.session.overload.SeatAdmission;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.PendingRequests;
 import io.muster.session.player.Player;
@@ -33,10 +34,12 @@ import java.nio.ByteOrder;
  * request right after the login could choose the room of a blocked player.
  * <p>
  * Only three requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
- * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network.
+ * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network. A request for a
+ * seat waits for the {@link SeatAdmission}.
  */
 final class RequestForwarder implements Feature
 {
+    private static final int OVERLOADED_VERSION = 6;
     private static final int CODE_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH + RefusedEncoder.codeEncodingOffset();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -48,6 +51,7 @@ final class RequestForwarder implements Feature
     private final PlayerPublisher publisher;
     private final CommandPublisher commands;
     private final SeatBarrier barrier;
+    private final SeatAdmission admission;
     private final WrongCodes wrongCodes;
 
     RequestForwarder(
@@ -56,6 +60,7 @@ final class RequestForwarder implements Feature
         final PlayerPublisher publisher,
         final CommandPublisher commands,
         final SeatBarrier barrier,
+        final SeatAdmission admission,
         final WrongCodes wrongCodes)
     {
         this.clock = clock;
@@ -63,6 +68,7 @@ final class RequestForwarder implements Feature
         this.publisher = publisher;
         this.commands = commands;
         this.barrier = barrier;
+        this.admission = admission;
         this.wrongCodes = wrongCodes;
         pending = players.requests();
     }
@@ -88,8 +94,22 @@ final class RequestForwarder implements Feature
             return;
         }
 
-        pending.add(player, requestSeq, buffer, offset, length).hasCode = hasCode;
+        final boolean isNew = requestSeq > player.appliedRequestSeq && !isPending(player, requestSeq);
+        final PendingRequest request = pending.add(player, requestSeq, buffer, offset, length);
+        request.hasCode = hasCode;
+        request.awaitsAdmission = isNew && SeatAdmission.asksForSeat(templateId);
+        request.arrivedNs = clock.nanoTime();
         sendUnsent(player);
+    }
+
+    private static boolean isPending(final Player player, final long requestSeq)
+    {
+        PendingRequest request = player.firstRequest();
+        while (request != null && request.requestSeq() != requestSeq)
+        {
+            request = request.next();
+        }
+        return request != null;
     }
 
     /** Sends requests again that were lost with the link. */
@@ -153,7 +173,7 @@ final class RequestForwarder implements Feature
         {
             if (!request.isSent)
             {
-                if (!player.isEntered || !commands.hasRoom() ||
+                if (!player.isEntered || !commands.hasRoom() || !tryAdmit(player, request, isDisconnected) ||
                     !isDisconnected && (player.hasUnconfirmedBlocks() || !tryPassBarrier(player, request)))
                 {
                     return;
@@ -163,6 +183,29 @@ final class RequestForwarder implements Feature
                 player.ack.onSent();
             }
         }
+    }
+
+    /** Refuses a request that has waited too long. A player without a connection sends its request again. */
+    private boolean tryAdmit(final Player player, final PendingRequest request, final boolean isDisconnected)
+    {
+        request.awaitsAdmission = request.awaitsAdmission && !admission.tryAdmit(clock.nanoTime());
+        if (!request.awaitsAdmission)
+        {
+            return true;
+        }
+        if (!isDisconnected && clock.nanoTime() - request.arrivedNs >= SeatAdmission.WAIT_MAX_NS)
+        {
+            final long requestSeq = request.requestSeq();
+            if (request.hasCode)
+            {
+                wrongCodes.forgive(player.network);
+            }
+            pending.removeAnswered(player, requestSeq);
+            publisher.requestRefused(player,
+                player.schemaVersion < OVERLOADED_VERSION ? RefusalCode.GAME_NODES_FULL : RefusalCode.OVERLOADED,
+                requestSeq);
+        }
+        return false;
     }
 
     /** A repeated Leave only gets its reply again. It must not end a later seat in the same instance. */

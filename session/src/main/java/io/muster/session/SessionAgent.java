@@ -54,7 +54,7 @@ public final class SessionAgent implements Agent
         this.rings = rings;
         this.backend = backend;
         this.counters = counters;
-        features = new SessionFeatures(settings, clock, rings.outbound(), backend, sessionNodes, keys, counters);
+        features = new SessionFeatures(settings, clock, rings, backend, sessionNodes, keys, counters);
         playerMessages = new PlayerMessageDispatcher(features);
         backendMessages = new BackendMessageDispatcher(features, counters.messagesUnknown);
         nextSweepNs = clock.nanoTime();

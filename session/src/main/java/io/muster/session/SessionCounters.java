@@ -25,6 +25,7 @@ public final class SessionCounters
     final AtomicCounter packetsStray;
     final AtomicCounter attachesRetried;
     final AtomicCounter nearerNodes;
+    final AtomicCounter seatWaits;
     final AtomicCounter flushesTimedOut;
     final AtomicCounter linkDowns;
     final AtomicCounter usersReentered;
@@ -51,6 +52,7 @@ public final class SessionCounters
         packetsStray = counters.counter("packets_stray_total", "packets of game nodes for players without that seat");
         attachesRetried = counters.counter("attaches_retried_total", "AttachSeat packets sent again without a reply");
         nearerNodes = counters.counter("nearer_nodes_total", "times that a player was told the front node of its game");
+        seatWaits = counters.counter("seat_waits_total", "times that a request or ticket had to wait in an overload");
         flushesTimedOut = counters.counter("flushes_timed_out_total",
             "seats that closed before their game node had confirmed the last inputs and outputs");
         linkDowns = counters.counter("link_downs_total", "times that the master declared this node down");

@@ -28,12 +28,13 @@ import io.muster.session.list.RoomWatches;
 import io.muster.session.match.TicketHandler;
 import io.muster.session.moderation.MutedPlayers;
 import io.muster.session.outage.OutageNotices;
+import io.muster.session.overload.SeatAdmission;
 import io.muster.session.party.PartyMembers;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.SessionNodeList;
-import io.muster.session.ring.OutboundRings;
+import io.muster.session.ring.FrameRings;
 import io.muster.session.version.PublicFiles;
 import io.muster.session.world.CallForwarder;
 import io.muster.session.world.WorldNodes;
@@ -81,15 +82,15 @@ final class SessionFeatures
     SessionFeatures(
         final SessionSettings settings,
         final CycleClock clock,
-        final OutboundRings outbound,
+        final FrameRings rings,
         final Backend backend,
         final SessionNodeList sessionNodes,
         final UserKeys keys,
         final SessionCounters counters)
     {
         final int nodeId = sessionNodes.ownNodeId();
-        publisher = new PlayerPublisher(
-            outbound, new RefusalPublisher(counters.refusals), settings.gateway.heartbeatMs, counters.outputsDropped);
+        publisher = new PlayerPublisher(rings.outbound(),
+            new RefusalPublisher(counters.refusals), settings.gateway.heartbeatMs, counters.outputsDropped);
         final PendingPlayerQueries pending = new PendingPlayerQueries(backend.queriesMax());
         final GameNodePublisher play = new GameNodePublisher(backend, nodeId, settings.gateway.connectionsMax);
 
@@ -99,8 +100,10 @@ final class SessionFeatures
         final SeatBarrier barrier =
             new SeatBarrier(clock, play, counters.flushesTimedOut, settings.attachRetryNs, this::onBarrierPassed);
         seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs);
+        final SeatAdmission admission =
+            new SeatAdmission(rings.overload(), players::users, players::countSeated, counters.seatWaits);
         requests = new RequestForwarder(
-            clock, players, publisher, commands, barrier, new WrongCodes(settings.gateway.limits));
+            clock, players, publisher, commands, barrier, admission, new WrongCodes(settings.gateway.limits));
         closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onLeaving, this::onClosed);
         logouts = new LogoutHandler(publisher, commands, closer, barrier, this::onLeaving);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
@@ -115,7 +118,7 @@ final class SessionFeatures
         acks = new EventAckCollector(clock, publisher, commands);
         drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
-        tickets = new TicketHandler(clock, players, publisher, keys, backend, world, counters.tickets);
+        tickets = new TicketHandler(clock, players, publisher, keys, backend, world, admission, counters.tickets);
         presences = new PresenceWatches(clock, players, publisher, backend, nodeId);
         friends = new FriendHandler(clock, players, publisher, world, backend, presences, this::onBlocksChanged);
         parties = new PartyMembers(players);

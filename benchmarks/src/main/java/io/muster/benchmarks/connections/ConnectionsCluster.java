@@ -88,6 +88,7 @@ final class ConnectionsCluster
         settings.put("session.connectionsMax", limit);
         settings.put("session.addressConnectionsMax", limit);
         settings.put("session.keyConnections", "0");
+        settings.put("session.lateMax", "0ms");
         settings.put("session.heartbeat", heartbeatSeconds + "s");
         return settings;
     }

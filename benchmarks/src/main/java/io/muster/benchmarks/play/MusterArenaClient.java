@@ -182,11 +182,11 @@ final class MusterArenaClient implements ArenaClient
         public void onRequestRefused(
             final Player player, final long requestSeq, final RefusalCode code, final String sentence)
         {
-            if (code != RefusalCode.RATE_LIMITED)
+            if (code != RefusalCode.RATE_LIMITED && code != RefusalCode.GAME_NODES_FULL)
             {
                 throw new CodedException(ErrorCode.LOAD_ENDED, "a player got no seat: " + sentence);
             }
-            // A saturated node drops frames. The wait shows in the number of packets.
+            // A saturated node drops frames, or starts no games. The wait shows in the number of packets.
             lastRequest.run();
         }
 

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 final class PlayBenchmark
 {
     private static final int START_TIMEOUT_S = 60;
+    /** All servers must carry the same players, so Muster lets none of them wait. */
+    private static final String LATE_MAX = "session.lateMax";
 
     private final int players;
     private final PlayOptions options;
@@ -74,6 +76,7 @@ final class PlayBenchmark
         final boolean hasStandbys = server == PlayServer.STANDBY || isFront && options.hasStandbys();
         final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().capturing()
             .with(ProcessKind.GAME, "game.standbys", String.valueOf(hasStandbys))
+            .with(ProcessKind.SESSION, LATE_MAX, "0ms")
             .with(ProcessKind.SESSION, "session.datagrams", String.valueOf(options.hasDatagrams()));
         settingsOf(tlsOrNull).forEach((name, value) -> plan.with(ProcessKind.SESSION, name, '"' + value + '"'));
         try (LocalCluster cluster = new LocalCluster(isFront ? plan.withFronts().optimizingFronts() : plan, true);
@@ -92,7 +95,8 @@ final class PlayBenchmark
     /** All players have one address. */
     private void runServe(final BenchCertificate tlsOrNull) throws IOException
     {
-        final List<String> settings = new ArrayList<>(List.of("session.addressConnectionsMax=10000"));
+        final List<String> settings = new ArrayList<>(List.of(
+            "session.addressConnectionsMax=10000", LATE_MAX + "=0ms"));
         settingsOf(tlsOrNull).forEach((name, value) -> settings.add(name + "=" + value));
         try (TemporaryServer server = new TemporaryServer())
         {

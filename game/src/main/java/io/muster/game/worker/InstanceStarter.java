@@ -28,6 +28,9 @@ import static io.muster.codecs.RefusalCode.SEATS_OUT_OF_RANGE;
 /** Starts instances, either at once or when their game has loaded. */
 final class InstanceStarter
 {
+    /** With fewer players, one slow game or a pause of the machine makes ticks late, and a refusal would not help. */
+    private static final int OVERLOADING_SEATS_MIN = 200;
+
     final LoadingInstances loading;
     /** The time of the worker's present duty cycle. */
     long nowNs;
@@ -35,6 +38,7 @@ final class InstanceStarter
     private final InstanceHost host;
     private final RandomGenerator secrets;
     private final Standbys standbys;
+    private final TickLateness lateness;
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
 
     InstanceStarter(
@@ -42,12 +46,14 @@ final class InstanceStarter
         final InstanceHost host,
         final Executor loader,
         final RandomGenerator secrets,
-        final Standbys standbys)
+        final Standbys standbys,
+        final TickLateness lateness)
     {
         this.instances = instances;
         this.host = host;
         this.secrets = secrets;
         this.standbys = standbys;
+        this.lateness = lateness;
         loading = new LoadingInstances(loader);
     }
 
@@ -76,7 +82,7 @@ final class InstanceStarter
         {
             notStarted(instanceId, SEATS_OUT_OF_RANGE);
         }
-        else if (instances.isFull(loading.count()) || !host.pool().budget().hasRoomForInstances())
+        else if (instances.isFull(loading.count()) || !host.pool().budget().hasRoomForInstances() || isOverloaded())
         {
             notStarted(instanceId, GAME_NODES_FULL);
         }
@@ -89,6 +95,11 @@ final class InstanceStarter
             prepare(instanceId, wheel, new GameSetup(
                 wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event), origin));
         }
+    }
+
+    private boolean isOverloaded()
+    {
+        return lateness.isBehind() && host.counters().seatsTaken.get() >= OVERLOADING_SEATS_MIN;
     }
 
     /** Starts an instance whose game has loaded. Returns false if the game has failed. */

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class TickLateness
 {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long BEHIND_US = TimeUnit.MILLISECONDS.toMicros(25);
     private static final long LATE_MAX_US = TimeUnit.SECONDS.toMicros(60);
 
     private final Histogram lateUs = new Histogram(LATE_MAX_US, 2);
@@ -36,6 +37,12 @@ final class TickLateness
     {
         lateUs.recordValueWithCount(Math.min(LATE_MAX_US, TimeUnit.NANOSECONDS.toMicros(lateNs)), ticks);
         allWorkers.record(lateNs, ticks);
+    }
+
+    /** True if half of the ticks of the last second were so late that players notice it. */
+    boolean isBehind()
+    {
+        return p50Us.get() > BEHIND_US;
     }
 
     /** Publishes the percentiles once a second. */

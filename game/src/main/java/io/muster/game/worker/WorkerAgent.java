@@ -85,12 +85,12 @@ public final class WorkerAgent implements Agent
         wheels = new TickWheels(index * WORKER_PHASE + nodeId * NODE_PHASE, library, clock, host.counters(), progress);
         instances = new InstanceRegistry(wheels, host, progress);
         standbys = new Standbys(host, instances, channel.toPlayers(), loader, channel.saves());
-        fromMaster = new MasterAdapter(
-            channel.events(), instances, host,
-            new InstanceStarter(instances, host, loader, secrets, standbys), standbys);
-        fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, standbys, host.players());
         final long nowNs = clock.nanoTime();
         tickLateness = new TickLateness(counters, index, nowNs);
+        fromMaster = new MasterAdapter(
+            channel.events(), instances, host,
+            new InstanceStarter(instances, host, loader, secrets, standbys, tickLateness), standbys);
+        fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, standbys, host.players());
         windowEndNs = nowNs + WINDOW_NS;
         tickedNs = nowNs - POLL_NS;
     }

@@ -13,6 +13,8 @@ import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.overload.LoopLateness;
+import io.muster.session.overload.Overload;
 import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.FrameRings;
 import io.muster.session.ring.InboundRing;
@@ -102,6 +104,7 @@ public final class Gateway implements AutoCloseable
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
+        final Overload overload = new Overload(settings.lateMaxNs > 0);
         for (final EventExecutor eventLoop : eventLoops)
         {
             final int index = loops.size();
@@ -119,11 +122,12 @@ public final class Gateway implements AutoCloseable
                 writer,
                 rings[index],
                 errors);
-            loop.join(datagrams);
+            loop.join(
+                datagrams, new LoopLateness(settings.gatherNs, settings.lateMaxNs, overload, gatewayCounters.lateUs));
             wakers[index] = loop.wakeUp();
             loops.add(loop);
         }
-        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers));
+        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers), overload);
     }
 
     private GatheringIoHandler addReader(final GatheringIoHandler reader)

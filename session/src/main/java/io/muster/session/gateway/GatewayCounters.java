@@ -19,6 +19,7 @@ final class GatewayCounters
     final AtomicCounter bufferedBytes;
     final AtomicCounter allocationsFailed;
     final AtomicCounter bugs;
+    final AtomicCounter lateUs;
 
     GatewayCounters(final Counters counters)
     {
@@ -36,6 +37,7 @@ final class GatewayCounters
             "buffered_bytes", "memory of data that players have not read, or not sent completely");
         allocationsFailed = counters.counter(
             "allocations_failed_total", "connections closed because no memory was left");
+        lateUs = counters.counter("loop_late_us", "mean delay of an event loop, up to three times session.lateMax");
         bugs = counters.counter("gateway_bugs_total", "connections closed because of a bug");
         inboundFull = counters.counter("inbound_full_total", "frames refused because the agent was too slow");
     }

@@ -3,6 +3,7 @@ package io.muster.session.gateway;
 import io.muster.codecs.RefusalCode;
 import io.muster.session.datagram.DatagramPort;
 import io.muster.session.frame.BatchClock;
+import io.muster.session.overload.LoopLateness;
 import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.OutboundListener;
 import io.muster.session.ring.OutboundRing;
@@ -37,6 +38,8 @@ final class GatewayEventLoop implements OutboundListener
     private final GatewayErrorHandler errors;
     private final EventLoopWaker waker;
     private DatagramOffers offers;
+    private LoopLateness lateness;
+    private long sweepDueNs;
     private int sweepSteps;
     private long sweepStepMs;
     /** Null while this loop has no connections. */
@@ -62,9 +65,10 @@ final class GatewayEventLoop implements OutboundListener
         waker = new EventLoopWaker(eventLoop, () -> errors.attempt(drain));
     }
 
-    /** Adds this loop to the port of datagrams, before any connection. */
-    void join(final DatagramPort port)
+    /** Adds this loop to the port of datagrams and to the watch for an overload, before any connection. */
+    void join(final DatagramPort port, final LoopLateness newLateness)
     {
+        lateness = newLateness;
         offers = new DatagramOffers(port.addLoop(eventLoop, clock, this::flush), writer, filter);
     }
 
@@ -218,6 +222,7 @@ final class GatewayEventLoop implements OutboundListener
         if (sweeps == null && sweepStepMs > 0)
         {
             final Runnable sweepAll = this::sweepAll;
+            expectSweep();
             sweeps = eventLoop.scheduleWithFixedDelay(
                 () -> errors.attempt(sweepAll), sweepStepMs, sweepStepMs, TimeUnit.MILLISECONDS);
         }
@@ -245,12 +250,20 @@ final class GatewayEventLoop implements OutboundListener
         }
     }
 
+    private void expectSweep()
+    {
+        clock.update();
+        sweepDueNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sweepStepMs);
+    }
+
     private void sweepAll()
     {
         clock.update();
+        lateness.onTimer(clock.nanoTime() - sweepDueNs, clock.nanoTime());
         connections.sweep(sweepSteps, sweep);
         offers.loop().pollAll();
         flush();
+        expectSweep();
         if (connections.isEmpty())
         {
             sweeps.cancel(false);

@@ -50,6 +50,7 @@ public final class GatewaySettings
     final long handshakeMaxNs;
     final long lingerNs;
     final long gatherNs;
+    final long lateMaxNs;
 
     public GatewaySettings(final Settings settings)
     {
@@ -67,6 +68,8 @@ public final class GatewaySettings
         eventLoops = settings.count("session.eventLoops", 1, 1, ConnectionIds.LOOPS_MAX, "threads for connections");
         gatherNs = settings.durationNs("session.gather", "4ms", "0ms", "20ms",
             "a busy event loop reads its connections once in this time; 0ms: each at once");
+        lateMaxNs = settings.durationNs("session.lateMax", "6ms", "0ms", "1s",
+            "mean delay of an event loop from which requests for seats wait; 0ms: never");
         connectionsMax = settings.count(
             "session.connectionsMax", 10_000, 1, ConnectionIds.CONNECTIONS_MAX, "limit of connections");
         limits = new LimitSettings(settings, connectionsMax);

@@ -41,6 +41,8 @@ final class OpenTicket
     /** The time from which it is offered, or its end is sent again. */
     long dueNs;
     boolean hasReturned;
+    /** False while a new ticket waits for the end of an overload. */
+    boolean isAdmitted;
     /** The queue in which a match is proposed, or null. */
     QueueEntry proposal;
     int proposalNodeId;
@@ -103,6 +105,7 @@ final class OpenTicket
         endCode = RefusalCode.NONE;
         proposal = null;
         hasReturned = false;
+        isAdmitted = false;
         return this;
     }
 

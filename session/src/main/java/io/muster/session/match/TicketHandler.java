@@ -23,6 +23,7 @@ import io.muster.session.backend.Backend;
 import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.match.OpenTicket.QueueEntry;
+import io.muster.session.overload.SeatAdmission;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.PlayerState;
@@ -63,6 +64,7 @@ public final class TicketHandler implements Feature
     private final TicketRouter router;
     private final TicketHandover handover;
     private final TicketChecks checks;
+    private final SeatAdmission admission;
     private final TicketFacts[] factsBySlot;
     private final AtomicCounter openCount;
     private int cursor;
@@ -75,11 +77,13 @@ public final class TicketHandler implements Feature
         final UserKeys keys,
         final Backend backend,
         final WorldNodes world,
+        final SeatAdmission admission,
         final AtomicCounter openCount)
     {
         this.clock = clock;
         this.players = players;
         this.keys = keys;
+        this.admission = admission;
         this.openCount = openCount;
         publisher = new TicketPublisher(backend, playerPublisher, world.ownNodeId());
         checks = new TicketChecks(world);
@@ -153,6 +157,7 @@ public final class TicketHandler implements Feature
         ticket.content = content;
         final boolean isResumed = message.proof() != 0 && message.proof() == keys.ticketProof(ticket.userId,
             ticket.eventSeq, content, message.createdMs());
+        ticket.isAdmitted |= isResumed;
         ticket.createdMs = isResumed ? message.createdMs() : nowMs();
         ticket.proof = keys.ticketProof(ticket.userId, ticket.eventSeq, content, ticket.createdMs);
         if (!isPartyValid || FRAMES.check(ATTRIBUTES, attributes, 0, ticket.attributeBytes) != RefusalCode.NONE)
@@ -445,12 +450,18 @@ public final class TicketHandler implements Feature
                 publisher.end(ticket);
             }
         }
-        else if ((!checks.holds(ticket, nowNs) && !ticket.player.awaitsBlocks ||
+        else if ((!checks.holds(ticket, nowNs) && !ticket.player.awaitsBlocks && tryAdmit(ticket, nowNs) ||
             router.isTimedOut(ticket, nowMs() - ticket.createdMs)) &&
             (nowNs - ticket.dueNs >= 0 || ticket.proposal != null))
         {
             end(ticket, router.route(ticket, Math.max(0, nowMs() - ticket.createdMs), nowNs));
         }
+    }
+
+    private boolean tryAdmit(final OpenTicket ticket, final long nowNs)
+    {
+        ticket.isAdmitted = ticket.isAdmitted || admission.tryAdmit(nowNs);
+        return ticket.isAdmitted;
     }
 
     private void refuse(final OpenTicket ticket, final RefusalCode code, final String detail)

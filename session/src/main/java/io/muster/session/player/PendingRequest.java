@@ -12,6 +12,9 @@ public final class PendingRequest
     public boolean isSent;
     /** True if the request has a room's code, which counts as wrong until the reply arrives. */
     public boolean hasCode;
+    /** True until a request for a seat is admitted, which is needed only once. */
+    public boolean awaitsAdmission;
+    public long arrivedNs;
 
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(BYTES);
     long requestSeq;

@@ -134,6 +134,17 @@ public final class Players
         }
     }
 
+    /** Returns the number of players that have a seat. */
+    public int countSeated()
+    {
+        int seated = 0;
+        for (int slot = live.nextSetBit(0); slot >= 0; slot = live.nextSetBit(slot + 1))
+        {
+            seated += slots[slot].seat.isTaken() ? 1 : 0;
+        }
+        return seated;
+    }
+
     /** Visits all players once in a number of calls; the visitor may close the player. */
     public void sweep(final int stepsMax, final Consumer<Player> visitor)
     {

@@ -1,15 +1,24 @@
 package io.muster.session.ring;
 
+import io.muster.session.overload.Overload;
+
 /**
  * The rings between the gateway's event loops and the session agent, in both directions.
  *
  * @param inbound  messages from players.
  * @param outbound messages to players.
+ * @param overload of the event loops.
  */
-public record FrameRings(InboundRing inbound, OutboundRings outbound)
+public record FrameRings(InboundRing inbound, OutboundRings outbound, Overload overload)
 {
     private static final int INBOUND_BYTES = 1 << 18;
     private static final int OUTBOUND_BYTES = 1 << 20;
+
+    /** Creates the rings of event loops that are never late. */
+    public FrameRings(final InboundRing inbound, final OutboundRings outbound)
+    {
+        this(inbound, outbound, new Overload(false));
+    }
 
     /**
      * Returns rings for a simulation or a test without sockets, in which one thread is both agent and event loop. The
