@@ -4,6 +4,7 @@ import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.client.simulation.SimulationProgress;
+import io.muster.client.simulation.load.LoadProfile;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.client.simulation.phase.InputLatency;
 
@@ -84,7 +85,7 @@ public final class PlayerSimulationThread implements AutoCloseable
     private void play(final PlayerSimulation simulation)
     {
         boolean isStopForwarded = false;
-        final long startNs = System.nanoTime();
+        long startNs = System.nanoTime();
         long updateNs = startNs + UPDATE_NS;
         while (!simulation.isDone() && !isClosed)
         {
@@ -94,6 +95,8 @@ public final class PlayerSimulationThread implements AutoCloseable
                 simulation.onProcessKilled(killedNs);
             }
             simulation.startPhase(phase, nowNs);
+            // On a slow machine, a short run would otherwise end before the first move.
+            startNs = settings.profile == LoadProfile.STEADY && simulation.isBeginning() ? nowNs : startNs;
             if ((isStopping || nowNs - startNs >= playMaxNs) && !isStopForwarded)
             {
                 isStopForwarded = true;

@@ -22,7 +22,8 @@ final class ExpectedRefusals
     {
         return isAboutOneInstance(code) || switch (code)
         {
-            case GAME_NODES_FULL, INSTANCES_FULL, GAME_TYPE_UNKNOWN, INSTANCE_NOT_STARTED, RATE_LIMITED -> true;
+            case GAME_NODES_FULL, INSTANCES_FULL, GAME_TYPE_UNKNOWN, INSTANCE_NOT_STARTED, RATE_LIMITED,
+                OVERLOADED -> true;
             default -> false;
         };
     }

@@ -57,6 +57,9 @@ public final class PlayerSimulation implements AutoCloseable
 
     /** The instances of this run by their ids in the scripts. */
     final Long2LongHashMap scriptInstances = new Long2LongHashMap(0);
+    /** True once a player has got a seat, or a refusal. */
+    boolean hasFirstReply;
+
     private final PlayerSimulationSettings settings;
     private final Client client;
     private final Random random;
@@ -130,7 +133,7 @@ public final class PlayerSimulation implements AutoCloseable
 
         return new Community(new CommunitySettings(run, settings.channelRate, settings.channelReaders,
             settings.loginsPerSecond, settings.durationNs, hasQueue(Community.ARENA)),
-            client, random, ofReaders::addProblem);
+            client, random, ofReaders::addProblem).expecting(this::expects);
     }
 
     private void addPlayer(final String name, final int index)
@@ -239,6 +242,12 @@ public final class PlayerSimulation implements AutoCloseable
             players.forEach((player) -> player.stop(leaveAtNs));
             loadPlayers.forEach(RequestLoadPlayer::stop);
         }
+    }
+
+    /** True while the players that have reached a node still wait for the first reply to a request for a seat. */
+    public boolean isBeginning()
+    {
+        return !hasFirstReply && players.stream().anyMatch(SimulatedPlayer::isEntering);
     }
 
     /** True if, after {@link #stopPlaying}, all players have logged out or given up. */

@@ -32,6 +32,7 @@ final class SimulatedPlayer implements PlayerListener
     private static final int LEAVES_EARLY_ONE_IN = 4;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REST_LONG_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long REST_OVERLOADED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long END_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
@@ -85,7 +86,7 @@ final class SimulatedPlayer implements PlayerListener
         player = client.player(this);
         player.frameListener(ledger);
         stateCheck = new UserStateCheck(player, timers);
-        ticket = new SimulatedTicket(player, simulation.measures().tickets, ledger::addProblem);
+        ticket = new SimulatedTicket(player, simulation.measures().tickets, ledger::addProblem, simulation::expects);
         account = !simulation.hasAccounts() ? null : new SimulatedAccount(player, name, (refusal) ->
             checkRefusal(false, "a read of the balance was refused", refusal.code(), refusal.getMessage()));
         social = simulation.socialOf(player, strategy.gameType(), ledger);
@@ -152,6 +153,13 @@ final class SimulatedPlayer implements PlayerListener
     private boolean hasParty()
     {
         return social != null && social.hasParty();
+    }
+
+    /** A ticket may wait for ever, so it does not count. */
+    boolean isEntering()
+    {
+        return step != PlayerStep.QUEUED && !hasParty() &&
+            (player.state() == PlayerState.ENTERING || player.state() == PlayerState.ATTACHED);
     }
 
     boolean isDone()
@@ -307,7 +315,8 @@ final class SimulatedPlayer implements PlayerListener
         searchesOnce = code == RefusalCode.SEAT_DECLINED;
         checkRefusal(isLeaving ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code),
             "a request was refused", code, cause.sentence());
-        pause(isLeaving || ExpectedRefusals.isAboutOneInstance(code) ? REST_NS : REST_LONG_NS);
+        pause(isLeaving || ExpectedRefusals.isAboutOneInstance(code) ? REST_NS :
+            code == RefusalCode.OVERLOADED ? REST_OVERLOADED_NS : REST_LONG_NS);
     }
 
     @Override
@@ -400,6 +409,7 @@ final class SimulatedPlayer implements PlayerListener
             ledger.addProblem("received event " + player.eventSeq() + " after event " + lastEventSeq);
         }
         lastEventSeq = player.eventSeq();
+        simulation.hasFirstReply = true;
         if (requestSeq != 0)
         {
             timers.onReply(simulation.nowNs());

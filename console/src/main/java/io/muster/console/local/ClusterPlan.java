@@ -53,6 +53,7 @@ public final class ClusterPlan
 
     private static final Path MEMORY_DISK = Path.of("/dev/shm");
     private static final long MEMORY_DISK_MIN = 1L << 30;
+    private static final List<Integer> FURTHER_MASTER_SLOTS = List.of(15, 17);
 
     private final Path data;
     private final Path logs;
@@ -202,6 +203,17 @@ public final class ClusterPlan
     public ClusterPlan capturing()
     {
         isCapturing = true;
+        return this;
+    }
+
+    /** Adds the fourth and the fifth master. They take the ports of four further nodes. */
+    public ClusterPlan withFiveMasters()
+    {
+        for (final int slot : FURTHER_MASTER_SLOTS)
+        {
+            final int number = nodes(ProcessKind.MASTER).size();
+            nodes.add(number, spec(ProcessKind.MASTER, number, placement.host(ProcessKind.MASTER, number), slot));
+        }
         return this;
     }
 

@@ -6,6 +6,7 @@ import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.host.ClusterFile.ServerEntry;
 import io.muster.node.MasterMembers;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -183,6 +185,13 @@ public final class ServerPlan
     public LocalCluster cluster()
     {
         return cluster((name) -> ProcessHandle.current());
+    }
+
+    /** @param processOf returns the process of the server with a member id, or null. */
+    public LocalCluster clusterOnThisMachine(final IntFunction<ProcessHandle> processOf)
+    {
+        return new LocalCluster(plan, false, all.stream().map((node) -> new LocalNode(node,
+            () -> processOf.apply(node.number() - node.kind().numbers().findFirst().orElseThrow()))).toList());
     }
 
     /** @param processOf returns the process of a node of this server, or null. */

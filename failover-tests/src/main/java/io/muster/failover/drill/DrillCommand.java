@@ -5,8 +5,10 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.load.ReportOption;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.soak.Soak;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,7 +45,8 @@ import java.util.stream.Collectors;
     footer = {
         "  ./muster drill --list                    all faults, and what each needs",
         "  ./muster drill --fault leader-kill       repeated for half a minute",
-        "  ./muster drill --all --json drill.json   every fault; some require root"
+        "  ./muster drill --all --json drill.json   every fault; some require root",
+        "  ./muster drill --soak --minutes 60 --seed 7 --json soak.json --report soak.html"
     })
 public final class DrillCommand implements MusterCommand
 {
@@ -94,6 +97,21 @@ public final class DrillCommand implements MusterCommand
     @Option(names = "--front", description = "with front nodes; only for faults that need no namespaces or mounts")
     private boolean hasFronts;
 
+    @Option(names = "--masters", paramLabel = "N", defaultValue = "3",
+        description = "masters of separate nodes: 3 or 5")
+    private int masters;
+
+    @Option(names = "--soak", description = "two or three faults and operations at once, again and again, while " +
+        "players use all features; needs PostgreSQL, except with --servers 1")
+    private boolean isSoak;
+
+    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "of the faults that --soak draws")
+    private long seed;
+
+    @Option(names = "--servers", paramLabel = "N", defaultValue = "0",
+        description = "--soak runs on 1 or 3 processes of serve; 0: on separate nodes")
+    private int servers;
+
     @Mixin
     private JsonFileOption json;
 
@@ -116,12 +134,28 @@ public final class DrillCommand implements MusterCommand
             return 0;
         }
         report.check();
-        final DrillSettings settings = new DrillSettings(
-            faults(), isAll, (int)Math.ceil(SECONDS_PER_MINUTE * minutes), injections, players, hasFronts, overrides);
+        final int seconds = (int)Math.ceil(SECONDS_PER_MINUTE * minutes);
+        require(List.of(3, 5).contains(masters), "--masters is 3 or 5, not " + masters);
+        require(List.of(0, 1, 3).contains(servers), "--servers is 0, 1 or 3, not " + servers);
+        require(isSoak ? names.isEmpty() && !isAll : servers == 0, isSoak ?
+            "--soak draws its own faults; omit --fault and --all" : "--servers needs --soak");
+        require(servers == 0 || !hasFronts && masters == ProcessKind.MASTER.count(),
+            "--servers runs no separate nodes; omit --front and --masters");
+        final List<Fault> faults = isSoak ? List.of(new Soak(servers, seed, seconds)) : faults();
+        final DrillSettings settings =
+            new DrillSettings(faults, isAll, seconds, injections, players, masters, hasFronts, overrides);
         final DrillSandbox machine = new DrillSandbox();
         return machine.isNeeded(settings.faults()) ?
             machine.rerunInside(spec.root().commandLine().getParseResult().originalArgs()) :
             new Drill(settings, machine, json, report).run();
+    }
+
+    private void require(final boolean holds, final String message)
+    {
+        if (!holds)
+        {
+            throw new ParameterException(spec.commandLine(), message);
+        }
     }
 
     private static void print(final PrintWriter out)

@@ -65,6 +65,6 @@ final class DrillReport
         {
             row.slowdown().write(json);
         }
-        return json;
+        return row.details() == null ? json : json.setAll(row.details());
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.failover.drill;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationResult;
 
 /**
@@ -17,6 +18,7 @@ import io.muster.client.simulation.PlayerSimulationResult;
  *                        coins that an account lacks.
  * @param duplicated      events received twice, and inputs and coins that were applied too often.
  * @param slowdown        round trips before and during a fault that players must not notice.
+ * @param details         further keys of this fault; null if it did not run.
  * @param verdict         {@code ok}, or sentences that describe what is wrong.
  */
 record DrillResult(
@@ -31,6 +33,7 @@ record DrillResult(
     long lost,
     long duplicated,
     Slowdown slowdown,
+    ObjectNode details,
     String verdict)
 {
     private static final String IMPOSSIBLE = "impossible: ";
@@ -38,13 +41,13 @@ record DrillResult(
     /** The result of a fault that this machine cannot inject. */
     static DrillResult impossible(final String fault, final String why)
     {
-        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, IMPOSSIBLE + why);
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, null, IMPOSSIBLE + why);
     }
 
     /** The result of a fault that could not be injected, since the cluster did not start. */
     static DrillResult voided(final String fault, final String why)
     {
-        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED,
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, null,
             "void: " + why.lines().findFirst().orElse(""));
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param seconds    for which each fault is repeated.
  * @param injections least number of injections of each fault, even if they take longer.
  * @param players    that play meanwhile; a quarter as many more only send queries.
+ * @param masters    3 or 5.
  * @param hasFronts  true if session nodes and game nodes run in front processes.
  * @param overrides  settings of the masters that differ from the defaults.
  */
@@ -22,6 +23,7 @@ record DrillSettings(
     int seconds,
     int injections,
     int players,
+    int masters,
     boolean hasFronts,
     Map<String, String> overrides)
 {

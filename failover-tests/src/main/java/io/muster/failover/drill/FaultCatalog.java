@@ -33,6 +33,8 @@ import io.muster.failover.fault.network.DegradedNetwork;
 import io.muster.failover.fault.network.NetworkPartition;
 import io.muster.failover.fault.network.StaggeredIsolation;
 import io.muster.failover.fault.network.StaleTerm;
+import io.muster.failover.fault.overload.CrowdedServer;
+import io.muster.failover.fault.overload.LoginStorm;
 import io.muster.failover.fault.peer.HostilePeers;
 import io.muster.failover.fault.process.BackupUnderLoad;
 import io.muster.failover.fault.process.ChangeLeader;
@@ -141,6 +143,7 @@ final class FaultCatalog
         new EmptyDisk(false),
         new EmptyDisk(true),
         new Corruption(CorruptionKind.LOG_FLIP),
+        new Corruption(CorruptionKind.LOG_LENGTH_FLIP),
         new Corruption(CorruptionKind.LOG_TRUNCATED),
         new Corruption(CorruptionKind.SNAPSHOT_FLIP),
         new Corruption(CorruptionKind.CATALOG_FLIP),
@@ -156,6 +159,8 @@ final class FaultCatalog
         new SlowLookups(),
         new SuspendedMachine(),
         new BlockedDatagrams(),
+        new CrowdedServer(),
+        new LoginStorm(),
         new SlowReaders(),
         new Ghosts(),
         new FrameFloods(),

@@ -1,5 +1,7 @@
 package io.muster.failover.drill;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationResult;
@@ -46,6 +48,7 @@ final class FaultRun
     private final DrillProgress progress;
     private final ReportOption report;
     private final ConcurrentRecorder recorder = new ConcurrentRecorder();
+    private final ObjectNode details = JsonNodeFactory.instance.objectNode();
     private final List<String> violations = new ArrayList<>();
     /** For each injection, the number of disturbances before it. */
     private final List<Integer> starts = new ArrayList<>();
@@ -94,6 +97,10 @@ final class FaultRun
             plan.with(ProcessKind.SESSION, "session.requestRate", "500");
             plan.with(ProcessKind.SESSION, "session.queryRate", "500");
         }
+        if (settings.masters() > ProcessKind.MASTER.count())
+        {
+            plan.withFiveMasters();
+        }
         fault.prepare(plan);
         if (settings.hasFronts())
         {
@@ -103,10 +110,10 @@ final class FaultRun
         settings.overrides().forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
         BackgroundCluster.requireMemory(plan);
         try (FaultyCluster cluster = new FaultyCluster(
-            plan, fault.isOfServer(), environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
+            plan, fault.servers(), environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
         {
             progress.begin(fault.name(),
-                fault.isOfServer() ? "starting the server" : "starting " + plan.nodes().size() + " nodes");
+                fault.servers() > 0 ? "starting the server" : "starting " + plan.nodes().size() + " nodes");
             cluster.start();
             final DrillResult row = run(cluster);
             recorded = recorder.finish("drill " + fault.name(),
@@ -178,6 +185,7 @@ final class FaultRun
             players.startPhase(FaultPhase.BEFORE);
             Await.within(COMPARISON_MS, this::isDone);
         }
+        fault.begin(cluster, recorder);
         final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.seconds());
         do
         {
@@ -188,6 +196,7 @@ final class FaultRun
         }
         while (starts.size() < fault.injectionsMax() &&
             (starts.size() < settings.injections() || System.nanoTime() - untilNs < 0));
+        fault.end(cluster, details).lines().forEach(progress::print);
     }
 
     /** Measures the inputs after a fault that players may notice. The others are measured while it lasts. */
@@ -231,7 +240,7 @@ final class FaultRun
         return players.isDone();
     }
 
-    private void notifyPlayers()
+    private synchronized void notifyPlayers()
     {
         if (players != null)
         {
@@ -296,6 +305,7 @@ final class FaultRun
             result.lost(),
             result.duplicated(),
             slowdown,
+            details,
             violations.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", violations));
     }
 

@@ -1,6 +1,8 @@
 package io.muster.failover.fault;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.local.ClusterPlan;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
@@ -35,6 +37,12 @@ public interface Fault
         return false;
     }
 
+    /** Processes of {@code muster serve} that run the nodes; 0 for separate nodes. */
+    default int servers()
+    {
+        return isOfServer() ? 1 : 0;
+    }
+
     /** Adds the settings that the fault needs, before the cluster is started. */
     default void prepare(final ClusterPlan plan)
     {
@@ -53,6 +61,22 @@ public interface Fault
     /** Changes the settings of the players, for example so that they have accounts. */
     default void preparePlayers(final PlayerSimulationSettings players)
     {
+    }
+
+    /** Runs once before the first injection, while the players play. */
+    default void begin(final FaultyCluster cluster, final ConcurrentRecorder recorder)
+    {
+    }
+
+    /**
+     * Runs once after the last injection, while the players play.
+     *
+     * @param json receives further keys of the result.
+     * @return a summary, or an empty text.
+     */
+    default String end(final FaultyCluster cluster, final ObjectNode json)
+    {
+        return "";
     }
 
     /** Releases what {@link #prepare} has created, after the cluster has stopped. */

@@ -95,6 +95,18 @@ class DrillIT
     }
 
     @Test
+    void shouldNeedNoOperatorWhenABitInTheLengthOfAFrameIsFlipped() throws Exception
+    {
+        assertNothingIsLost(drill("log-length-flip"));
+    }
+
+    @Test
+    void shouldLoseNothingWhenAMajorityOfFiveMastersIsKilled() throws Exception
+    {
+        assertNothingIsLost(drill("majority-kill", "--masters", "5"));
+    }
+
+    @Test
     void shouldLoseNothingWhenALogOfAnOldTermCountsTowardsAMajority() throws Exception
     {
         assertNothingIsLost(drill("stale-term"));

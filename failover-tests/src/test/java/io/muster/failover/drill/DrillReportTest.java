@@ -18,7 +18,7 @@ class DrillReportTest
         "playGapP50Ms", "playGapMaxMs", "gamesLost", "acknowledged", "lost", "duplicated", "verdict");
 
     private final DrillReport report = new DrillReport(List.of(
-        new DrillResult("leader-kill", 7, 900, 1_200, 52, 55, 0, 12_345, 0, 0, Slowdown.NOT_MEASURED, "ok"),
+        new DrillResult("leader-kill", 7, 900, 1_200, 52, 55, 0, 12_345, 0, 0, Slowdown.NOT_MEASURED, null, "ok"),
         DrillResult.impossible("one-way-cut", "needs root")));
 
     @Test

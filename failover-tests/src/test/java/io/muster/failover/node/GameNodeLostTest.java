@@ -1,8 +1,11 @@
 package io.muster.failover.node;
 
+import io.muster.codecs.SeatReason;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -30,13 +33,28 @@ abstract class GameNodeLostTest
         final long takeovers = count(other, "takeovers_total");
 
         cluster.processes.kill(cluster.processes.node(ProcessKind.GAME, 1));
-        cluster.await(() -> count(other, "takeovers_total") > takeovers, ada, bob);
+        // A join is refused with INSTANCE_UNAVAILABLE until the standby of its own instance has taken over.
+        cluster.await(() -> count(other, "takeovers_total") > takeovers && count(other, "standbys") == 0, ada, bob);
 
         shouldContinue(ada, "Cyd");
         shouldContinue(bob, "Dan");
         assertNull(ada.closed());
         assertNull(bob.closed());
         assertEquals(0, ada.disconnections() + bob.disconnections());
+    }
+
+    @Test
+    void shouldTellThePlayerOfAGameThatIsLostWithBothNodes()
+    {
+        final TestPlayer eve = cluster.login("Eve");
+        create(eve);
+
+        final List<LocalNode> nodes = cluster.processes.nodes(ProcessKind.GAME);
+        nodes.forEach(cluster.processes::kill);
+        nodes.forEach(cluster.processes::restart);
+
+        cluster.await(() -> eve.closed() != null, eve);
+        assertEquals(SeatReason.GAME_NODE_LOST, eve.closed());
     }
 
     private long count(final LocalNode node, final String counter)

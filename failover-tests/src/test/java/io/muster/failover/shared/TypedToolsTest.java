@@ -25,11 +25,9 @@ class TypedToolsTest
     void shouldPlayWithBotsAndShowTheStateByField(final SharedCluster cluster)
     {
         final Operator operator = cluster.operator;
-        final String bots = "bots --game typed-arena --players 1 --seconds 3";
 
-        // On a slow machine, a run may end before the first move.
-        Await.until(Operator.COMMAND_S, () -> operator.execute(bots).toString(),
-            () -> operator.execute(bots).exitStatus() == 0 && movedInstance(operator).isPresent());
+        operator.run("bots --game typed-arena --players 1 --seconds 3");
+        Await.until(Operator.COMMAND_S, () -> "a captured move", () -> movedInstance(operator).isPresent());
 
         final String instance = movedInstance(operator).orElseThrow();
         final String replay = operator.run("replay instance " + instance);

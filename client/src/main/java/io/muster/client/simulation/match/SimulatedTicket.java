@@ -11,6 +11,7 @@ import io.muster.codecs.match.PlayerAttributes;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The ticket of a simulated player. It accepts every match, and cancels one ticket in ten at about the time of its
@@ -27,6 +28,7 @@ public final class SimulatedTicket implements TicketListener
     private final Player player;
     private final TicketCounts counts;
     private final Consumer<String> problems;
+    private final Predicate<RefusalCode> isExpected;
     private long id;
     private long nowNs;
     private long submittedNs;
@@ -38,6 +40,15 @@ public final class SimulatedTicket implements TicketListener
 
     public SimulatedTicket(final Player player, final TicketCounts counts, final Consumer<String> problems)
     {
+        this(player, counts, problems, (code) -> false);
+    }
+
+    /** @param isExpected true for a code with which an announced outage ends a ticket. */
+    public SimulatedTicket(
+        final Player player, final TicketCounts counts, final Consumer<String> problems,
+        final Predicate<RefusalCode> isExpected)
+    {
+        this.isExpected = isExpected;
         this.player = player;
         this.counts = counts;
         this.problems = problems;
@@ -129,7 +140,7 @@ public final class SimulatedTicket implements TicketListener
         {
             counts.timedOut++;
         }
-        else
+        else if (!isExpected.test(code))
         {
             lose("its ticket ended with " + code + " " + detail);
         }

@@ -3,12 +3,14 @@ package io.muster.client.simulation.social;
 import io.muster.client.Client;
 import io.muster.client.Player;
 import io.muster.client.chat.ChatChannel;
+import io.muster.codecs.RefusalCode;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Puts simulated players into guilds and parties, and schedules their messages. All of them read one common channel,
@@ -35,6 +37,7 @@ public final class Community
     private final CommunitySettings settings;
     private final Random random;
     private final ChatChannel channel;
+    private Predicate<RefusalCode> expected = (code) -> false;
     private SimulatedGuild guild;
     private SimulatedParty party;
     private int arenaPlayers;
@@ -65,6 +68,18 @@ public final class Community
         }
     }
 
+    /** Sets the codes with which an announced outage refuses messages and ends tickets. Call it before any player. */
+    public Community expecting(final Predicate<RefusalCode> codes)
+    {
+        expected = codes;
+        return this;
+    }
+
+    boolean expects(final RefusalCode code)
+    {
+        return expected.test(code);
+    }
+
     /** Adds a player. Half of those that get their seats from the arena's queue form parties. */
     public SocialPlayer add(final Player player, final String game, final Consumer<String> problems)
     {
@@ -77,7 +92,7 @@ public final class Community
             arenaPlayers++ % (2 * SimulatedParty.SIZE) : SimulatedParty.SIZE;
         if (place == 0)
         {
-            party = new SimulatedParty(counts, ARENA, problems);
+            party = new SimulatedParty(counts, ARENA, problems, this::expects);
         }
         if (place < SimulatedParty.SIZE)
         {
@@ -179,7 +194,7 @@ public final class Community
 
     SimulatedChannel commonChannel(final Player player, final Consumer<String> problems)
     {
-        return new SimulatedChannel(player, channel, ledger, problems, this::onDelivered);
+        return new SimulatedChannel(player, channel, ledger, problems, this::expects, this::onDelivered);
     }
 
     private void onDelivered(final long messageDueNs)

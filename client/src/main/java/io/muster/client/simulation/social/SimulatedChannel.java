@@ -1,14 +1,17 @@
 package io.muster.client.simulation.social;
 
 import io.muster.client.Player;
+import io.muster.client.call.CallRefusedException;
 import io.muster.client.chat.ChatChannel;
 import io.muster.client.chat.ChatListener;
 import io.muster.client.chat.ChatMessage;
 import io.muster.codecs.RefusalCode;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** One simulated player in one channel. It writes what it sends and receives into the ledger of the channel. */
 final class SimulatedChannel implements ChatListener
@@ -19,6 +22,7 @@ final class SimulatedChannel implements ChatListener
     private final ChatChannel channel;
     private final ChannelLedger ledger;
     private final Consumer<String> problems;
+    private final Predicate<RefusalCode> isExpected;
     private final LongConsumer onDelivered;
     private ChannelLedger.ChannelReader reader;
 
@@ -28,12 +32,14 @@ final class SimulatedChannel implements ChatListener
         final ChatChannel channel,
         final ChannelLedger ledger,
         final Consumer<String> problems,
+        final Predicate<RefusalCode> isExpected,
         final LongConsumer onDelivered)
     {
         this.player = player;
         this.channel = channel;
         this.ledger = ledger;
         this.problems = problems;
+        this.isExpected = isExpected;
         this.onDelivered = onDelivered;
     }
 
@@ -55,10 +61,18 @@ final class SimulatedChannel implements ChatListener
             else
             {
                 ledger.onRefused();
-                problems.accept("a message to " + channel + " was refused: " + error.getMessage());
+                onRefused(error instanceof CompletionException ? error.getCause() : error);
             }
             return null;
         });
+    }
+
+    private void onRefused(final Throwable error)
+    {
+        if (!(error instanceof CallRefusedException refusal && isExpected.test(refusal.code())))
+        {
+            problems.accept("a message to " + channel + " was refused: " + error.getMessage());
+        }
     }
 
     /** The flooder's messages have no index. */

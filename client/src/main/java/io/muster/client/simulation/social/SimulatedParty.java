@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Simulated players that queue together whenever all of them are idle. The first member leads. */
 final class SimulatedParty
@@ -28,6 +29,7 @@ final class SimulatedParty
     private final SocialCounts counts;
     private final String queue;
     private final Consumer<String> problems;
+    private final Predicate<RefusalCode> isExpected;
     private long createSeq;
     private long submitSeq;
     private long cancelSeq;
@@ -36,8 +38,10 @@ final class SimulatedParty
     private int seated;
 
     /** @param problems of the leader. */
-    SimulatedParty(final SocialCounts counts, final String queue, final Consumer<String> problems)
+    SimulatedParty(final SocialCounts counts, final String queue, final Consumer<String> problems,
+        final Predicate<RefusalCode> isExpected)
     {
+        this.isExpected = isExpected;
         this.counts = counts;
         this.queue = queue;
         this.problems = problems;
@@ -59,7 +63,8 @@ final class SimulatedParty
             public void onEnded(final RefusalCode code, final String detail)
             {
                 queued.remove(member);
-                if (code != RefusalCode.TICKET_TIMED_OUT && (code != RefusalCode.TICKET_CANCELLED || cancelSeq == 0))
+                if (code != RefusalCode.TICKET_TIMED_OUT && (code != RefusalCode.TICKET_CANCELLED || cancelSeq == 0) &&
+                    !isExpected.test(code))
                 {
                     problems.accept("the ticket of its party ended with " + code + " " + detail);
                 }

@@ -95,11 +95,15 @@ public final class SocialPlayer
     private CompletableFuture<Void> joinChannels()
     {
         channels.add(community.commonChannel(player, problems));
-        channels.add(new SimulatedChannel(player, ChatChannel.guild(guild.id()), guild.channel, problems, (due) -> {}));
-        player.party().current().ifPresent((own) -> channels.add(
-            new SimulatedChannel(player, ChatChannel.party(own.partyId()), party.channel, problems, (due) -> {})));
+        addChannel(ChatChannel.guild(guild.id()), guild.channel);
+        player.party().current().ifPresent((own) -> addChannel(ChatChannel.party(own.partyId()), party.channel));
 
         return CompletableFuture.allOf(channels.stream().map(SimulatedChannel::join).toArray(CompletableFuture[]::new));
+    }
+
+    private void addChannel(final ChatChannel channel, final ChannelLedger ledger)
+    {
+        channels.add(new SimulatedChannel(player, channel, ledger, problems, community::expects, (due) -> {}));
     }
 
     private void await(final String what, final CompletableFuture<?> next, final SocialStep nextStep)

@@ -68,7 +68,12 @@ final class RunCharts
     {
         final String otherwise = total.peaks().size() > 1 ? "No node reported this." :
             "No status page was read. With --nodes, add --hosts FILE.";
-        return Stream.of(
+        final Stream<TimeChart> ofSoak = !total.peaks().containsKey(ServerMetric.THREADS) ? Stream.empty() : Stream.of(
+            nodes(ServerMetric.DIRECT_BYTES, "Direct memory", "", ChartUnit.BYTES),
+            nodes(ServerMetric.THREADS, "Threads", "", ChartUnit.COUNT),
+            nodes(ServerMetric.OPEN_FILES, "Open files", "with sockets", ChartUnit.COUNT),
+            nodes(ServerMetric.DISK_BYTES, "Disk", "without the store and its events", ChartUnit.BYTES));
+        return Stream.concat(Stream.of(
             nodes(ServerMetric.PROCESSOR_MS, "Processor", "100% is one core", ChartUnit.PERCENT),
             nodes(ServerMetric.POSITION, "Log position", "applied, above the lowest of the run", ChartUnit.BYTES),
             nodes(ServerMetric.TICK_LATE_US, "Tick lateness", "p99 of the slowest worker", ChartUnit.MICROSECONDS),
@@ -76,7 +81,7 @@ final class RunCharts
             nodes(ServerMetric.PLAYER_QUEUE_BYTES, "Packet buffers", "for inputs and outputs", ChartUnit.BYTES),
             nodes(ServerMetric.GC_MS, "Garbage collection", "share of the time", ChartUnit.PERCENT),
             nodes(ServerMetric.HEAP_BYTES, "Heap", "used", ChartUnit.BYTES),
-            nodes(ServerMetric.RESIDENT_BYTES, "Memory", "resident", ChartUnit.BYTES))
+            nodes(ServerMetric.RESIDENT_BYTES, "Memory", "resident", ChartUnit.BYTES)), ofSoak)
             .map((chart) -> chart.draw(otherwise)).toList();
     }
 

@@ -88,7 +88,8 @@ public final class ConcurrentRecorder implements AutoCloseable
         }
     }
 
-    synchronized void add(final long epochS, final Measurements measurements)
+    /** Adds the measurements of one second. */
+    public synchronized void add(final long epochS, final Measurements measurements)
     {
         timeline.add(epochS, measurements);
     }

@@ -15,7 +15,12 @@ public enum ServerMetric
     TICK_LATE_US("worker_\\d+_tick_late_p99_us"),
     COMMAND_QUEUE_BYTES("link_window_bytes"),
     PLAYER_QUEUE_BYTES("buffer(ed)?_bytes"),
-    POSITION(NodeStatus.POSITION);
+    POSITION(NodeStatus.POSITION),
+    /** This and the next are not on a status page. A soak samples them. */
+    DIRECT_BYTES(""),
+    THREADS(""),
+    OPEN_FILES(""),
+    DISK_BYTES("");
 
     private final Pattern keys;
 

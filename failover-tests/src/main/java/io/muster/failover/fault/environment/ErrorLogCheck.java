@@ -63,11 +63,11 @@ public final class ErrorLogCheck
         return check;
     }
 
-    /** Returns the check of the log of a server. */
-    static ErrorLogCheck of(final Path log, final List<String> patterns)
+    /** Returns the check of the logs of servers. */
+    static ErrorLogCheck ofServers(final List<Path> logs, final List<String> patterns)
     {
         final ErrorLogCheck check = new ErrorLogCheck(patterns);
-        check.begins.put(log, 0);
+        logs.forEach((log) -> check.begins.put(log, 0));
         return check;
     }
 

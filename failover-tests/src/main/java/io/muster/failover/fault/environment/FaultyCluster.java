@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,22 +31,22 @@ public final class FaultyCluster implements AutoCloseable
     private final LocalCluster cluster;
     /** Owns the temporary directory and the ports. */
     private final LocalCluster planned;
-    /** Null unless all nodes run in one process. */
-    private final FaultyServer server;
+    /** Null unless the nodes run in servers. */
+    private final FaultyServers server;
     private final ClusterPlan plan;
     private final FaultEnvironment environment;
     private final Runnable onFault;
     private final Consumer<FaultPhase> onPhase;
-    private final List<String> violations = new ArrayList<>();
+    private final List<String> violations = new CopyOnWriteArrayList<>();
 
     /**
-     * @param isServer true to run all nodes in one process, by {@code muster serve}.
+     * @param servers  processes of {@code muster serve} that run all nodes; 0 for separate nodes.
      * @param onFault  called for each change that players may notice.
      * @param onPhase  starts another phase of the measurement of inputs.
      */
     public FaultyCluster(
         final ClusterPlan plan,
-        final boolean isServer,
+        final int servers,
         final FaultEnvironment environment,
         final Runnable onFault,
         final Consumer<FaultPhase> onPhase)
@@ -56,8 +56,8 @@ public final class FaultyCluster implements AutoCloseable
         this.plan = plan;
         this.onFault = onFault;
         planned = new LocalCluster(plan, true);
-        server = isServer ? new FaultyServer(plan) : null;
-        cluster = isServer ? server.cluster() : planned;
+        server = servers > 0 ? new FaultyServers(plan, servers) : null;
+        cluster = servers > 0 ? server.cluster() : planned;
     }
 
     /** @throws CodedException as {@link LocalCluster#start}. */
@@ -77,7 +77,8 @@ public final class FaultyCluster implements AutoCloseable
     /** Returns a check of what the processes log from now on. @param patterns of the lines that are expected. */
     public ErrorLogCheck checkLogs(final List<String> patterns)
     {
-        return server == null ? ErrorLogCheck.of(cluster.nodes(), patterns) : ErrorLogCheck.of(server.log(), patterns);
+        return server == null ? ErrorLogCheck.of(cluster.nodes(), patterns) :
+            ErrorLogCheck.ofServers(server.logs(), patterns);
     }
 
     /** Retains the files of the cluster. Returns the directory of the logs. */
@@ -156,6 +157,12 @@ public final class FaultyCluster implements AutoCloseable
     public LocalCluster processes()
     {
         return cluster;
+    }
+
+    /** A server is represented by its master. */
+    public List<LocalNode> oneNodeOfEachProcess()
+    {
+        return server == null ? cluster.processes() : masters();
     }
 
     public List<LocalNode> masters()
@@ -353,7 +360,8 @@ public final class FaultyCluster implements AutoCloseable
     /** The directory of a master's log, snapshots and votes, of a game node's spool, or of a server. */
     public Path directory(final LocalNode node)
     {
-        return server == null ? MasterDisks.directoryOf(plan, node.spec()) : plan.data();
+        return server == null ? MasterDisks.directoryOf(plan, node.spec()) :
+            server.data(node.spec().kind() == ProcessKind.MASTER ? node.spec().number() : node.spec().number() - 1);
     }
 
     @Override

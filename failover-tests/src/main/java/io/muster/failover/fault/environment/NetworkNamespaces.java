@@ -27,6 +27,7 @@ public final class NetworkNamespaces implements AutoCloseable
     private static final int MOVED = 100;
     private static final int MTU = 9_000;
     private static final int PORTS = 10;
+    private static final int MASTERS_MAX = 5;
     private static final int[] FIRST = {10, 20, 30, 40, 50};
     private static final Pattern DROPPED = Pattern.compile("counter packets (\\d+)");
 
@@ -53,7 +54,7 @@ public final class NetworkNamespaces implements AutoCloseable
     {
         final boolean isEmulated = needs.contains(FaultRequirement.PYTHON);
         isIpv6 = needs.contains(FaultRequirement.IPV6);
-        for (int i = 0; i < 3; i++)
+        for (int i = 0; i < MASTERS_MAX; i++)
         {
             add("master-" + i, address(ProcessKind.MASTER, i));
         }

@@ -21,6 +21,7 @@ public final class KillMasters implements Fault
     private final String name;
     private final String sentence;
     private final boolean isLeaderKilled;
+    /** Of three masters. A larger cluster loses the same share. */
     private final int followersKilled;
     private long downMs = DOWN_MS;
 
@@ -82,7 +83,8 @@ public final class KillMasters implements Fault
     public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
-        final List<LocalNode> killed = new ArrayList<>(cluster.others(leader).subList(0, followersKilled));
+        final List<LocalNode> followers = cluster.others(leader);
+        final List<LocalNode> killed = new ArrayList<>(followers.subList(0, followersKilled * followers.size() / 2));
         if (isLeaderKilled)
         {
             killed.add(leader);

@@ -107,7 +107,7 @@ public final class ServiceKills implements StoreFault
             .shardAddition(shard, new Requester("drill", "via=cli", UUID.randomUUID().toString()));
         addition.begin();
         IneffectiveFaultException.unless(addition.run((line) -> {}).state().equals("done"), "no shard was added");
-        try (TradingBots bots = new TradingBots(cluster.processes().playerEndpoints()))
+        try (TradingBots bots = new TradingBots(cluster.processes().playerEndpoints(), 0))
         {
             Await.delay(PAUSE_MS);
             LoseGameNode.killed().inject(cluster);

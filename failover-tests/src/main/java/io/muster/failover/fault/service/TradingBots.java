@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Players that buy, give and trade on a thread of their own, and then compare their replies with their accounts. */
-final class TradingBots implements AutoCloseable
+public final class TradingBots implements AutoCloseable
 {
     /** Gold becomes hats and back, one for one. So the sum of both stays, as does that of silver. */
-    static final String SOURCE = """
+    public static final String SOURCE = """
         package drill;
         import io.muster.game.Saved;
         import io.muster.game.service.*;
@@ -54,13 +54,14 @@ final class TradingBots implements AutoCloseable
     private static final long START_AMOUNT = 100;
     /** The list of a bot's calls must fit into a reply. */
     private static final int CALLS_MAX = 2_500;
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(400);
+    private static final long PAUSE_MIN_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long SETTLE_S = 120;
 
     private final List<Bot> bots = new ArrayList<>();
     private final Random random = new Random(1);
     private final CallingPlayers players;
     private final CompletableFuture<Void> trading;
+    private final long pauseNs;
     private volatile boolean isStopped;
 
     private record Audit(List<Integer> calls, long gold, long silver)
@@ -76,8 +77,10 @@ final class TradingBots implements AutoCloseable
         long sentNs = System.nanoTime();
     }
 
-    TradingBots(final List<String> endpoints)
+    /** @param seconds over which the bots spread their calls at least. */
+    public TradingBots(final List<String> endpoints, final int seconds)
     {
+        pauseNs = Math.max(PAUSE_MIN_NS, TimeUnit.SECONDS.toNanos(seconds) / CALLS_MAX);
         players = new CallingPlayers(endpoints, BOTS);
         IntStream.range(0, BOTS).forEach((index) -> bots.add(new Bot()));
         trading = CompletableFuture.runAsync(this::trade, (work) -> new Thread(work, "trading-bots").start());
@@ -95,7 +98,7 @@ final class TradingBots implements AutoCloseable
     private void act(final int index)
     {
         final Bot bot = bots.get(index);
-        if (bot.call.isDone() && bot.sent < CALLS_MAX && System.nanoTime() - bot.sentNs >= PAUSE_NS)
+        if (bot.call.isDone() && bot.sent < CALLS_MAX && System.nanoTime() - bot.sentNs >= pauseNs)
         {
             final int number = bot.sent++;
             final long other = players.accountId((index + 1 + random.nextInt(BOTS - 1)) % BOTS);
@@ -112,7 +115,7 @@ final class TradingBots implements AutoCloseable
     }
 
     /** Ends the trading, and waits until no asset is in escrow. @return evidence. */
-    String check(final Consumer<String> violations)
+    public String check(final Consumer<String> violations)
     {
         isStopped = true;
         trading.join();

@@ -1,8 +1,8 @@
 package io.muster.failover.fault.version;
 
+import io.muster.console.cluster.Cluster;
 import io.muster.game.GameType;
 import io.muster.game.samples.Arena;
-import io.muster.game.samples.ConnectFour;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
@@ -25,7 +25,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
  *
  * @param shape of the typed game.
  */
-record DrillVersion(Release release, GameShape shape)
+public record DrillVersion(Release release, GameShape shape)
 {
     static final String TYPED = "probe";
 
@@ -46,16 +46,41 @@ record DrillVersion(Release release, GameShape shape)
     /** Builds a project in a new directory. @param fields of the typed game's state. */
     static DrillVersion build(final Path project, final String fields) throws IOException
     {
-        Files.writeString(Files.createDirectories(project.resolve("src/main/java/drill")).resolve("Probe.java"),
-            "package drill;\n" + SOURCE.replace("%s", fields));
+        return build(project, fields, List.of("Arena$Type", "ConnectFour$Type"));
+    }
+
+    /** Builds a project that also has the sample realm, and a service of the package {@code drill}. */
+    public static DrillVersion withRealm(final Path project, final String fields, final String service)
+        throws IOException
+    {
+        Files.writeString(sourcesOf(project).resolve("Services.java"), service);
+        return build(project, fields, List.of("Arena$Type", "ConnectFour$Type", "RealmType"));
+    }
+
+    /** Deploys this version, and returns evidence. */
+    public String deploy(final Cluster cluster)
+    {
+        release.begin(cluster, "drill", Cluster.arguments()).finish((progress) -> {}).requireDone();
+        return release.name() + " deployed";
+    }
+
+    private static Path sourcesOf(final Path project) throws IOException
+    {
+        return Files.createDirectories(project.resolve("src/main/java/drill"));
+    }
+
+    private static DrillVersion build(final Path project, final String fields, final List<String> samples)
+        throws IOException
+    {
+        Files.writeString(sourcesOf(project).resolve("Probe.java"), "package drill;\n" + SOURCE.replace("%s", fields));
         Files.writeString(project.resolve("pom.xml"), "<project/>");
         final Path bundle = Project.of(project, project.resolve("target"), false).build("", project.resolve("v.jar"));
         final Map<String, byte[]> files = ZipFiles.read(bundle, (path) -> true, VersionFile.BYTES_MAX);
         final StringBuilder services = new StringBuilder(new String(files.get(SERVICES), ISO_8859_1));
-        for (final Class<?> sample : List.of(Arena.class, ConnectFour.class))
+        for (final String type : samples)
         {
-            copy(sample.getName().replace('.', '/'), files);
-            services.append('\n').append(COPIES.replace('/', '.')).append(sample.getSimpleName()).append("$Type");
+            copy(SAMPLES + type, files);
+            services.append('\n').append(COPIES.replace('/', '.')).append(type);
         }
         files.put(SERVICES, services.toString().getBytes(ISO_8859_1));
         ZipFiles.write(bundle, files);

@@ -14,6 +14,7 @@ import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.seat.PartyLimits;
 import io.muster.failover.simulation.party.MemberTickets;
+import io.muster.failover.simulation.party.PartyFacet;
 import io.muster.failover.simulation.player.PlayerFacet;
 import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SeededRandom;
@@ -53,6 +54,8 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
     Supplier<Boolean> answer = () -> true;
     private final MessageHeaderDecoder received = new MessageHeaderDecoder();
     private final Set<Long> accepted = new HashSet<>();
+    private final Set<List<Long>> partyTicketsSeen = new HashSet<>();
+    private final Set<List<Long>> partyTicketsEnded = new HashSet<>();
     private final MatchFeature match;
     private final SimulatedWorld world;
     private long lastOwnTicketId;
@@ -307,17 +310,38 @@ final class TicketFacet implements PlayerFacet, MemberTickets, TicketSession.Tic
     {
         check(ticket.isOpen() && isSameTicket, outcome == null ? "PlacedOnce" : "CancelledStaysCancelled",
             name + " is matched for a ticket that has ended");
+        if (request.id() >= PartyLimits.TICKET_ID_MIN)
+        {
+            check(!partyTicketsEnded.contains(keyOfParty(request.id())), "PlacedOnce",
+                name + " is matched for a ticket of its party that has ended");
+        }
     }
 
     private void on(final TicketEndedDecoder message)
     {
         if (player.onEvent(message.eventSeq(), 0))
         {
-            // A party ends the tickets of all its members, also of those that have submitted none.
-            check(message.ticketId() >= PartyLimits.TICKET_ID_MIN || ticket.isOpen() && isOpenTicket(message),
-                "PlacedOnce", name + " gets a second outcome");
+            check(message.ticketId() >= PartyLimits.TICKET_ID_MIN ? mayEndForParty(message) :
+                ticket.isOpen() && isOpenTicket(message), "PlacedOnce", name + " gets a second outcome");
             ticket.on(message);
         }
+    }
+
+    /**
+     * A party's ticket first cancels the own ticket of each member, and later has one outcome. Both reach also the
+     * members that have submitted nothing.
+     */
+    private boolean mayEndForParty(final TicketEndedDecoder message)
+    {
+        final List<Long> key = keyOfParty(message.ticketId());
+        final boolean isFirst = partyTicketsSeen.add(key);
+        return isFirst && message.code() == RefusalCode.TICKET_CANCELLED || partyTicketsEnded.add(key);
+    }
+
+    /** Each party numbers its own tickets. */
+    private List<Long> keyOfParty(final long ticketId)
+    {
+        return List.of(player.facet(PartyFacet.class).map(PartyFacet::lastPartyId).orElse(0L), ticketId);
     }
 
     /** The master does not know the id of a ticket that it has placed. */

@@ -42,6 +42,7 @@ public final class PartyFacet implements PlayerFacet, FacetChannel, PartyListene
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PartyFeature feature;
     private PartySession session;
+    private long lastPartyId;
     private Party latest;
     private long roomId;
 
@@ -276,5 +277,12 @@ public final class PartyFacet implements PlayerFacet, FacetChannel, PartyListene
     public void send(final DirectBuffer message, final int length)
     {
         player.send(message, length);
+    }
+
+    /** Returns the id of the player's party, or of the party that it has left last; 0 before the first. */
+    public long lastPartyId()
+    {
+        lastPartyId = session.current().map(Party::partyId).orElse(lastPartyId);
+        return lastPartyId;
     }
 }

@@ -1,0 +1,124 @@
+package io.muster.failover.fault.environment;
+
+import io.muster.console.Muster;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.JvmCommandLine;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.local.ServerPlan;
+import io.muster.node.Await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The processes of {@code muster serve} with the sample games. Several servers are one cluster. */
+final class FaultyServers
+{
+    private static final long STOP_MS = (ServerPlan.STOP_S + 5) * 1_000L;
+    private static final long SECRETS_MS = 60_000;
+    private static final List<String> SECRETS = List.of("cluster.key", "session.key", "status.token", "admin.token");
+
+    private final List<PortBlock> ports = new ArrayList<>();
+    private final AtomicReferenceArray<Process> processes;
+    private final ClusterPlan plan;
+    private final String members;
+    private final LocalCluster cluster;
+
+    /** @param plan has the directories, the settings, and the ports of the first server. */
+    FaultyServers(final ClusterPlan plan, final int count)
+    {
+        this.plan = plan;
+        processes = new AtomicReferenceArray<>(count);
+        IntStream.range(0, count).forEach((id) -> ports.add(id == 0 ? plan.ports() : PortBlock.claim()));
+        members = ids().mapToObj((id) -> id + "=127.0.0.1:" + ports.get(id).port(0)).collect(Collectors.joining(","));
+        cluster = new ServerPlan(plan.data(), members, 0)
+            .clusterOnThisMachine((id) -> processes.get(id) == null ? null : processes.get(id).toHandle());
+    }
+
+    private IntStream ids()
+    {
+        return IntStream.range(0, processes.length());
+    }
+
+    /** Returns the nodes, each with the process of its server. */
+    LocalCluster cluster()
+    {
+        return cluster;
+    }
+
+    List<Path> logs()
+    {
+        return ids().mapToObj(this::log).toList();
+    }
+
+    private Path log(final int id)
+    {
+        return plan.logs().resolve(id == 0 ? "server.log" : "server-" + id + ".log");
+    }
+
+    Path data(final int id)
+    {
+        return id == 0 ? plan.data() : plan.data().resolveSibling("data-" + id);
+    }
+
+    /** Starts the processes that do not run, and does not wait until they are ready. */
+    synchronized void start()
+    {
+        ids().filter((id) -> processes.get(id) == null || !processes.get(id).isAlive()).forEach(this::start);
+    }
+
+    private void start(final int id)
+    {
+        final List<String> command = new ArrayList<>(Muster.inOwnJvm(JvmCommandLine.SERVER));
+        command.addAll(List.of("serve", "--data", data(id).toString()));
+        command.addAll(ports.size() == 1 ? List.of("--first-port", String.valueOf(ports.get(0).port(0))) :
+            List.of("--set", "master.members=" + members, "--set", "master.memberId=" + id));
+        Stream.of(ProcessKind.values()).flatMap((kind) -> plan.settings(kind).entrySet().stream())
+            .map((setting) -> setting.getKey() + "=" + setting.getValue().replace("\"", "")).distinct()
+            .forEach((setting) -> command.addAll(List.of("--set", setting)));
+        try
+        {
+            Files.createDirectories(plan.logs());
+            if (id > 0 && processes.get(id) == null)
+            {
+                copySecrets(Files.createDirectories(data(id).resolve("conf")));
+            }
+            processes.set(id, new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile())).start());
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private void copySecrets(final Path target) throws IOException
+    {
+        for (final String name : SECRETS)
+        {
+            final Path secret = data(0).resolve("conf").resolve(name);
+            Await.within(SECRETS_MS, () -> secret.toFile().length() > 0);
+            Files.copy(secret, target.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    void stop()
+    {
+        final List<Process> started = ids().mapToObj(processes::get).filter(Objects::nonNull).toList();
+        started.forEach((process) -> process.toHandle().destroy());
+        Await.within(STOP_MS, () -> started.stream().noneMatch(Process::isAlive));
+        started.forEach(Process::destroyForcibly);
+        ports.stream().skip(1).forEach(PortBlock::close);
+    }
+}

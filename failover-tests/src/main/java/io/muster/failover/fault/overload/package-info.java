@@ -1,0 +1,2 @@
+/** More players than the machine can serve. */
+package io.muster.failover.fault.overload;

@@ -1,0 +1,267 @@
+package io.muster.failover.fault.soak;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.client.SessionNode;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.client.simulation.realm.WanderResult;
+import io.muster.client.simulation.realm.Wanderers;
+import io.muster.console.area.RealmCommand;
+import io.muster.console.load.run.ConcurrentRecorder;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.FileTrees;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.game.LoseGameNode;
+import io.muster.failover.fault.game.LoseServer;
+import io.muster.failover.fault.service.TradingBots;
+import io.muster.failover.fault.store.StoreFault;
+import io.muster.failover.fault.version.DrillVersion;
+import io.muster.node.Await;
+import io.muster.node.error.CodedException;
+import io.muster.world.sql.LocalPostgres;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Each injection is a round of two or three disturbances at once. Beside the drill's social players, bots wander
+ * through the typed realm over WebSocket, and others trade by a service.
+ */
+public final class Soak implements StoreFault
+{
+    private static final int WANDERERS = 8;
+    private static final int OPERATIONS_MAX = 20;
+    private static final List<String> STATES = List.of("int a;", "int a; int b;", "int a; int b; int c;");
+    /** Low limits, so that the files reach them early in the run. */
+    private static final Map<String, String> CAPTURE = Map.of("capture.max", "8m", "capture.roll", "1m");
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<DrillVersion> versions = new ArrayList<>();
+    private final Map<String, Integer> injected = new TreeMap<>();
+    private final AtomicBoolean isWandering = new AtomicBoolean(true);
+    private final int servers;
+    private final long seed;
+    private final int seconds;
+    private int rounds;
+    private int ineffective;
+    private Path folder;
+    private LocalPostgres database;
+    private SoakSchedule schedule;
+    private ResourceWatch resources;
+    private TradingBots traders;
+    private CompletableFuture<WanderResult> wanderers;
+
+    /** @param servers processes of {@code serve}; 0 for separate nodes. A single server has SQLite. */
+    public Soak(final int servers, final long seed, final int seconds)
+    {
+        this.servers = servers;
+        this.seed = seed;
+        this.seconds = seconds;
+    }
+
+    @Override
+    public String name()
+    {
+        return "soak";
+    }
+
+    @Override
+    public String description()
+    {
+        return "two or three faults and operations at once, drawn from the seed " + seed;
+    }
+
+    @Override
+    public Set<FaultRequirement> requirements()
+    {
+        return servers == 1 ? Set.of() : Set.of(FaultRequirement.POSTGRESQL);
+    }
+
+    @Override
+    public int servers()
+    {
+        return servers;
+    }
+
+    @Override
+    public boolean takesDatabaseAway()
+    {
+        return true;
+    }
+
+    @Override
+    public boolean mayStopNodes()
+    {
+        return true;
+    }
+
+    @Override
+    public List<String> expectedLogLines()
+    {
+        return Stream.of(LoseGameNode.killed(), LoseServer.killed())
+            .flatMap((fault) -> fault.expectedLogLines().stream()).toList();
+    }
+
+    @Override
+    public void prepare(final ClusterPlan plan)
+    {
+        try
+        {
+            folder = Files.createTempDirectory("muster-soak-");
+            for (final String fields : STATES)
+            {
+                versions.add(DrillVersion.withRealm(folder.resolve("v" + versions.size()), fields, TradingBots.SOURCE));
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        plan.withAllKinds().capturing().with(ProcessKind.SESSION, "session.datagrams", "true")
+            .with(ProcessKind.MASTER, "master.snapshotInterval", "1m").with(ProcessKind.MASTER, "master.segment", "8m")
+            .with(ProcessKind.GAME, "game.durable", servers == 1 ? "\"arena,connect-four,realm\"" : "\"\"");
+        Stream.of(ProcessKind.SESSION, ProcessKind.GAME, ProcessKind.MATCH)
+            .forEach((kind) -> CAPTURE.forEach((name, value) -> plan.with(kind, name, value)));
+        if (servers != 1)
+        {
+            database = new LocalPostgres();
+            final String url = "\"" + database.createDatabase("muster") + "\"";
+            Stream.of("store", "accounts").forEach((prefix) -> plan.with(ProcessKind.WORLD, prefix + ".url", url)
+                .with(ProcessKind.WORLD, prefix + ".passwordFile", "\"" + database.passwordFile() + "\""));
+        }
+    }
+
+    @Override
+    public void preparePlayers(final PlayerSimulationSettings players)
+    {
+        StoreFault.super.preparePlayers(players);
+        players.isSocial = true;
+        players.mayLackWorldNodes = true;
+        players.gapsSpanReconnects = true;
+        players.requestPauseNs = TimeUnit.SECONDS.toNanos(1);
+        players.durationNs = TimeUnit.SECONDS.toNanos(Math.max(1, seconds));
+        players.seed = seed;
+    }
+
+    @Override
+    public void begin(final FaultyCluster cluster, final ConcurrentRecorder recorder)
+    {
+        versions.get(0).deploy(Disturbances.direct(cluster));
+        RealmCommand.defineAreas(Disturbances.direct(cluster));
+        final List<SessionNode> webSockets = cluster.sessions().stream()
+            .map((node) -> SessionNode.of("ws://" + node.spec().host() + ":" + node.spec().webSocketPort())).toList();
+        wanderers = CompletableFuture.supplyAsync(
+            () -> Wanderers.run(webSockets, WANDERERS, (transfers) -> isWandering.get()), threads);
+        traders = new TradingBots(cluster.processes().playerEndpoints(), seconds);
+        schedule = new SoakSchedule(Disturbances.of(servers, database, versions), seed);
+        resources = new ResourceWatch(cluster, recorder);
+    }
+
+    @Override
+    public String inject(final FaultyCluster cluster)
+    {
+        rounds++;
+        final String evidence = schedule.nextRound().stream()
+            .map((entry) -> CompletableFuture.supplyAsync(() -> inject(cluster, entry), threads)).toList().stream()
+            .map(CompletableFuture::join).collect(Collectors.joining("; "));
+        cluster.awaitAllHealthy();
+        awaitReturn(cluster);
+        endOperations(cluster);
+        return evidence;
+    }
+
+    /** An operation may be refused or interrupted by the other disturbances. It must say so with a code. */
+    private String inject(final FaultyCluster cluster, final SoakSchedule.Entry entry)
+    {
+        final String name = entry.disturbance().name();
+        Await.delay(entry.delayMs());
+        try
+        {
+            final String evidence = entry.disturbance().injection().apply(cluster);
+            count(name);
+            return name + ": " + evidence;
+        }
+        catch (final IneffectiveFaultException | CodedException ex)
+        {
+            count(null);
+            return name + " does not count: " + ex.getMessage().lines().findFirst().orElse("");
+        }
+    }
+
+    /** @param name null for a disturbance without an effect. */
+    private synchronized void count(final String name)
+    {
+        if (name == null)
+        {
+            ineffective++;
+        }
+        else
+        {
+            injected.merge(name, 1, Integer::sum);
+        }
+    }
+
+    /** Cancels what an interrupted command has left, as its error tells the operator. */
+    private static void endOperations(final FaultyCluster cluster)
+    {
+        final OperationClient client = new OperationClient(cluster.processes());
+        for (final Operation operation : client.find("", OPERATIONS_MAX))
+        {
+            try
+            {
+                if (operation.state().matches("running|paused") ||
+                    operation.isDone() && operation.kind().equals("drain"))
+                {
+                    client.cancel(operation.id(), "drill");
+                }
+            }
+            catch (final CodedException ignored)
+            {
+                // It has ended by itself.
+            }
+        }
+    }
+
+    @Override
+    public String end(final FaultyCluster cluster, final ObjectNode json)
+    {
+        isWandering.set(false);
+        resources.check(json.putObject("resources"), cluster::addViolation);
+        final int faults = injected.values().stream().mapToInt(Integer::intValue).sum();
+        injected.forEach(json.put("seed", seed).put("servers", servers).put("seconds", seconds)
+            .put("rounds", rounds).put("injected", faults).put("withoutEffect", ineffective).putObject("byName")::put);
+        final String trades = traders.check(cluster::addViolation);
+        final WanderResult wandered = wanderers.join();
+        wandered.violations().forEach(cluster::addViolation);
+        return faults + " faults and operations had an effect. " + trades + ". " + wandered.sentence();
+    }
+
+    @Override
+    public void release()
+    {
+        isWandering.set(false);
+        threads.shutdown();
+        CloseHelper.closeAll(resources, traders, database);
+        Optional.ofNullable(folder).ifPresent(FileTrees::delete);
+    }
+}
