@@ -225,6 +225,11 @@ public final class SessionFixture implements AutoCloseable
         });
     }
 
+    public long nowNs()
+    {
+        return nowNs.get();
+    }
+
     /** Lets time pass at once. The agent sees the time in its next step, and the event loops in their next sweep. */
     public void advance(final long ms)
     {

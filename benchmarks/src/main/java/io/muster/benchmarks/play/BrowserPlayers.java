@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /** Players of the arena in one page of a headless Chromium. The page reports its counts four times a second. */
 final class BrowserPlayers implements AutoCloseable
@@ -44,8 +45,8 @@ final class BrowserPlayers implements AutoCloseable
         browser = new ProcessBuilder(chromium.toString(), "--headless", "--no-sandbox", "--disable-gpu",
             "--disable-dev-shm-usage", "--disable-background-networking", "--remote-debugging-port=0",
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost", "--user-data-dir=" + profile,
-            "http://127.0.0.1:%d/?url=%s&transport=%s&players=%d"
-                .formatted(pages.getAddress().getPort(), url, transport, players))
+            String.format(Locale.ROOT, "http://127.0.0.1:%d/?url=%s&transport=%s&players=%d",
+                pages.getAddress().getPort(), url, transport, players))
             .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     }
 

@@ -19,7 +19,7 @@ public final class Overload
         return isWatched;
     }
 
-    void record(final long nowNs)
+    public void record(final long nowNs)
     {
         lastNs = nowNs;
     }
