@@ -76,6 +76,7 @@ class InstanceReplayTest
             host.offer(7, 0, "ann");
             host.offer(7, 1, "bob");
             host.attach(7, 0, 1);
+            host.attach(7, 1, 1);
             host.advance(3_000);
             host.detach(7, 0, 1);
             host.advance(1_000);

@@ -119,7 +119,8 @@ final class LedgerGame implements Game
         inputs[seat]++;
         type.counters().input();
         send(seat);
-        grant(seat, type.isFaultless() ? GameAction.NOTHING : LedgerPayload.action(payload, offset));
+        grant(seat, type.arrivals().mayAct(player, stay, number, type.isFaultless()) ?
+            LedgerPayload.action(payload, offset) : GameAction.NOTHING);
     }
 
     private void send(final int seat)

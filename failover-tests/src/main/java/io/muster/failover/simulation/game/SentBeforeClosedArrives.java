@@ -39,6 +39,7 @@ public final class SentBeforeClosedArrives
         /** The fewest outputs at a hand-over, or 0. A former primary may have played on without sending. */
         int outputsAtHandOver;
         long lastOutputNs;
+        int inputsActed;
         /** The inputs that the game had when the player left; -1 until then. */
         int inputsAtLeave = -1;
         /** The inputs that the game must have had; 0 until the player has the reply to its Leave. */
@@ -48,6 +49,14 @@ public final class SentBeforeClosedArrives
     public SentBeforeClosedArrives(final SimulationScheduler schedule)
     {
         this.schedule = schedule;
+    }
+
+    /** True if the action of an input counts. A standby must repeat it, even if the faults have ended meanwhile. */
+    boolean mayAct(final int player, final int stay, final int number, final boolean isFaultless)
+    {
+        final StayTraffic traffic = trafficOf(player, stay);
+        traffic.inputsActed = isFaultless ? traffic.inputsActed : Math.max(traffic.inputsActed, number);
+        return number <= traffic.inputsActed;
     }
 
     /** A game has sent an output. A replay of the game sends it again, which changes nothing. */
