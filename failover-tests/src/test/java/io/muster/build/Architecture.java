@@ -79,7 +79,7 @@ final class Architecture
         return Stream.of(
             only("io.netty..", "session", "world.web", "server.page", "benchmarks.play"),
             only("com.typesafe.config..", "node"),
-            only("com.sun.net.httpserver..", "benchmarks.calls"),
+            only("com.sun.net.httpserver..", "benchmarks.calls", "benchmarks.play"),
             only("picocli..", "console", "admin", "server", "replay", "benchmarks", "failover"),
             only("org.jline..", "replay"),
             only("io.vertx..", "admin", "server.page"),

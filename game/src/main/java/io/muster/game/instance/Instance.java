@@ -27,6 +27,8 @@ import io.muster.game.store.InstanceAccounts;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * The life of one game: its start, the players that the master offers and removes, its ticks and its end.
  * <p>
@@ -42,6 +44,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     }
 
     private static final long CLOCK_ERROR_MS_MAX = 500;
+    private static final long ATTACH_NS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     /** The position of the instance in a tick wheel. Only the wheel uses these four fields. */
     TickWheel wheel;
@@ -452,12 +455,34 @@ public final class Instance implements InstanceAccounts.JoinListener
         else if (!steps.isStalled())
         {
             correctClock(newTick, nowNs);
-            if (newTick % type.ticksPerSecond() == 0 && !diskSteps.awaitsPlayers())
+            if (newTick % type.ticksPerSecond() == 0 && runner.stage().featureLevel() >= 6)
             {
-                AbsentPlayers.detach(this, nowNs);
+                findAbsent(nowNs);
             }
             tick(newTick, accounts != null && accounts.isPaused(), nowNs);
         }
+    }
+
+    /** No session node can report a player that has lost its connection before it was attached. */
+    private void findAbsent(final long nowNs)
+    {
+        for (int place = 0; place < seats.places() && isRunning() && !diskSteps.awaitsPlayers(); place++)
+        {
+            final Seat seat = seats.at(place);
+            if (!seat.isAttached() && seat.isPlaying() && !seat.isSpectator && nowNs - seat.takenNs >= ATTACH_NS_MAX &&
+                !runner.stage().isDisconnected(seat.number))
+            {
+                onAbsent(seat.userId, nowNs);
+            }
+        }
+    }
+
+    void onAbsent(final long userId, final long nowNs)
+    {
+        step(StepKind.ABSENT, userId, 0, "", nowNs);
+        final Seat seat = seats.of(userId);
+        traffic.detach(userId, seat == null ? 0 : seat.attachment);
+        applyEffects(nowNs);
     }
 
     /** A clock that is behind, as after a restart, jumps. A clock that is ahead stands still, and never goes back. */

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 /** The mean delay of one event loop's timer. Each packet waits about as long, whatever has taken the processor. */
 public final class LoopLateness
 {
-    private static final int MEAN_SAMPLES = 8;
-    /** A sample counts as at most so many limits, so that one pause of the JVM is no overload. */
+    private static final int MEAN_SAMPLES = 32;
+    /** A sample counts as at most so many limits, so that a pause or a burst of joins is no overload. */
     private static final int SAMPLE_LIMITS_MAX = 3;
 
     private final long plannedNs;

@@ -1,15 +1,12 @@
 package io.muster.session.overload;
 
-import io.muster.codecs.CreateDecoder;
-import io.muster.codecs.CreateRoomDecoder;
-import io.muster.codecs.JoinDecoder;
-import io.muster.codecs.JoinRoomByFilterDecoder;
-import io.muster.codecs.JoinRoomDecoder;
-import io.muster.codecs.TravelDecoder;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Limits the seats of a node's players to what the machine carries, as TCP limits its window. The limit doubles each
@@ -21,13 +18,15 @@ public final class SeatAdmission
     /** A request that has waited so long is refused. */
     public static final long WAIT_MAX_NS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final Set<String> SEAT_REQUESTS =
+        Set.of("Create", "Join", "CreateRoom", "JoinRoom", "JoinRoomByFilter", "Travel");
     /** Fewer seats are not the cause of a delay, so waiting would not help. */
     private static final int LIMIT_MIN = 200;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CAREFUL_NS = TimeUnit.SECONDS.toNanos(10);
     /** The factors of the limit for each step. */
     private static final double FAST_RISE = 1.072;
-    private static final double SLOW_RISE = 1.005;
+    private static final double SLOW_RISE = 1.008;
     private static final double CUT = 0.85;
 
     private final Overload overload;
@@ -59,12 +58,7 @@ public final class SeatAdmission
     /** True for the requests by which a player asks for a seat. */
     public static boolean asksForSeat(final int templateId)
     {
-        return switch (templateId)
-        {
-            case CreateDecoder.TEMPLATE_ID, JoinDecoder.TEMPLATE_ID, CreateRoomDecoder.TEMPLATE_ID,
-                JoinRoomDecoder.TEMPLATE_ID, JoinRoomByFilterDecoder.TEMPLATE_ID, TravelDecoder.TEMPLATE_ID -> true;
-            default -> false;
-        };
+        return SEAT_REQUESTS.contains(FRAMES.nameOf(templateId));
     }
 
     /** Returns false if the request or ticket must wait. */

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Adds crowds of players to a server until newcomers must wait, and then as many again. */
+/** Adds crowds of players to a server until they are twice as many as it has ever seated. */
 public final class CrowdedServer implements Fault
 {
     private static final int CROWD = 200;
-    private static final int CROWDS_MAX = 20;
+    private static final int CROWDS_MAX = 24;
+    /** Steps in a row in which the server has seated at most half of the players. */
+    private static final int FULL_STEPS = 4;
     private static final long STEP_MS = 4_000;
     private static final long USUAL_MS = 15_000;
     private static final long PEAK_MS = 30_000;
@@ -91,34 +93,34 @@ public final class CrowdedServer implements Fault
         final long term = cluster.counter(cluster.awaitLeader(), NodeStatus.TERM);
         final PlayerSimulationThread observers = addCrowd(cluster, CROWD / 2);
         measure(observers, FaultPhase.BEFORE, USUAL_MS);
-        long waits = cluster.counter(session, WAITS);
-        for (int waitingSteps = 0; waitingSteps < 2 && crowds.size() < CROWDS_MAX; )
+        final LocalNode game = cluster.processes().nodes(ProcessKind.GAME).get(0);
+        long seatedMax = 0;
+        for (int fullSteps = 0; fullSteps < FULL_STEPS; )
         {
-            // A compiler at work delays the server too, but not for long.
-            if (waitingSteps == 0)
+            seatedMax = Math.max(seatedMax, cluster.counter(game, "seats_taken"));
+            final long missing = 2 * seatedMax - cluster.counter(session, "users");
+            fullSteps = missing > 0 ? 0 : fullSteps + 1;
+            if (missing > 0)
             {
-                addCrowd(cluster, CROWD);
+                addCrowd(cluster, (int)Math.max(CROWD, Math.min(missing, 2 * CROWD)));
             }
+            IneffectiveFaultException.unless(crowds.size() < CROWDS_MAX, "the server carries all crowds");
             Await.delay(STEP_MS);
-            waitingSteps = cluster.counter(session, WAITS) > waits ? waitingSteps + 1 : 0;
-            waits = cluster.counter(session, WAITS);
         }
-        IneffectiveFaultException.unless(crowds.size() < CROWDS_MAX, "the server carries all crowds");
-        final long carried = cluster.counter(session, "users");
-        addCrowd(cluster, (int)carried);
         measure(observers, FaultPhase.DURING, PEAK_MS);
-        final long seated = cluster.counter(cluster.processes().nodes(ProcessKind.GAME).get(0), "seats_taken");
+        final long seated = cluster.counter(game, "seats_taken");
         final long offered = cluster.counter(session, "users");
         end(cluster, crowds.subList(1, crowds.size()));
         Await.delay(RECOVERY_MS);
-        waits = cluster.counter(session, WAITS);
+        final long waits = cluster.counter(session, WAITS);
         final PlayerSimulationThread later = addCrowd(cluster, CROWD / 2);
         end(cluster, List.of(observers));
         measure(later, FaultPhase.BEFORE, USUAL_MS);
         end(cluster, List.of(later));
 
         final double usualMs = p99Ms(observers, FaultPhase.BEFORE);
-        figures.put("playersOffered", offered).put("playersSeated", seated).put("usualP99Ms", usualMs)
+        figures.put("playersOffered", offered).put("playersSeatedMax", seatedMax).put("playersSeated", seated)
+            .put("usualP99Ms", usualMs)
             .put("overloadP99Ms", p99Ms(observers, FaultPhase.DURING))
             .put("afterwardsP99Ms", p99Ms(later, FaultPhase.BEFORE));
         for (final String phase : List.of("overload", "afterwards"))
