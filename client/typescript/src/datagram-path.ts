@@ -18,7 +18,7 @@ const REPEAT_BURST_MS = 250;
 const DELAY_MAX_MS = 120;
 const HOLD_MIN_MS = 5_000;
 const HOLD_MAX_MS = 80_000;
-const GAP_MS = 150;
+const SOON_MS = 10_000;
 const DEAD_MS = 800;
 const NUMBER_MAX = 2 ** 31 - UNACKED_BYTES_MAX;
 
@@ -58,11 +58,10 @@ export class DatagramPath {
     #repeatMs = 0;
     #repeatIntervalMs = 0;
     #repeatsPaidMs = 0;
-    #repeatedMs = 0;
     #timed?: { packet: number, sentMs: number };
     #shortestMs = Infinity;
-    #wasLate = false;
-    #congestedMs = -Infinity;
+    #lateSamples = 0;
+    #fellBackMs = -Infinity;
     #holdMs = 0;
     #stuckMs = Infinity;
     #probeMs = 0;
@@ -83,7 +82,9 @@ export class DatagramPath {
     }
 
     get #isUnusable(): boolean {
-        return this.#peerLoss > LOSS_MAX || Math.max(this.#packet, this.#last, this.#received) >= NUMBER_MAX;
+        return this.#peerLoss > LOSS_MAX || this.#lateSamples >= 2 ||
+            performance.now() - this.#fellBackMs < this.#holdMs ||
+            Math.max(this.#packet, this.#last, this.#received) >= NUMBER_MAX;
     }
 
     send(frame: Uint8Array, isPlay: boolean): void {
@@ -103,7 +104,9 @@ export class DatagramPath {
         const nowMs = performance.now();
         if (this.isUp && (this.#acked < this.#last && nowMs - this.#progressMs >= STALL_MS || this.#isUnusable)) {
             this.#secure();
-            [this.isUp, this.#timed] = [false, undefined];
+            this.#holdMs = nowMs - this.#fellBackMs < this.#holdMs + SOON_MS ?
+                Math.max(HOLD_MIN_MS, Math.min(HOLD_MAX_MS, 2 * this.#holdMs)) : this.#lateSamples && HOLD_MIN_MS;
+            [this.isUp, this.#timed, this.#lateSamples, this.#fellBackMs] = [false, undefined, 0, nowMs];
             [this.#downPacket, this.#probeMs, this.#probeIntervalMs] = [this.#packet, 0, PROBE_MIN_MS];
         } else if (this.#secured < this.#last && (this.#transmitted < this.#last || nowMs >= this.#repeatMs)) {
             this.#transmitMessages(nowMs);
@@ -191,26 +194,18 @@ export class DatagramPath {
     #onEcho(packet: number): void {
         if (this.#timed && packet >= this.#timed.packet) {
             const tookMs = performance.now() - this.#timed.sentMs;
-            const isLate = tookMs - this.#shortestMs > DELAY_MAX_MS;
-            if (isLate && this.#wasLate) {
-                const holds = (performance.now() - this.#congestedMs) / this.#holdMs;
-                this.#holdMs = holds < 2 ? Math.min(HOLD_MAX_MS, this.#holdMs * (holds < 1 ? 1 : 2)) : HOLD_MIN_MS;
-                this.#congestedMs = performance.now();
-            }
+            this.#lateSamples = tookMs - this.#shortestMs > DELAY_MAX_MS ? this.#lateSamples + 1 : 0;
             this.#shortestMs = Math.min(tookMs, (63 * this.#shortestMs + tookMs) / 64);
-            [this.#wasLate, this.#timed] = [isLate, undefined];
+            this.#timed = undefined;
         }
     }
 
     #transmitMessages(nowMs: number): void {
         const repeated = Math.max(0, this.#transmitted - this.#base);
-        const isCongested = nowMs - this.#congestedMs < this.#holdMs;
-        const mayRepeat = this.#repeatsPaidMs - nowMs < REPEAT_BURST_MS &&
-            (!isCongested || nowMs - Math.max(this.#progressMs, this.#repeatedMs) >= GAP_MS);
+        const mayRepeat = this.#repeatsPaidMs - nowMs < REPEAT_BURST_MS;
         const isNew = this.#transmitted < this.#last;
-        const isCopied = isNew && !isCongested && this.#peerLoss > 0 && this.#peerLoss <= COPY_LOSS_MAX;
+        const isCopied = isNew && this.#peerLoss > 0 && this.#peerLoss <= COPY_LOSS_MAX;
         this.#timed ??= isNew ? { packet: this.#packet + 1, sentMs: nowMs } : undefined;
-        this.#repeatedMs = mayRepeat ? nowMs : this.#repeatedMs;
         this.#repeatIntervalMs = isNew ? REPEAT_MS : this.#repeatIntervalMs + REPEAT_MS / 2;
         this.#repeatMs = nowMs + (isCopied ? COPY_MS : this.#repeatIntervalMs);
         this.#repeatsPaidMs = Math.max(nowMs, this.#repeatsPaidMs) +

@@ -29,7 +29,7 @@ namespace Muster
         private const double DelayMaxMs = 120;
         private const double HoldMinMs = 5_000;
         private const double HoldMaxMs = 80_000;
-        private const double GapMs = 150;
+        private const double SoonMs = 10_000;
         private const double DeadMs = 800;
         private const int NumberMax = int.MaxValue - UnackedBytesMax;
 
@@ -55,11 +55,10 @@ namespace Muster
         private double _repeatMs;
         private double _repeatIntervalMs;
         private double _repeatsPaidMs;
-        private double _repeatedMs;
         private (long Packet, double SentMs) _timed;
         private double _shortestMs = double.PositiveInfinity;
-        private bool _wasLate;
-        private double _congestedMs = double.NegativeInfinity;
+        private int _lateSamples;
+        private double _fellBackMs = double.NegativeInfinity;
         private double _holdMs;
         private double _stuckMs = double.PositiveInfinity;
         private double _probeMs;
@@ -84,7 +83,8 @@ namespace Muster
 
         private long Last => _base + _unacked.Count;
 
-        private bool IsUnusable => _peerLoss > LossMax || Math.Max(_packet, Math.Max(Last, _received)) >= NumberMax;
+        private bool IsUnusable => _peerLoss > LossMax || _lateSamples >= 2 || Loop.NowMs - _fellBackMs < _holdMs ||
+            Math.Max(_packet, Math.Max(Last, _received)) >= NumberMax;
 
         internal void Send(byte[] frame, bool isPlay)
         {
@@ -108,7 +108,9 @@ namespace Muster
             {
                 Secure();
                 (IsUp, _downPacket, _probeMs, _probeIntervalMs) = (false, _packet, 0, ProbeMinMs);
-                _timed = default;
+                _holdMs = nowMs - _fellBackMs < _holdMs + SoonMs ?
+                    Math.Max(HoldMinMs, Math.Min(HoldMaxMs, 2 * _holdMs)) : _lateSamples > 0 ? HoldMinMs : 0;
+                (_timed, _lateSamples, _fellBackMs) = (default, 0, nowMs);
             }
             TransmitMessages(nowMs);
             if (nowMs >= (IsUp ? _transmittedMs + ProbeMaxMs : _probeMs))
@@ -189,15 +191,9 @@ namespace Muster
             if (_timed.Packet != 0 && packet >= _timed.Packet)
             {
                 double tookMs = Loop.NowMs - _timed.SentMs;
-                bool isLate = tookMs - _shortestMs > DelayMaxMs;
-                if (isLate && _wasLate)
-                {
-                    double holds = (Loop.NowMs - _congestedMs) / _holdMs;
-                    _holdMs = holds < 2 ? Math.Min(HoldMaxMs, _holdMs * (holds < 1 ? 1 : 2)) : HoldMinMs;
-                    _congestedMs = Loop.NowMs;
-                }
+                _lateSamples = tookMs - _shortestMs > DelayMaxMs ? _lateSamples + 1 : 0;
                 _shortestMs = Math.Min(tookMs, (63 * _shortestMs + tookMs) / 64);
-                (_wasLate, _timed) = (isLate, default);
+                _timed = default;
             }
         }
 
@@ -229,13 +225,10 @@ namespace Muster
                 return;
             }
             int repeated = (int)Math.Max(0, _transmitted - _base);
-            bool isCongested = nowMs - _congestedMs < _holdMs;
-            bool mayRepeat = _repeatsPaidMs - nowMs < RepeatBurstMs &&
-                (!isCongested || nowMs - Math.Max(_progressMs, _repeatedMs) >= GapMs);
+            bool mayRepeat = _repeatsPaidMs - nowMs < RepeatBurstMs;
             bool isNew = _transmitted < Last;
-            bool isCopied = isNew && !isCongested && _peerLoss > 0 && _peerLoss <= CopyLossMax;
+            bool isCopied = isNew && _peerLoss > 0 && _peerLoss <= CopyLossMax;
             _timed = isNew && _timed.Packet == 0 ? (_packet + 1, nowMs) : _timed;
-            _repeatedMs = mayRepeat ? nowMs : _repeatedMs;
             _repeatIntervalMs = isNew ? RepeatMs : _repeatIntervalMs + RepeatMs / 2;
             _repeatMs = nowMs + (isCopied ? CopyMs : _repeatIntervalMs);
             _repeatsPaidMs = Math.Max(nowMs, _repeatsPaidMs) +

@@ -67,15 +67,13 @@ public final class DatagramPath
     /** Repetitions may take 32 KB a second, and a quarter of that at once. */
     private static final long REPEATED_BYTE_NS = TimeUnit.SECONDS.toNanos(1) / 32_000;
     private static final long REPEAT_BURST_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    /** On a congested link, only so long a time without progress shows a gap that needs a repetition. */
-    private static final long GAP_NS = TimeUnit.MILLISECONDS.toNanos(150);
     private static final long DEAD_NS = TimeUnit.MILLISECONDS.toNanos(800);
     /** A connection that reaches this number of messages or datagrams continues without datagrams. */
     private static final int NUMBER_MAX = Integer.MAX_VALUE - UnackedMessages.BYTES_MAX;
 
     private final UnackedMessages unacked = new UnackedMessages();
     private final ReceivedPackets packets = new ReceivedPackets();
-    private final QueueDelay delay = new QueueDelay();
+    private final Congestion congestion = new Congestion();
     private final PathEnd end;
     private final MutableDirectBuffer body;
 
@@ -98,7 +96,6 @@ public final class DatagramPath
     private long repeatNs;
     private long repeatIntervalNs;
     private long repeatsPaidNs;
-    private long repeatedNs;
     /** Since this time, datagrams show no progress of the messages that only the connection has. */
     private long stuckNs;
     private boolean isStuck;
@@ -123,7 +120,6 @@ public final class DatagramPath
         this.body = body;
         probeNs = nowNs;
         repeatsPaidNs = nowNs;
-        repeatedNs = nowNs;
         end.writeNumbering(nextWritten, packet);
     }
 
@@ -214,7 +210,7 @@ public final class DatagramPath
     /** Sends the datagrams that are due. Call it after sending or receiving, and at least every 20 ms. */
     public void poll(final long nowNs)
     {
-        if (isUp && (acked < unacked.last && nowNs - progressNs >= STALL_NS || isUnusable()))
+        if (isUp && (acked < unacked.last && nowNs - progressNs >= STALL_NS || isUnusable(nowNs)))
         {
             fallBack(nowNs);
         }
@@ -234,16 +230,17 @@ public final class DatagramPath
         }
     }
 
-    private boolean isUnusable()
+    private boolean isUnusable(final long nowNs)
     {
-        return peerLoss > LOSS_MAX || Math.max(packet, Math.max(unacked.last, received)) >= NUMBER_MAX;
+        return peerLoss > LOSS_MAX || congestion.isCongested(nowNs) ||
+            Math.max(packet, Math.max(unacked.last, received)) >= NUMBER_MAX;
     }
 
     private void fallBack(final long nowNs)
     {
         secure();
         isUp = false;
-        delay.cancel();
+        congestion.onFallBack(nowNs);
         downPacket = packet;
         probeNs = nowNs;
         probeIntervalNs = PROBE_MIN_NS;
@@ -252,19 +249,16 @@ public final class DatagramPath
     private void transmitMessages(final long nowNs)
     {
         final boolean isNew = transmitted < unacked.last;
-        final boolean isCongested = delay.isCongested(nowNs);
-        final boolean isCopied = isNew && !isCongested && peerLoss > 0 && peerLoss <= COPY_LOSS_MAX;
+        final boolean isCopied = isNew && peerLoss > 0 && peerLoss <= COPY_LOSS_MAX;
         repeatIntervalNs = isNew ? REPEAT_NS : repeatIntervalNs + REPEAT_NS / 2;
         repeatNs = nowNs + (isCopied ? COPY_NS : repeatIntervalNs);
-        final boolean mayRepeat = repeatsPaidNs - nowNs < REPEAT_BURST_NS &&
-            (!isCongested || nowNs - progressNs >= GAP_NS && nowNs - repeatedNs >= GAP_NS);
+        final boolean mayRepeat = repeatsPaidNs - nowNs < REPEAT_BURST_NS;
         if (isNew)
         {
-            delay.onSending(packet + 1, nowNs);
+            congestion.onSending(packet + 1, nowNs);
         }
         if (mayRepeat)
         {
-            repeatedNs = nowNs;
             repeatsPaidNs =
                 nowNs + Math.max(0, repeatsPaidNs - nowNs) + unacked.offsetAfter(transmitted) * REPEATED_BYTE_NS;
         }
@@ -355,9 +349,9 @@ public final class DatagramPath
         {
             peerLoss = Byte.toUnsignedInt(buffer.getByte(offset + LOSS));
             progressNs = isUp ? progressNs : nowNs;
-            isUp |= numberAt(buffer, offset + ECHO) > downPacket && !isUnusable();
+            isUp |= numberAt(buffer, offset + ECHO) > downPacket && !isUnusable(nowNs);
             probeIntervalNs = peerLoss > LOSS_MAX ? PROBE_MIN_NS : probeIntervalNs;
-            delay.onEcho(numberAt(buffer, offset + ECHO), nowNs);
+            congestion.onEcho(numberAt(buffer, offset + ECHO), nowNs);
             watchConnection(numberAt(buffer, offset + ACKED), nowNs);
         }
         onAcked(numberAt(buffer, offset + ACKED), nowNs);

@@ -101,7 +101,7 @@ class DatagramPathTest
     }
 
     @Test
-    void shouldEmptyTheQueueOfANarrowLinkAfterADip()
+    void shouldLeaveALinkWhoseQueueTheRepetitionsFill()
     {
         link.bytesPerMs = 14;
         play(100);
@@ -114,7 +114,9 @@ class DatagramPathTest
         play(1_200);
 
         final long slow = link.player.latenciesMs.stream().filter((ms) -> ms > 100).count();
-        assertTrue(slow < 60, slow + " outputs were slow");
+        assertTrue(slow < 120, slow + " outputs were slow");
+        link.bytesPerMs = 0;
+        play(2_000);
         assertTrue(link.node.path.isUp());
         assertComplete(link);
     }
