@@ -21,9 +21,8 @@ namespace Muster
         protected override async Task ConnectAsync(
             Uri url, RemoteCertificateValidationCallback? validate, CancellationToken end)
         {
-            // The ClientWebSocket of Mono and Unity never calls the callback.
-            if (validate != null &&
-                !RuntimeInformation.FrameworkDescription.StartsWith(".NET", StringComparison.Ordinal))
+            // The ClientWebSocket of Mono and Unity never calls the callback, and waits for ever if there is no route.
+            if (!RuntimeInformation.FrameworkDescription.StartsWith(".NET", StringComparison.Ordinal))
             {
                 Stream stream = await OpenStreamAsync(url, validate, end);
                 await UpgradeAsync(stream, url, end);
