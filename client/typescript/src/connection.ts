@@ -6,6 +6,7 @@ import { WebTransportLink } from './web-transport.js';
 
 const WELCOME_MS = 10_000;
 const SILENT_HEARTBEATS_MAX = 3;
+const DOUBT_MS = 30_000;
 const RETRY_MIN_MS = 50;
 const RETRY_MAX_MS = 2_000;
 const CLOCK_SAMPLES = 8;
@@ -56,6 +57,8 @@ export class Connection {
     #nearer?: { socket: WebSocket, giveUp: () => void, timer?: ReturnType<typeof setTimeout>, isResumed?: boolean };
     /** True if a Resume without a Welcome may be the reason for USER_MOVED. */
     #isUnsure = false;
+    /** When attempts got no reply in time. A busy node may still apply each, and so close a later connection. */
+    #abandonedMs: number[] = [];
     #move?: Message<'MoveToNode'>;
     #timer?: ReturnType<typeof setTimeout>;
     #heartbeats?: ReturnType<typeof setInterval>;
@@ -121,6 +124,9 @@ export class Connection {
             Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** this.failures++);
         const pauseMs = this.#move?.delayMs ?? longestMs * (this.isAttached ? Math.random() : (1 + Math.random()) / 2);
         this.#url = next && (code !== 'NONE' || !this.isAttached) ? next.url : this.#url;
+        if (!this.isAttached && this.#socket?.readyState === this.#Socket.OPEN) {
+            this.#abandonedMs = [...this.#abandonedMs.slice(-3), performance.now()];
+        }
         this.#move = undefined;
         this.close();
         this.#timer = setTimeout(() => this.connect(), pauseMs);
@@ -244,7 +250,8 @@ export class Connection {
     }
 
     #receive(message: Message | undefined): void {
-        if (message?.message === 'Closing' && this.isAttached && this.#isUnsure && message.code === 'USER_MOVED') {
+        if (message?.message === 'Closing' && this.isAttached && message.code === 'USER_MOVED' &&
+            (this.#isUnsure || (this.#abandonedMs.pop() ?? -Infinity) > performance.now() - DOUBT_MS)) {
             this.#isUnsure = false;
             return this.#onLoss();
         }

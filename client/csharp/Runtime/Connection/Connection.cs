@@ -12,6 +12,7 @@ namespace Muster
     {
         private const double WelcomeMs = 10_000;
         private const int SilentHeartbeatsMax = 3;
+        private const double DoubtMs = 30_000;
         private const double RetryMinMs = 50;
         private const double RetryMaxMs = 2_000;
         private const int ClockSamples = 8;
@@ -40,6 +41,10 @@ namespace Muster
         private double _nearerMs;
         /// <summary>True if a Resume without a Welcome may be the reason for USER_MOVED.</summary>
         private bool _isUnsure;
+
+        /// <summary>Attempts without a reply. A busy node may apply each, and so close a later connection.</summary>
+        private int _abandoned;
+        private double _abandonedMs;
         private MoveToNode? _move;
         private double _connectMs = double.MaxValue;
         private double _receivedMs;
@@ -146,8 +151,9 @@ namespace Muster
                 case SessionNodes list: OnNodes(SessionNode.Listed(list, _url)); break;
                 case MoveToNode move: _move = move; break;
                 case NearerNode nearer: Approach(Nodes.Find(node => node.NodeId == nearer.NodeId)?.Url); break;
-                case Closing { Code: RefusalCode.UserMoved } closing when IsAttached && _isUnsure:
-                    _isUnsure = false;
+                case Closing { Code: RefusalCode.UserMoved } closing when IsAttached &&
+                    (_isUnsure || _abandoned > 0 && Loop.NowMs - _abandonedMs < DoubtMs):
+                    (_abandoned, _isUnsure) = (_isUnsure ? _abandoned : _abandoned - 1, false);
                     OnLoss(closing.Sentence);
                     return;
                 case Welcome welcome:
@@ -211,6 +217,10 @@ namespace Muster
             double pauseMs = IsAttached ?
                 (code == RefusalCode.NodeStopping ? StopSpreadMs : RetryMinMs) * _random.NextDouble() :
                 Math.Min(RetryMaxMs, RetryMinMs * Math.Pow(2, Failures++)) * (1 + _random.NextDouble()) / 2;
+            if (!IsAttached && _transport?.WasOpened == true)
+            {
+                (_abandoned, _abandonedMs) = (Loop.NowMs - _abandonedMs < DoubtMs ? _abandoned + 1 : 1, Loop.NowMs);
+            }
             Close();
             _connectMs = Loop.NowMs + (_move?.DelayMs ?? pauseMs);
             _move = null;

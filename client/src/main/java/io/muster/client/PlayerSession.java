@@ -35,6 +35,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private static final int SEND_BYTES_MIN = 9 * 1_024;
 
     private final AccountLogin account = new AccountLogin();
+    private final AbandonedResumes abandonedResumes = new AbandonedResumes();
     private final Player player;
     private final Client client;
     private final ClientSettings settings;
@@ -341,6 +342,10 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             return;
         }
         final boolean wasAttached = state == PlayerState.ATTACHED;
+        if (state == PlayerState.ENTERING && key != null)
+        {
+            abandonedResumes.add(client.nowNs());
+        }
         connection.close();
         final boolean isMove = code == RefusalCode.NODE_STOPPING && nextNode != null;
         if (isMove)
@@ -506,7 +511,8 @@ final class PlayerSession implements ConnectionListener, AccountChannel
                 onLost(code, sentence);
             }
         }
-        else if (code == RefusalCode.USER_MOVED && state == PlayerState.ATTACHED && move.explainsUserMoved())
+        else if (code == RefusalCode.USER_MOVED && state == PlayerState.ATTACHED &&
+            (move.explainsUserMoved() || abandonedResumes.explainUserMoved(client.nowNs())))
         {
             onLost(RefusalCode.NONE, sentence);
         }

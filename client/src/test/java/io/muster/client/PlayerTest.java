@@ -8,6 +8,7 @@ import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResumeDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,21 @@ class PlayerTest
         fixture.await(() -> player.state() == PlayerState.CLOSED);
 
         assertEquals(List.of("welcome", "closed USER_MOVED"), listener.calls);
+    }
+
+    @Test
+    void shouldReturnOnceIfItsOwnLateResumeMayHaveClosedItsConnection()
+    {
+        fixture.login();
+        second.next(ResumeDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
+        servers.close(servers.user(), RefusalCode.NODE_STOPPING);
+        fixture.await(() -> listener.calls.contains("resumed"));
+
+        servers.close(servers.user(), RefusalCode.USER_MOVED);
+        fixture.await(() -> listener.calls.stream().filter("resumed"::equals).count() == 2);
+        servers.close(servers.user(), RefusalCode.USER_MOVED);
+
+        fixture.await(() -> listener.calls.contains("closed USER_MOVED"));
     }
 
     @Test

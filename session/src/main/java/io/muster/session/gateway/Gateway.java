@@ -52,7 +52,7 @@ import java.util.function.Consumer;
 public final class Gateway implements AutoCloseable
 {
     private static final int SWEEP_MS = 20;
-    private static final int BACKLOG = 1024;
+    private static final int BACKLOG = 16_384;
     /** The kernel's buffer for data that a player has not read. Without a limit it grows to megabytes for each. */
     private static final int SEND_BYTES = 128 * 1024;
     private static final long CLOSE_MS = 2_000;

@@ -140,6 +140,8 @@ public final class Soak implements StoreFault
         plan.withAllKinds().capturing().with(ProcessKind.SESSION, "session.datagrams", "true")
             .with(ProcessKind.MASTER, "master.snapshotInterval", "1m").with(ProcessKind.MASTER, "master.segment", "8m")
             .with(ProcessKind.GAME, "game.durable", servers == 1 ? "\"arena,connect-four,realm\"" : "\"\"");
+        // A strict server would switch the sample games and their queues off at the first deployment.
+        plan.with(ProcessKind.MASTER, "master.strict", "false");
         Stream.of(ProcessKind.SESSION, ProcessKind.GAME, ProcessKind.MATCH)
             .forEach((kind) -> CAPTURE.forEach((name, value) -> plan.with(kind, name, value)));
         if (servers != 1)
