@@ -28,6 +28,7 @@ public final class ElectionBackoff implements LongConsumer
     private long changedMs;
     private int failures;
     private boolean hasVoted;
+    private boolean hasCopyFailed;
 
     /** @param context of the consensus module, which reads the timeouts at each step of an election. */
     public ElectionBackoff(final ConsensusModule.Context context)
@@ -64,13 +65,16 @@ public final class ElectionBackoff implements LongConsumer
             failures = Math.min(DOUBLINGS_MAX + 1, failures + 1);
         }
         hasVoted &= current != ElectionState.CLOSED;
+        hasCopyFailed |= state == ElectionState.FOLLOWER_LOG_REPLICATION && current == ElectionState.INIT;
+        hasCopyFailed &= current != ElectionState.CLOSED;
         state = current;
         changedMs = nowMs;
         final int doublings = Math.max(0, failures - 1);
         context.electionTimeoutNs(electionTimeoutNs << doublings);
         // While it canvasses, a replica uses this timeout to detect the loss of the leader, which takes no steps.
+        // But a copy of the leader's log takes its timeout in the duty cycle that ends the canvass.
         context.leaderHeartbeatTimeoutNs(
-            current == ElectionState.CANVASS ? leaderTimeoutNs : leaderTimeoutNs << doublings);
+            current == ElectionState.CANVASS && !hasCopyFailed ? leaderTimeoutNs : leaderTimeoutNs << doublings);
     }
 
     /**
@@ -81,7 +85,8 @@ public final class ElectionBackoff implements LongConsumer
     {
         return switch (from)
         {
-            case CLOSED, INIT, CANVASS, NOMINATE, FOLLOWER_LOG_REPLICATION, FOLLOWER_REPLAY -> false;
+            case CLOSED, INIT, CANVASS, NOMINATE, FOLLOWER_REPLAY -> false;
+            case FOLLOWER_LOG_REPLICATION -> to == ElectionState.INIT;
             default -> to == ElectionState.INIT || to == ElectionState.CANVASS;
         };
     }

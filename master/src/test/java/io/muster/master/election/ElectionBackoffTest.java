@@ -60,6 +60,18 @@ class ElectionBackoffTest
     }
 
     @Test
+    void shouldGiveTheNextCopyOfTheLogMoreTimeAfterCopiesHaveFailed()
+    {
+        pass(CANVASS, FOLLOWER_LOG_REPLICATION, INIT, CANVASS, FOLLOWER_LOG_REPLICATION, INIT, CANVASS);
+        assertTimeouts(2, 2);
+        pass(FOLLOWER_LOG_REPLICATION, INIT, CANVASS, FOLLOWER_LOG_REPLICATION, CANVASS);
+        assertTimeouts(4, 4);
+
+        pass(FOLLOWER_LOG_AWAIT, CLOSED, INIT, CANVASS);
+        assertTimeouts(1, 4);
+    }
+
+    @Test
     void shouldResetOnceALeaderHasLasted()
     {
         pass(CANVASS, CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS, FOLLOWER_LOG_AWAIT, CLOSED);
