@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -154,6 +155,15 @@ class DrillIT
     }
 
     @Test
+    void shouldLoseNothingInTwoRoundsOfTheSoakOnOneServer() throws Exception
+    {
+        final JsonNode row = run("soak", "--soak", "--servers", "1", "--seed", "2", "--injections", "2");
+
+        assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);
+        assertTrue(row.path("injected").asInt() >= 2 && row.path("resources").size() > 0, row::toPrettyString);
+    }
+
+    @Test
     void shouldLoseNothingWhenDatagramsAreBlocked() throws Exception
     {
         assertNothingIsLost(drill("datagrams-blocked"));
@@ -196,10 +206,14 @@ class DrillIT
     /** Runs the drill with one injection. Its output is in the message of a failed assertion. */
     private JsonNode drill(final String fault, final String... more) throws Exception
     {
+        return run(fault, Stream.concat(Stream.of("--fault", fault), Stream.of(more)).toArray(String[]::new));
+    }
+
+    private JsonNode run(final String fault, final String... more) throws Exception
+    {
         final Path json = folder.resolve(fault + ".json");
         final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
-        command.addAll(List.of("drill", "--fault", fault,
-            "--minutes", "0", "--players", "12", "--json", json.toString()));
+        command.addAll(List.of("drill", "--minutes", "0", "--players", "12", "--json", json.toString()));
         command.addAll(List.of(more));
         final MusterProcess drill = MusterProcess.start(folder, command).awaitEnd(END_S);
         assertTrue(Files.exists(json), drill::text);
