@@ -21,6 +21,8 @@ export class WebTransportLink {
     readonly #end: LinkEnd;
     #session?: WebTransport;
     #writer?: WritableStreamDefaultWriter;
+    /** Goes before each datagram, until the node has replied in this session. */
+    #secret?: Uint8Array;
     #timer?: ReturnType<typeof setInterval>;
     #isClosed = false;
 
@@ -41,13 +43,13 @@ export class WebTransportLink {
     }
 
     async #run({ host, port, secret, certificateHashes }: Message<'DatagramsOffered'>): Promise<void> {
-        const hex = [...secret].map(byte => byte.toString(16).padStart(2, '0')).join('');
         const serverCertificateHashes = [0, HASH_BYTES]
             .map(at => ({ algorithm: 'sha-256', value: certificateHashes.slice(at, at + HASH_BYTES) }));
         for (let pauseMs = RETRY_MIN_MS; !this.#isClosed; pauseMs = Math.min(RETRY_MAX_MS, 2 * pauseMs)) {
+            this.#secret = secret;
             try {
                 this.#session = new WebTransport(
-                    `https://${host.includes(':') ? `[${host}]` : host}:${port}/${hex}`, { serverCertificateHashes });
+                    `https://${host.includes(':') ? `[${host}]` : host}:${port}`, { serverCertificateHashes });
                 await Promise.all([this.#session.closed, this.#serve(this.#session)]);
             } catch {
                 // Play goes on over the connection.
@@ -65,17 +67,26 @@ export class WebTransportLink {
         const datagrams: Datagrams = session.datagrams;
         const reader = datagrams.readable.getReader() as ReadableStreamDefaultReader<Uint8Array>;
         this.#writer = (datagrams.createWritable?.() ?? datagrams.writable).getWriter();
+        this.#transmit();
         if (!this.path && !this.#isClosed) {
-            this.path = new DatagramPath(
-                { ...this.#end, transmit: body => void this.#writer?.write(body).catch(() => undefined) });
+            this.path = new DatagramPath({ ...this.#end, transmit: body => this.#transmit(body) });
             this.#timer = setInterval(() => this.path?.poll(), POLL_MS);
         }
         // Timers are slow in a hidden tab, so each datagram polls too.
         for (let read = await reader.read(); read.value; read = await reader.read()) {
+            this.#secret = undefined;
             this.path?.onDatagram(read.value);
             this.path?.poll();
             if (this.path?.isConnectionDead) {
                 this.#end.onConnectionDead();
+            }
+        }
+    }
+
+    #transmit(body?: Uint8Array): void {
+        for (const datagram of [this.#secret, body]) {
+            if (datagram) {
+                this.#writer?.write(datagram).catch(() => undefined);
             }
         }
     }

@@ -175,7 +175,7 @@ public final class DatagramLoop
         executor.execute(() ->
         {
             final PlayerDatagrams player = players.get(connectionId);
-            session.reply(player != null && player.onSession(session, secret));
+            session.onChecked(player != null && player.onSession(session, secret));
         });
     }
 

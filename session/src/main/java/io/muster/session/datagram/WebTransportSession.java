@@ -3,7 +3,7 @@ package io.muster.session.datagram;
 import io.muster.codecs.datagram.DatagramFormat;
 import io.muster.codecs.datagram.UdpEnvelope;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
@@ -17,27 +17,22 @@ import io.netty.handler.codec.quic.QuicChannel;
 import io.netty.handler.codec.quic.QuicStreamChannel;
 import org.agrona.DirectBuffer;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
- * The WebTransport session of one browser. Its path is the secret of DatagramsOffered in hexadecimal. Any thread may
- * call {@link #reply}, {@link #transmit} and {@link #close}.
+ * The WebTransport session of one browser. The browser shows the secret of DatagramsOffered in a datagram, because it
+ * would print a URL in its console. Any thread may call {@link #onChecked}, {@link #transmit} and {@link #close}.
  */
 final class WebTransportSession extends SimpleChannelInboundHandler<ByteBuf>
 {
     /** The time from the handshake until a connection must have shown a secret. */
     private static final int ANONYMOUS_S = 5;
-    private static final Pattern PATH = Pattern.compile("/[0-9a-f]{" + 2 * UdpEnvelope.SECRET_BYTES + "}");
     /** A datagram begins with a quarter of the id of its request's stream, and only the first stream may ask. */
     private static final byte FIRST_STREAM = 0;
 
     private final DatagramPort port;
     private final QuicChannel channel;
-    private Channel request;
+    private boolean isSecretShown;
     private long connectionId;
     private volatile boolean isAccepted;
 
@@ -71,30 +66,22 @@ final class WebTransportSession extends SimpleChannelInboundHandler<ByteBuf>
 
     private void onRequest(final QuicStreamChannel stream, final Http3Headers headers)
     {
-        final String path = String.valueOf(headers.path());
-        if (request != null || stream.streamId() != FIRST_STREAM || !PATH.matcher(path).matches() ||
-            !"webtransport".equals(String.valueOf(headers.protocol())))
-        {
-            port.counters.forged.increment();
-            close();
-            return;
-        }
-        request = stream;
-        final byte[] secret = HexFormat.of().parseHex(path.substring(1));
-        connectionId = ByteBuffer.wrap(secret).order(ByteOrder.LITTLE_ENDIAN).getLong();
-        port.loopOf(connectionId).onSession(this, connectionId, secret);
-    }
-
-    void reply(final boolean isKnown)
-    {
-        isAccepted = isKnown;
-        if (isKnown)
+        if (stream.streamId() == FIRST_STREAM && "webtransport".equals(String.valueOf(headers.protocol())))
         {
             final Http3HeadersFrame reply = new DefaultHttp3HeadersFrame();
             reply.headers().status("200");
-            request.writeAndFlush(reply);
+            stream.writeAndFlush(reply);
         }
         else
+        {
+            onChecked(false);
+        }
+    }
+
+    void onChecked(final boolean isKnown)
+    {
+        isAccepted = isKnown;
+        if (!isKnown)
         {
             port.counters.forged.increment();
             close();
@@ -119,14 +106,33 @@ final class WebTransportSession extends SimpleChannelInboundHandler<ByteBuf>
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final ByteBuf datagram)
     {
-        if (isAccepted && datagram.isReadable() && datagram.readByte() == FIRST_STREAM &&
-            datagram.readableBytes() <= DatagramFormat.BODY_BYTES_MAX)
+        if (!datagram.isReadable() || datagram.readByte() != FIRST_STREAM ||
+            datagram.readableBytes() > DatagramFormat.BODY_BYTES_MAX)
+        {
+            port.counters.malformed.increment();
+        }
+        else if (datagram.readableBytes() == UdpEnvelope.SECRET_BYTES)
+        {
+            onSecret(datagram);
+        }
+        else if (isAccepted)
         {
             port.loopOf(connectionId).onDatagram(connectionId, datagram, null);
         }
         else
         {
-            port.counters.malformed.increment();
+            port.counters.shed.increment();
+        }
+    }
+
+    /** The browser repeats its secret until it receives a datagram. A connection has one attempt. */
+    private void onSecret(final ByteBuf secret)
+    {
+        if (!isSecretShown)
+        {
+            isSecretShown = true;
+            connectionId = secret.getLongLE(secret.readerIndex());
+            port.loopOf(connectionId).onSession(this, connectionId, ByteBufUtil.getBytes(secret));
         }
     }
 
