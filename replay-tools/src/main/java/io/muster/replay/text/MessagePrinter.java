@@ -127,8 +127,15 @@ public final class MessagePrinter implements MessageVisitor
             header.wrap(buffer, offset).schemaId() == MessageHeaderDecoder.SCHEMA_ID &&
             header.version() > MessageHeaderDecoder.SCHEMA_VERSION;
         type = isLater ? UNKNOWN : MALFORMED;
-        text.append(isJson ? "{\"type\":\"" : "").append(type).append(isJson ? "\"" : "");
+        // A capture has only the header of a refused frame, which may have been whole, but above a rate limit.
+        final String refused = isFromPlayer && !isLater && length == MessageHeaderDecoder.ENCODED_LENGTH &&
+            header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? FRAMES.nameOf(header.templateId()) : null;
+        text.append(isJson ? "{\"type\":\"" + type + "\"" : refused == null ? type : "refused " + refused);
         isFirst = false;
+        if (isJson && refused != null)
+        {
+            text.append(",\"refused\":\"").append(refused).append('"');
+        }
         if (isLater)
         {
             begin("templateId");

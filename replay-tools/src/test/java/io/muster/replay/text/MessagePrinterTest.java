@@ -2,11 +2,13 @@ package io.muster.replay.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.codecs.CaptureWay;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.FindEncoder;
 import io.muster.codecs.GameInputEncoder;
 import io.muster.codecs.GameStateEncoder;
 import io.muster.codecs.GroupSizeEncodingEncoder;
+import io.muster.codecs.InputEncoder;
 import io.muster.codecs.InstanceRecordDecoder;
 import io.muster.codecs.JoinEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -199,6 +201,17 @@ class MessagePrinterTest
         header.version(0);
         buffer.setMemory(length, 16, (byte)-1);
         assertEquals(9, json(length).path("queryId").asLong());
+    }
+
+    @Test
+    void shouldNameTheRefusedFrameOfAPlayerByItsHeader()
+    {
+        new InputEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        final StringBuilder text = new StringBuilder();
+
+        new MessagePrinter(text, false).print(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH, CaptureWay.FROM_PLAYER);
+
+        assertEquals("refused Input", text.substring(0, text.lastIndexOf(" ")));
     }
 
     @Test
