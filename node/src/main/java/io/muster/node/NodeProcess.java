@@ -180,8 +180,10 @@ public final class NodeProcess
     private void onFailure(final Throwable thrown)
     {
         // After a signal during the start, a library cannot add its shutdown hook, or that hook has closed it.
-        if (!(thrown instanceof RuntimeException && !(thrown instanceof CodedException) && !isReady &&
-            (stop.getCount() == 0 || "Shutdown in progress".equals(thrown.getMessage()))))
+        // If that happens in the initializer of a class, each use of the class throws a LinkageError.
+        final boolean isOfLibrary =
+            thrown instanceof LinkageError || thrown instanceof RuntimeException && !(thrown instanceof CodedException);
+        if (!(isOfLibrary && !isReady && (stop.getCount() == 0 || "Shutdown in progress".equals(thrown.getMessage()))))
         {
             onFailure(Thread.currentThread(), thrown);
         }

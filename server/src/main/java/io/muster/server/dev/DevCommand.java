@@ -45,10 +45,12 @@ public final class DevCommand implements MusterCommand
     @Option(names = "--no-page", description = "do not serve the page in DIRECTORY/web, which needs Node.js")
     private boolean isPageOff;
 
-    @Option(names = "--lag", paramLabel = "TIME", description = "add this time to each round trip, such as 80ms")
+    @Option(names = "--lag", paramLabel = "TIME",
+        description = "add this time to each round trip, such as 80ms; sets session.lag")
     private String lag;
 
-    @Option(names = "--loss", paramLabel = "PERCENT", description = "lose this share of packets each way, such as 5%%")
+    @Option(names = "--loss", paramLabel = "PERCENT",
+        description = "lose this share of packets each way, such as 5%%; sets session.lossPercent")
     private String loss;
 
     @Option(names = "--set", paramLabel = "NAME=VALUE",
