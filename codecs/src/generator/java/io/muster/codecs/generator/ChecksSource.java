@@ -27,14 +27,8 @@ final class ChecksSource
 
     void write(final List<Message> messages)
     {
-        out.line("").line("@Override").braces(
-            "protected int endOf(final int templateId, final DirectBuffer buffer, final int offset, final int end)",
-            (it) -> it.choice("return switch (templateId)", (choice) ->
-            {
-                messages.forEach((message) -> choice.line(
-                    "case %d -> endOf%s(buffer, offset, end);", message.templateId(), message.name()));
-                choice.line("default -> MALFORMED;");
-            }));
+        new TemplateSwitch("protected", "int", "endOf", "DirectBuffer buffer", "int offset", "int end")
+            .write(out, messages, (message) -> "endOf" + message.name() + "(buffer, offset, end)", "MALFORMED");
         messages.forEach(this::message);
         out.line("");
         refusals.forEach((code) -> out.line(

@@ -62,23 +62,13 @@ final class FramesSource
 
     private void names()
     {
-        out.line("").line("@Override").braces("public String nameOf(final int templateId)", (it) ->
-            it.choice("return switch (templateId)", (choice) ->
-            {
-                schema.messages().forEach((message) ->
-                    choice.line("case %d -> \"%s\";", message.templateId(), message.name()));
-                choice.line("default -> null;");
-            }));
+        new TemplateSwitch("public", "String", "nameOf")
+            .write(out, schema.messages(), (message) -> '"' + message.name() + '"', "null");
     }
 
     private void flows(final Map<String, String> flows)
     {
-        out.line("").line("@Override").braces("public Flow flowOf(final int templateId)", (it) ->
-            it.choice("return switch (templateId)", (choice) ->
-            {
-                schema.messages().forEach((message) ->
-                    choice.line("case %d -> %s;", message.templateId(), flows.get(message.flow())));
-                choice.line("default -> null;");
-            }));
+        new TemplateSwitch("public", "Flow", "flowOf")
+            .write(out, schema.messages(), (message) -> flows.get(message.flow()), "null");
     }
 }

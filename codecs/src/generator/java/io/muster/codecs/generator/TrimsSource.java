@@ -20,13 +20,8 @@ final class TrimsSource
     void write(final List<Message> messages)
     {
         numbers(messages);
-        out.line("").line("@Override").braces("protected void trim(final int templateId, final MessageTrimmer trimmer)",
-            (it) -> it.braces("switch (templateId)", (choice) ->
-            {
-                messages.forEach((message) -> choice.line(
-                    "case %d -> trim%s(trimmer);", message.templateId(), message.name()));
-                choice.line("default -> throw new IllegalArgumentException(\"no template \" + templateId);");
-            }));
+        new TemplateSwitch("protected", "void", "trim", "MessageTrimmer trimmer")
+            .write(out, messages, (message) -> "trim" + message.name() + "(trimmer)", TemplateSwitch.THROW);
         messages.forEach((message) ->
         {
             out.line("").braces("private static void trim" + message.name() + "(final MessageTrimmer trimmer)", (it) ->
@@ -40,24 +35,14 @@ final class TrimsSource
 
     private void numbers(final List<Message> messages)
     {
-        out.line("").line("@Override").braces("public int sinceVersion(final int templateId)", (it) ->
-            it.choice("return switch (templateId)", (choice) ->
-            {
-                messages.forEach((message) ->
-                    choice.line("case %d -> %d;", message.templateId(), message.sinceVersion()));
-                choice.line("default -> Integer.MAX_VALUE;");
-            }));
+        new TemplateSwitch("public", "int", "sinceVersion")
+            .write(out, messages, Message::sinceVersion, "Integer.MAX_VALUE");
         out.line("").line("@Override").braces("public boolean hasCredential(final int templateId)", (it) ->
             it.line("return %s;", messages.stream().filter((message) -> message.block().hasCredential())
                 .map((message) -> "templateId == " + message.templateId()).reduce((a, b) -> a + " || " + b)
                 .orElse("false")));
-        out.line("").line("@Override").braces("public int blockLength(final int templateId, final int version)",
-            (it) -> it.choice("return switch (templateId)", (choice) ->
-            {
-                messages.forEach((message) -> choice.line("case %d -> %s;", message.templateId(),
-                    ChecksSource.lengthKnown(message.block())));
-                choice.line("default -> 0;");
-            }));
+        new TemplateSwitch("public", "int", "blockLength", "int version")
+            .write(out, messages, (message) -> ChecksSource.lengthKnown(message.block()), "0");
     }
 
     private static String lengthIn(final Block block)

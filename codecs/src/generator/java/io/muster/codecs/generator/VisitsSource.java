@@ -27,15 +27,8 @@ final class VisitsSource
 
     void write(final List<Message> messages)
     {
-        out.line("").line("@Override").braces(
-            "protected void visit(final int templateId, final DirectBuffer buffer, final int offset, " +
-                "final MessageVisitor visitor)",
-            (it) -> it.braces("switch (templateId)", (choice) ->
-            {
-                messages.forEach((message) -> choice.line(
-                    "case %d -> visit%s(buffer, offset, visitor);", message.templateId(), message.name()));
-                choice.line("default -> throw new IllegalArgumentException(\"no template \" + templateId);");
-            }));
+        new TemplateSwitch("protected", "void", "visit", "DirectBuffer buffer", "int offset", "MessageVisitor visitor")
+            .write(out, messages, (it) -> "visit" + it.name() + "(buffer, offset, visitor)", TemplateSwitch.THROW);
         messages.forEach(this::message);
         enums.forEach(this::names);
     }
