@@ -47,12 +47,16 @@ final class AppliedRules
         return test(besidesRoles, partial, stage, false);
     }
 
+    /** Moves a broken rule to the front, because the next lineup of a search usually breaks the same rule. */
     private static boolean test(final Rule[] tested, final Lineup lineup, final int stage, final boolean isComplete)
     {
-        for (final Rule rule : tested)
+        for (int i = 0; i < tested.length; i++)
         {
+            final Rule rule = tested[i];
             if (!rule.test(lineup, stage, isComplete))
             {
+                tested[i] = tested[0];
+                tested[0] = rule;
                 return false;
             }
         }

@@ -334,6 +334,12 @@ final class MatchSearch
             return;
         }
         hasBrokenRule = true;
+        if (supply.isCounted() && !seesAll() && index.order.count > Candidates.BATCH_MAX)
+        {
+            // Further steps vary only the last players of the surplus role, which rarely repairs a lineup. Each new
+            // player of that role would spend all its steps on the same scarce players.
+            skipsLeft -= (long)lineup.players() * SKIPS_PER_STEP;
+        }
         if (lineup.count() > 2 && repairsLeft-- > 0)
         {
             balancer.balance(trial.copy(lineup), rules.roles, stage, mayBecomeMatch, true);
