@@ -129,6 +129,7 @@ public final class Engine
     private final Areas areas;
     private final Deployments deployments;
     private final SavedGames savedGames;
+    private final UserCommands users;
     private final StoreDirectory store;
     private final Schema1Log schema1;
     private SnapshotReader snapshot;
@@ -161,7 +162,7 @@ public final class Engine
         savedGames = standbys.savedGames();
         final RoomCodes codes = new RoomCodes(directories, clock);
         final Kicks kicks = new Kicks(directories, operations, events, clock);
-        final UserCommands users = new UserCommands(directories, events, seats, kicks, features, clock);
+        users = new UserCommands(directories, events, seats, kicks, features, clock);
         final Samples samples = new Samples(directories, events.outboxes(), seats);
         final GameCommands games = new GameCommands(directories, seats, features);
         final NodeRoles roles = new NodeRoles(
@@ -477,6 +478,8 @@ public final class Engine
         directories.settings().beginHistory(historyId);
         parties.skipIds(IDS_SKIPPED);
         savedGames.onRestore();
+        // Their keys are invalid, and their grace time would only begin with the next session node.
+        directories.users().visitDetachedSince(Long.MAX_VALUE, users::remove);
         for (final Table table : List.of(directories.users().table(), directories.instances().table()))
         {
             table.restoreNextId(table.nextId() + IDS_SKIPPED);

@@ -1,8 +1,12 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.ClusterSetting;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,6 +75,43 @@ class DeadlineTest
         assertEquals(0, log.engine().users());
         assertEquals(List.of("VacateSeat 1 user 1 USER_GONE", "StopInstance 1"), game.receive());
         assertEquals(List.of("UserRefused 12 USER_UNKNOWN"), session.exchange((it) -> it.resume(12, 1, 0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "5, 2000, false, 0", "6, 999, false, 0", "6, 2000, false, 10000", "6, 2000, true, 10000" })
+    void shouldGiveACrowdMoreTimeToReturn(final int level, final int users, final boolean isAlone, final long moreMs)
+    {
+        final TestLog crowded = new TestLog(TestLog.SETTINGS.with(ClusterSetting.USERS_MAX, users)
+            .with(ClusterSetting.LEASE_MS, 10 * GRACE_MS));
+        crowded.raiseFeatureLevel(level);
+        final TestNode lost = TestNode.session(crowded, 1).up();
+        IntStream.rangeClosed(1, users).forEach((id) -> lost.exchange((it) -> it.enter(id, id, "user" + id)));
+        if (isAlone)
+        {
+            lost.send((it) -> it.deregister());
+            crowded.advance(3 * GRACE_MS);
+            lost.register();
+        }
+        else
+        {
+            TestNode.session(crowded, 2).up();
+            lost.send((it) -> it.deregister());
+        }
+
+        crowded.advance(GRACE_MS + moreMs - 100);
+        assertEquals(users, crowded.engine().users());
+        crowded.advance(100);
+        assertEquals(0, crowded.engine().users());
+    }
+
+    @Test
+    void shouldKeepNoDetachedUserInARestoredCluster()
+    {
+        session.exchange((it) -> it.enter(11, 901, "ann").detach(1, 11));
+
+        log.engine().beginHistory(log.timestampMs(), log.position(), 7);
+
+        assertEquals(0, log.engine().users());
     }
 
     @Test

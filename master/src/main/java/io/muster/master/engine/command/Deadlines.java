@@ -22,6 +22,10 @@ import java.util.function.IntConsumer;
 /** Applies everything that is due at a tick, in a fixed order: leases, grace times and start timeouts. */
 public final class Deadlines implements Feature
 {
+    private static final int CROWD_USERS = 1_000;
+    private static final long CROWD_MS = 5_000;
+    private static final long CROWD_MAX_MS = 60_000;
+
     private final Directories directories;
     private final NodeCommands nodeCommands;
     private final Suspensions suspensions;
@@ -75,8 +79,23 @@ public final class Deadlines implements Feature
     {
         if (node.kind() == NodeKind.SESSION && settings.level().hasFairPlay() && !hasSessionNodeBeside(node))
         {
-            directories.users().restartGrace(clock.nowMs());
+            directories.users().restartGrace(clock.nowMs() + crowdMs());
         }
+    }
+
+    @Override
+    public void onNodeLost(final Node node)
+    {
+        if (node.kind() == NodeKind.SESSION && settings.level().hasFairPlay() && crowdMs() > 0)
+        {
+            directories.users().restartGrace(clock.nowMs() + crowdMs());
+        }
+    }
+
+    /** The players of a node all return at once, and the last of them must not lose their seats in that queue. */
+    private long crowdMs()
+    {
+        return Math.min(CROWD_MAX_MS, directories.users().countDetached() / CROWD_USERS * CROWD_MS);
     }
 
     private boolean hasSessionNodeBeside(final Node excluded)

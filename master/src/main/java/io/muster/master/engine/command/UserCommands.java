@@ -337,7 +337,7 @@ public final class UserCommands
     }
 
     /** Removes a user, which frees its seat and its name. */
-    void remove(final int user)
+    public void remove(final int user)
     {
         if (users.instanceId(user) != 0)
         {

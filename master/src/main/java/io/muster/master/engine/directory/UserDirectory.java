@@ -56,7 +56,7 @@ public final class UserDirectory
         table.show(ResultColumn.number("node", Integer.BYTES, (user, nowMs) -> isDetached(user) ? 0 : nodeId(user))
             .insteadOf(UserFields.NODE));
         table.show(ResultColumn.number("away-ms", Long.BYTES, (user, nowMs) ->
-            isDetached(user) ? nowMs - detachedMs(user) : 0).insteadOf(UserFields.DETACHED_MS));
+            isDetached(user) ? Math.max(0, nowMs - detachedMs(user)) : 0).insteadOf(UserFields.DETACHED_MS));
     }
 
     /** Sets a secret seed for the hashes of names, before there are users. */
@@ -315,12 +315,12 @@ public final class UserDirectory
         }
     }
 
-    /** Makes a time the time of detachment of all detached users. Their order stays. */
-    public void restartGrace(final long nowMs)
+    /** Lets the grace time of no detached user begin before a time, which may be in the future. Their order stays. */
+    public void restartGrace(final long beginMs)
     {
         for (int user = byNode.first(DETACHED); user != NONE; user = byNode.next(user))
         {
-            slab.put(user, UserFields.DETACHED_MS, nowMs);
+            slab.put(user, UserFields.DETACHED_MS, Math.max(beginMs, detachedMs(user)));
         }
     }
 
