@@ -32,6 +32,7 @@ import io.muster.master.snapshot.SnapshotScheduler;
 import io.muster.master.witness.DivergenceException;
 import io.muster.master.witness.Witness;
 import io.muster.master.witness.WitnessChannel;
+import io.muster.node.MonotonicEpochClock;
 import io.muster.node.NodeSettings;
 import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
@@ -68,6 +69,7 @@ final class MasterService implements ClusteredService
     private final OperatorReplySender operatorReplies;
     private final ElectionHooks elections;
     private final SettingsPublisher settingsPublisher;
+    private final boolean isAlone;
     private final ClockWatch clockWatch;
     private final MemoryWatch memoryWatch;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -121,6 +123,7 @@ final class MasterService implements ClusteredService
         settingsPublisher = new SettingsPublisher(settings.node.all, settings.engine,
             new LogClient(settings.aeronDir, settings.members, settings.member), settings.memory::require, warnings);
         memoryWatch = new MemoryWatch(settings.memory, settings.engine, warnings);
+        isAlone = settings.peerIds().length == 0;
         clockWatch = new ClockWatch(SystemEpochClock.INSTANCE, warnings);
     }
 
@@ -231,7 +234,9 @@ final class MasterService implements ClusteredService
             final long intervalMs = pace.tick(timestamp, cluster.logPosition());
             applied();
             status.onTick(timestamp, appliedPosition);
-            clockWatch.onTick(timestamp);
+            // The own ticks can be old because the service is behind the log, which says nothing about the clocks.
+            final boolean isOwnTick = isAlone || cluster.role() == Cluster.Role.LEADER;
+            clockWatch.onTick(isOwnTick ? MonotonicEpochClock.INSTANCE.time() : timestamp);
             final long ageMs = SystemEpochClock.INSTANCE.time() - timestamp;
             settingsPublisher.onTick(ageMs, engine.settings());
             memoryWatch.onTick(ageMs, engine.settings());

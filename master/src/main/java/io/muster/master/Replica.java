@@ -40,8 +40,11 @@ import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.agrona.concurrent.errors.DistinctErrorLog;
 
+import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -59,6 +62,7 @@ public final class Replica implements AutoCloseable
      * never ends.
      */
     private static final int ARCHIVE_CONTROL_STREAM = AeronArchive.Configuration.CONTROL_STREAM_ID_DEFAULT;
+    private static final int ERROR_LOG_BYTES = 64 * 1024;
     private static final String ARCHIVE_LOCAL_CHANNEL = "aeron:ipc?term-length=64k";
     /**
      * The archive syncs once for each block that it finds, which is at most 1 MiB or half a term. Terms of 1 MiB
@@ -418,6 +422,9 @@ public final class Replica implements AutoCloseable
             .epochClock(MonotonicEpochClock.INSTANCE)
             .clusterClock(MonotonicEpochClock.INSTANCE::time)
             .idleStrategySupplier(threads::replyIdleStrategy)
+            // From the mark file, each start of a single master would save the warning about its quorum to a file.
+            .errorLog(settings.peerIds().length > 0 ? null : new DistinctErrorLog(
+                new UnsafeBuffer(ByteBuffer.allocateDirect(ERROR_LOG_BYTES)), MonotonicEpochClock.INSTANCE))
             .terminationHook(() -> onTermination("the consensus module terminated itself"))
             .errorHandler(new DiskErrorHandler(this::onClusterError));
     }
