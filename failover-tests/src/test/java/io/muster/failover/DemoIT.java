@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -114,7 +114,9 @@ class DemoIT
     private static void expectEveryChartAndMark(final LoadRun run)
     {
         final Measurements total = run.timeline().total();
-        assertEquals(Set.of(ServerMetric.values()), total.peaks().keySet());
+        final EnumSet<ServerMetric> onlyOfSoak = EnumSet.of(
+            ServerMetric.DIRECT_BYTES, ServerMetric.THREADS, ServerMetric.OPEN_FILES, ServerMetric.DISK_BYTES);
+        assertEquals(EnumSet.complementOf(onlyOfSoak), total.peaks().keySet());
         assertEquals(NODES, total.peaks().get(ServerMetric.HEAP_BYTES).size());
         // This needs no speed: each of the 60 players logs in, checks its state and logs out. 42 send many inputs.
         assertTrue(Stream.of(ResponseKind.values()).allMatch((kind) -> total.histogramUs(kind).getTotalCount() >= 60));
