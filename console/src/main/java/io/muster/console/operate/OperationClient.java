@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.OperationKind;
 import io.muster.console.command.WaitNotice;
 import io.muster.console.find.RecordFinder;
 import io.muster.console.find.RecordQuery;
@@ -156,6 +157,12 @@ public final class OperationClient implements Operations
      */
     public Operation begin(final OperationRequest request)
     {
+        if (request.kind() == OperationKind.DEPLOY || request.kind() == OperationKind.ROLLBACK)
+        {
+            // No command continues an interrupted deployment, and its lock must not keep out a rollback.
+            find("state=paused", ACTIVE_MAX).stream().filter((it) -> it.kind().matches("deploy|rollback"))
+                .forEach((it) -> trySend(cancellationOf(it.id(), request.by())));
+        }
         final long id = restarts.watch(request, () -> submit(request));
         // A replica that replies may not have applied the request yet.
         Await.within(APPLIED_MS, () -> !find("id=" + id, 1).isEmpty());
@@ -209,8 +216,13 @@ public final class OperationClient implements Operations
     @Override
     public Operation cancel(final long id, final String by)
     {
-        requireAccepted(send("/operations/cancel?id=" + id + "&by=" + OperationRequest.encode(by)), id);
+        requireAccepted(send(cancellationOf(id, by)), id);
         return find(id);
+    }
+
+    private static String cancellationOf(final long id, final String by)
+    {
+        return "/operations/cancel?id=" + id + "&by=" + OperationRequest.encode(by);
     }
 
     @Override

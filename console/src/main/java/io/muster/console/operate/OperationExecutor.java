@@ -150,6 +150,7 @@ final class OperationExecutor implements OperationProgress
                 OperationClient.requireAccepted(reply.get(), operation.id());
                 return;
             }
+            Await.delay(REPORT_INTERVAL_MS);
         }
         throw new CodedException(ErrorCode.RESULT_UNKNOWN,
             operation + " has ended (" + state + "), but no master could record it");

@@ -1,8 +1,13 @@
 package io.muster.failover.shared;
 
+import io.muster.codecs.OperationKind;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
+import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -37,7 +42,12 @@ class DeployTest
         project.withSource("sum", "total");
         assertTrue(operator.runRemote("deploy counter --dry-run").contains("could not play counter: state.sum"));
 
+        final OperationClient operations = new OperationClient(operator.cluster());
+        final long interrupted =
+            operations.begin(OperationRequest.of(OperationKind.DEPLOY, OperationTarget.CLUSTER, "killed")).id();
+        Await.until(Operator.COMMAND_S, () -> "a pause", () -> operations.find(interrupted).state().equals("paused"));
         operator.runRemote("rollback");
+        assertEquals("cancelled", operations.find(interrupted).state());
         assertEquals("{\"size\": 1}", operator.run("config get steps").strip());
         assertTrue(operator.run("area").contains("yard"));
         operator.run("rollback");
