@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -29,6 +30,8 @@ public final class HostLog implements HostListener
     private final Map<Integer, String> stuck = Collections.synchronizedMap(new TreeMap<>());
     private final Map<Integer, Long> stuckInstances = new HashMap<>();
     private final CrashQueue crashes;
+    /** The last line about a worker. Its return must not overtake the line that waits for its dump. */
+    private CompletableFuture<Void> printed = CompletableFuture.completedFuture(null);
 
     /**
      * @param dumpDir directory of the thread dumps.
@@ -82,8 +85,13 @@ public final class HostLog implements HostListener
             " is stuck";
         stuck.put(worker, problem);
         stuckInstances.put(worker, instanceId);
-        final Thread writer = new Thread(() -> out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + problem +
-            "; thread dump: " + dumps.write("game-worker-" + worker)), "thread-dump");
+        printed = printed.thenRunAsync(() -> out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + problem +
+            "; thread dump: " + dumps.write("game-worker-" + worker)), HostLog::startWriter);
+    }
+
+    private static void startWriter(final Runnable task)
+    {
+        final Thread writer = new Thread(task, "thread-dump");
         writer.setDaemon(true);
         writer.start();
     }
@@ -93,7 +101,8 @@ public final class HostLog implements HostListener
     {
         stuck.remove(worker);
         stuckInstances.remove(worker);
-        out.println("muster: worker " + worker + " is no longer stuck");
+        printed = printed.exceptionally((dumpFailure) -> null)
+            .thenRun(() -> out.println("muster: worker " + worker + " is no longer stuck"));
     }
 
     @Override
