@@ -42,8 +42,8 @@ class FrontNodesIT
         ports = PortBlock.claim();
         operator = new Operator(folder);
         jar = TavernJar.writeTo(folder);
-        operator.run(Operator.upCommand(ports, Operator.PATIENT) + " --set mail.url=print --front --games " +
-            folder.relativize(jar));
+        operator.run(Operator.upCommand(ports, Operator.PATIENT) + " --set session.datagrams=true" +
+            " --set mail.url=print --front --games " + folder.relativize(jar));
     }
 
     @AfterAll
