@@ -1,5 +1,6 @@
 package io.muster.benchmarks.play;
 
+import io.muster.benchmarks.CompilerTime;
 import io.muster.console.command.ProgressLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;

@@ -2,6 +2,7 @@ package io.muster.benchmarks.play;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.benchmarks.CompilerTime;
 import io.muster.benchmarks.idle.TemporaryServer;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.local.NodeSpec;
@@ -65,7 +66,7 @@ final class BrowserBenchmark
 
     private double measure(final String transport, final ProcessHandle server, final String url) throws IOException
     {
-        try (BrowserPlayers page = new BrowserPlayers())
+        try (BrowserPlayers page = new BrowserPlayers("browser-arena.html"))
         {
             page.start(chromium, url, transport.toLowerCase(Locale.ROOT), players);
             if (!Await.within(SEATED_MS, () -> page.count().players() == players))

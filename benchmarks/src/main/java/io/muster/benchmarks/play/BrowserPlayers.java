@@ -15,24 +15,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Players of the arena in one page of a headless Chromium. The page reports its counts four times a second. */
-final class BrowserPlayers implements AutoCloseable
+/** Players of the arena in one page of a headless Chromium. The page posts its counts again and again. */
+public final class BrowserPlayers implements AutoCloseable
 {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer pages = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final Path profile = Files.createTempDirectory("muster-");
     private Process browser;
-    private volatile Count count = new Count(0, 0, 0);
+    private volatile Count count = new Count(0, 0, "", 0);
 
-    /** @param players that play over the transport that was asked for. */
-    record Count(long packets, int players, long timeNs)
+    /** @param violation the first that the page has found, or empty. */
+    public record Count(long packets, int players, String violation, long timeNs)
     {
     }
 
-    BrowserPlayers() throws IOException
+    /** @param page the name of a resource. */
+    public BrowserPlayers(final String page) throws IOException
     {
-        pages.createContext("/", (it) -> send(it, "browser-arena.html", "text/html"));
+        pages.createContext("/", (it) -> send(it, page, "text/html"));
         pages.createContext("/muster-client.js",
             (it) -> send(it, "/io/muster/admin/web/sdk/muster-client.js", "text/javascript"));
         pages.createContext("/count", this::onCount);
@@ -40,7 +41,8 @@ final class BrowserPlayers implements AutoCloseable
     }
 
     /** @param transport as {@code client.transport} of the SDK. */
-    void start(final Path chromium, final String url, final String transport, final int players) throws IOException
+    public void start(final Path chromium, final String url, final String transport, final int players)
+        throws IOException
     {
         browser = new ProcessBuilder(chromium.toString(), "--headless", "--no-sandbox", "--disable-gpu",
             "--disable-dev-shm-usage", "--disable-background-networking", "--remote-debugging-port=0",
@@ -50,7 +52,7 @@ final class BrowserPlayers implements AutoCloseable
             .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     }
 
-    Count count()
+    public Count count()
     {
         return count;
     }
@@ -60,7 +62,8 @@ final class BrowserPlayers implements AutoCloseable
         try (exchange)
         {
             final JsonNode json = JSON.readTree(exchange.getRequestBody());
-            count = new Count(json.get("packets").asLong(), json.get("players").asInt(), System.nanoTime());
+            count = new Count(json.get("packets").asLong(), json.get("players").asInt(),
+                json.path("violation").asText(), System.nanoTime());
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);
         }
     }

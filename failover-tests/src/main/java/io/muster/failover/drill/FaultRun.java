@@ -191,12 +191,23 @@ final class FaultRun
         {
             inject(cluster);
             cluster.awaitAllHealthy();
-            Await.within(RECOVERY_MS, this::isDone);
+            awaitPlayers();
             compareAfterwards();
         }
         while (starts.size() < fault.injectionsMax() &&
             (starts.size() < settings.injections() || System.nanoTime() - untilNs < 0));
         fault.end(cluster, details).lines().forEach(progress::print);
+    }
+
+    private void awaitPlayers()
+    {
+        final long finished = players.live().gamesFinished();
+        Await.within(RECOVERY_MS, this::isDone);
+        if (fault.awaitsPlayers() && !Await.within(FIRST_GAMES_MS, () -> isDone() ||
+            players.live().playersAttached() == settings.players() && players.live().gamesFinished() > finished))
+        {
+            throw new IllegalStateException("not all players play again after injection " + starts.size());
+        }
     }
 
     /** Measures the inputs after a fault that players may notice. The others are measured while it lasts. */

@@ -142,6 +142,12 @@ public interface Fault
         return true;
     }
 
+    /** True if all players must be back, and a game must finish, before the next injection. */
+    default boolean awaitsPlayers()
+    {
+        return false;
+    }
+
     /** Maximum number of injections in one run. */
     default int injectionsMax()
     {

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 public final class SocialPlayer
 {
     private static final long CHAT_EVERY_NS = TimeUnit.SECONDS.toNanos(4);
+    /** Keeps a player below {@code session.chatRate} while the common channel catches up after an outage. */
+    private static final long COMMON_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final long READ_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long OVERDUE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
@@ -40,6 +42,7 @@ public final class SocialPlayer
     private CompletableFuture<?> call = DONE;
     private CompletableFuture<?> send = DONE;
     private long chatAtNs;
+    private long commonAtNs;
     private long readAtNs;
     private int turns;
     private long earned;
@@ -85,6 +88,7 @@ public final class SocialPlayer
         else if (step == SocialStep.CHANNELS && (party == null || player.party().current().isPresent()))
         {
             chatAtNs = nowNs + community.someOf(CHAT_EVERY_NS);
+            commonAtNs = nowNs;
             readAtNs = nowNs;
             await("joining its channels", joinChannels(), SocialStep.CHATTING);
         }
@@ -137,9 +141,10 @@ public final class SocialPlayer
     /** Writes to the channel of all players. @return false if the player is busy. */
     boolean chatInCommon(final long dueNs)
     {
-        final boolean isFree = isChatting() && send.isDone();
+        final boolean isFree = isChatting() && send.isDone() && community.nowNs() - commonAtNs >= 0;
         if (isFree)
         {
+            commonAtNs = community.nowNs() + COMMON_PAUSE_NS;
             send = channels.get(0).send(dueNs);
         }
 

@@ -131,7 +131,7 @@ public final class LoseGameNode implements StoreFault
     }
 
     /** Players start instances all the time, so there may be no moment at which all instances have a standby. */
-    private static void awaitStandbys(final FaultyCluster cluster, final List<LocalNode> nodes)
+    public static void awaitStandbys(final FaultyCluster cluster, final List<LocalNode> nodes)
     {
         IneffectiveFaultException.unless(
             Await.within(NOTICE_MS, () -> sum(cluster, nodes, "standbys") > 1), "the instances got no standbys");

@@ -49,7 +49,8 @@ final class Disturbances
             all.add(Disturbance.of(Part.MASTERS, ChangeLeader.promotion()));
             all.add(Disturbance.of(Part.MASTERS, ChangeLeader.demotion()));
             all.add(Disturbance.of(Part.SESSION_NODES, new DrainNode(ProcessKind.SESSION)));
-            all.add(Disturbance.of(Part.GAME_NODES, new MoveInstances()));
+            // A moved game has no standby for a second, so its server must not be killed then.
+            all.add(Disturbance.of(servers == 0 ? Part.GAME_NODES : Part.SERVERS, new MoveInstances()));
         }
         if (database != null)
         {

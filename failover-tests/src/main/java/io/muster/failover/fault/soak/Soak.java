@@ -45,12 +45,14 @@ import java.util.stream.Stream;
 
 /**
  * Each injection is a round of two or three disturbances at once. Beside the drill's social players, bots wander
- * through the typed realm over WebSocket, and others trade by a service.
+ * through the typed realm over WebSocket, others trade by a service, and others play in a browser.
  */
 public final class Soak implements StoreFault
 {
     private static final int WANDERERS = 8;
     private static final int OPERATIONS_MAX = 20;
+    /** A ticket can wait through two rounds. The end of each round checks that the players are back. */
+    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
     private static final List<String> STATES = List.of("int a;", "int a; int b;", "int a; int b; int c;");
     /** Low limits, so that the files reach them early in the run. */
     private static final Map<String, String> CAPTURE = Map.of("capture.max", "8m", "capture.roll", "1m");
@@ -59,6 +61,7 @@ public final class Soak implements StoreFault
     private final List<DrillVersion> versions = new ArrayList<>();
     private final Map<String, Integer> injected = new TreeMap<>();
     private final AtomicBoolean isWandering = new AtomicBoolean(true);
+    private final BrowserBots browsers = new BrowserBots();
     private final int servers;
     private final long seed;
     private final int seconds;
@@ -116,6 +119,12 @@ public final class Soak implements StoreFault
     }
 
     @Override
+    public boolean awaitsPlayers()
+    {
+        return true;
+    }
+
+    @Override
     public List<String> expectedLogLines()
     {
         return Stream.of(LoseGameNode.killed(), LoseServer.killed())
@@ -162,6 +171,7 @@ public final class Soak implements StoreFault
         players.gapsSpanReconnects = true;
         players.requestPauseNs = TimeUnit.SECONDS.toNanos(1);
         players.durationNs = TimeUnit.SECONDS.toNanos(Math.max(1, seconds));
+        players.timeoutNs = PATIENCE_NS;
         players.seed = seed;
     }
 
@@ -170,8 +180,10 @@ public final class Soak implements StoreFault
     {
         versions.get(0).deploy(Disturbances.direct(cluster));
         RealmCommand.defineAreas(Disturbances.direct(cluster));
-        final List<SessionNode> webSockets = cluster.sessions().stream()
-            .map((node) -> SessionNode.of("ws://" + node.spec().host() + ":" + node.spec().webSocketPort())).toList();
+        final List<String> urls = cluster.sessions().stream()
+            .map((node) -> "ws://" + node.spec().host() + ":" + node.spec().webSocketPort()).toList();
+        browsers.start(urls.get(0));
+        final List<SessionNode> webSockets = urls.stream().map(SessionNode::of).toList();
         wanderers = CompletableFuture.supplyAsync(
             () -> Wanderers.run(webSockets, WANDERERS, (transfers) -> isWandering.get()), threads);
         traders = new TradingBots(cluster.processes().playerEndpoints(), seconds);
@@ -183,12 +195,16 @@ public final class Soak implements StoreFault
     public String inject(final FaultyCluster cluster)
     {
         rounds++;
+        if (servers > 1)
+        {
+            LoseGameNode.awaitStandbys(cluster, cluster.processes().nodes(ProcessKind.GAME));
+        }
         final String evidence = schedule.nextRound().stream()
             .map((entry) -> CompletableFuture.supplyAsync(() -> inject(cluster, entry), threads)).toList().stream()
             .map(CompletableFuture::join).collect(Collectors.joining("; "));
         cluster.awaitAllHealthy();
         awaitReturn(cluster);
-        endOperations(cluster);
+        endDrains(cluster);
         return evidence;
     }
 
@@ -223,16 +239,15 @@ public final class Soak implements StoreFault
         }
     }
 
-    /** Cancels what an interrupted command has left, as its error tells the operator. */
-    private static void endOperations(final FaultyCluster cluster)
+    /** Opens the nodes that an interrupted drain has left closed. Other operations need no operator. */
+    private static void endDrains(final FaultyCluster cluster)
     {
         final OperationClient client = new OperationClient(cluster.processes());
         for (final Operation operation : client.find("", OPERATIONS_MAX))
         {
             try
             {
-                if (operation.state().matches("running|paused") ||
-                    operation.isDone() && operation.kind().equals("drain"))
+                if (operation.kind().equals("drain") && (operation.isActive() || operation.isDone()))
                 {
                     client.cancel(operation.id(), "drill");
                 }
@@ -255,7 +270,8 @@ public final class Soak implements StoreFault
         final String trades = traders.check(cluster::addViolation);
         final WanderResult wandered = wanderers.join();
         wandered.violations().forEach(cluster::addViolation);
-        return faults + " faults and operations had an effect. " + trades + ". " + wandered.sentence();
+        return String.join("\n", faults + " faults and operations had an effect.", trades + ".", wandered.sentence(),
+            browsers.check(cluster::addViolation));
     }
 
     @Override
@@ -263,7 +279,7 @@ public final class Soak implements StoreFault
     {
         isWandering.set(false);
         threads.shutdown();
-        CloseHelper.closeAll(resources, traders, database);
+        CloseHelper.closeAll(resources, browsers, traders, database);
         Optional.ofNullable(folder).ifPresent(FileTrees::delete);
     }
 }

@@ -1,4 +1,4 @@
-package io.muster.benchmarks.play;
+package io.muster.benchmarks;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Reads the processor time of a JVM's optimizing compiler, which a server that runs for days does not pay. */
-final class CompilerTime
+public final class CompilerTime
 {
     private CompilerTime()
     {
     }
 
     /** Returns the time so far; 0 for other programs, and on other systems than Linux. */
-    static long nanosOf(final ProcessHandle process)
+    public static long nanosOf(final ProcessHandle process)
     {
         try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(process.pid()), "task")))
         {
