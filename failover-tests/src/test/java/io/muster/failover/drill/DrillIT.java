@@ -164,6 +164,12 @@ class DrillIT
     }
 
     @Test
+    void shouldKeepTheUsersOfTenThousandPlayersThatReturnAtOnce() throws Exception
+    {
+        assertNothingIsLost(drill("login-storm"));
+    }
+
+    @Test
     void shouldLoseNothingWhenDatagramsAreBlocked() throws Exception
     {
         assertNothingIsLost(drill("datagrams-blocked"));

@@ -27,6 +27,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -53,6 +54,11 @@ public final class Gateway implements AutoCloseable
 {
     private static final int SWEEP_MS = 20;
     private static final int BACKLOG = 16_384;
+    /**
+     * Connections that one pass of an event loop accepts. With thousands of players a pass takes so long that Netty's
+     * 16 let a returning crowd time out in the kernel's queue.
+     */
+    private static final int ACCEPTS_MAX = 256;
     /** The kernel's buffer for data that a player has not read. Without a limit it grows to megabytes for each. */
     private static final int SEND_BYTES = 128 * 1024;
     private static final long CLOSE_MS = 2_000;
@@ -214,6 +220,8 @@ public final class Gateway implements AutoCloseable
             .group(eventLoops)
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            .option(ChannelOption.RECVBUF_ALLOCATOR,
+                new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_MAX))
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_SNDBUF, SEND_BYTES)

@@ -130,12 +130,14 @@ public final class LoginStorm implements Fault
 
             final CompletableFuture<Long> readyNs = CompletableFuture.supplyAsync(() -> restart(cluster, session));
             final boolean areBack = pollUntil(client, () -> readyNs.isDone() &&
-                players.stream().allMatch((player) -> player.state() == PlayerState.ATTACHED));
+                players.stream().allMatch((player) -> player.state() == PlayerState.ATTACHED ||
+                    player.state() == PlayerState.CLOSED));
             final long returnMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - readyNs.join());
             if (!areBack || crowd.replaced + crowd.closed > 0)
             {
                 cluster.addViolation(players.stream().filter((player) -> player.state() != PlayerState.ATTACHED)
-                    .count() + " players are not back, and " + crowd.replaced + " have lost their users");
+                    .count() + " players are not back, " + crowd.closed + " of them logged out, and " + crowd.replaced +
+                    " have lost their users");
             }
             figures.put("playersReturned", PLAYERS).put("returnMs", returnMs);
             return "the last of " + PLAYERS + " players was back " + returnMs + " ms after the server was ready";
