@@ -34,6 +34,7 @@ final class Wanderer implements PlayerListener
     private final Random random;
     private List<String> bag = List.of();
     private String area = "";
+    private boolean wasWelcomed;
     private boolean hasSeat;
     private boolean hasArrived;
     private boolean isLoggingOut;
@@ -82,7 +83,9 @@ final class Wanderer implements PlayerListener
     @Override
     public void onWelcome(final Player welcomed, final boolean resumed)
     {
-        isEntryDue |= !resumed && area.isEmpty();
+        // The first Welcome resumes the user if an earlier one was lost.
+        isEntryDue |= (!resumed || !wasWelcomed) && area.isEmpty();
+        wasWelcomed = true;
     }
 
     @Override
