@@ -6,7 +6,7 @@ import { WebTransportLink } from './web-transport.js';
 
 const WELCOME_MS = 10_000;
 const SILENT_HEARTBEATS_MAX = 3;
-const DOUBT_MS = 30_000;
+const DOUBT_MS = 120_000;
 const RETRY_MIN_MS = 50;
 const RETRY_MAX_MS = 2_000;
 const CLOCK_SAMPLES = 8;

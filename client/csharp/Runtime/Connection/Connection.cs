@@ -12,7 +12,7 @@ namespace Muster
     {
         private const double WelcomeMs = 10_000;
         private const int SilentHeartbeatsMax = 3;
-        private const double DoubtMs = 30_000;
+        private const double DoubtMs = 120_000;
         private const double RetryMinMs = 50;
         private const double RetryMaxMs = 2_000;
         private const int ClockSamples = 8;

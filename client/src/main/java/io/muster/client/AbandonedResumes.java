@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 /** The Resumes that got no reply in time. A busy node may still apply each, and so close a later connection. */
 final class AbandonedResumes
 {
-    private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(30);
+    /** TCP repeats the data of a closed connection for nearly so long, if the queue of the listener was full. */
+    private static final long DOUBT_NS = TimeUnit.MINUTES.toNanos(2);
 
     private int count;
     private long lastNs;
