@@ -91,7 +91,7 @@ public final class LoadDriver
         final long before = load.commands();
         runWhile(load, () ->
         {
-            progress.update(() -> String.format(
+            progress.update(() -> load.commands() == before ? step + " ..." : String.format(
                 Locale.ROOT, "%s: %,.0f a second", step, perSecond(load, before, startNs)));
             return System.nanoTime() - endNs < 0;
         });

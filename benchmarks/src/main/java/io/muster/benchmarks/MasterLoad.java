@@ -97,7 +97,13 @@ public final class MasterLoad implements ClusterLoad
     @Override
     public int poll(final long nowNs)
     {
-        return gameLink.poll(nowNs) + sessionLink.poll(nowNs) + (isReady() && !isEnding ? session.send(nowNs) : 0);
+        return pollLinks(nowNs) + (isReady() && !isEnding ? session.send(nowNs) : 0);
+    }
+
+    /** Keeps the nodes registered, and sends no request. */
+    public int pollLinks(final long nowNs)
+    {
+        return gameLink.poll(nowNs) + sessionLink.poll(nowNs);
     }
 
     @Override

@@ -172,6 +172,12 @@ public final class ReplicaProcesses implements AutoCloseable
             .mapToLong((process) -> process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)).sum();
     }
 
+    /** Returns the part of {@link #processorNs} that the optimizing compilers have used. */
+    public long compilerNs()
+    {
+        return processes.stream().mapToLong((process) -> CompilerTime.nanosOf(process.toHandle())).sum();
+    }
+
     /** Sends SIGKILL, and does not wait until the process has ended. */
     public void kill(final int memberId)
     {

@@ -25,14 +25,14 @@ record LogMessages(
      * @param mtuBytes size of a datagram, which no message exceeds. The log also has a few other entries.
      */
     static LogMessages between(
-        final JsonNode before, final JsonNode after, final long elapsedNs, final int mtuBytes)
+        final JsonNode before, final JsonNode after, final double commandsPerSecond, final int mtuBytes)
     {
         final double messages = difference(before, after, "batches_applied_total");
         final double commands = difference(before, after, "commands_applied_total");
         return new LogMessages(
             commands / messages,
             Math.min(mtuBytes, (int)(difference(before, after, "applied_position") / messages)) - HEADER_BYTES,
-            messages * 1e9 / elapsedNs,
+            commandsPerSecond * messages / commands,
             difference(before, after, "service_bytes_allocated_total") / commands,
             difference(before, after, "service_processor_ns_total") / 1e3 / commands,
             difference(before, after, "event_batches_sent_total") / commands);

@@ -1,11 +1,9 @@
 package io.muster.benchmarks.master;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.management.OperatingSystemMXBean;
 import io.muster.benchmarks.ClusterLoad;
 import io.muster.benchmarks.EchoLoad;
 import io.muster.benchmarks.EchoNode;
-import io.muster.benchmarks.Load;
 import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.LoadDriver;
 import io.muster.benchmarks.MasterLoad;
@@ -17,19 +15,20 @@ import io.muster.node.ProgressDeadline;
 import io.muster.node.error.ErrorCode;
 import org.HdrHistogram.Histogram;
 
-import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 
-/** Measures the master, raw Aeron Cluster and Redis in sequence. */
+/** Measures the master in turns with Redis, and then raw Aeron Cluster. */
 final class MasterBenchmark
 {
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int ROUND_TRIP_ATTEMPTS = 5;
     private static final int RATE_WARM_UP_SECONDS = 3;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long QUIET_COMPILER_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int QUIET_TURNS = 5;
 
     private final MasterBenchmarkSettings settings;
     private final Map<String, String> network;
@@ -61,8 +60,7 @@ final class MasterBenchmark
             measureMaster(client);
             measureEcho(client);
         }
-        measureRedis();
-        result.isSteady = driver.isSteady();
+        result.isSteady &= driver.isSteady();
         driver.end();
         return result;
     }
@@ -75,18 +73,78 @@ final class MasterBenchmark
                 client, network, replicas.members(), settings.window(), roundTripNs))
         {
             awaitReady(load, replicas);
-            driver.warmUp(load);
-
+            result.isSteady = awaitCompilers(load, replicas);
             final JsonNode before = leaderStatus(load, replicas);
-            final long beforeNs = System.nanoTime();
-            result.commands = measure(load, replicas::processorNs);
+            measureInTurns(load, replicas);
             final JsonNode after = leaderStatus(load, replicas);
-            result.master = LogMessages.between(before, after, System.nanoTime() - beforeNs, settings.mtuBytes());
+            result.master = LogMessages.between(before, after, result.commands.perSecond(), settings.mtuBytes());
 
             measureRoundTrip(load);
             result.p50Us = micros(50);
             result.p99Us = micros(99);
             result.refused = load.refused();
+        }
+    }
+
+    /**
+     * Runs the load until it leaves the compilers of the replicas no more work. The rate cannot show that: under full
+     * load they get so little of the processors that it rises by a few percent at a time, for minutes. So the load
+     * pauses while they are busy.
+     *
+     * @return false if the time of the warm-up has ended before.
+     */
+    private boolean awaitCompilers(final MasterLoad load, final ReplicaProcesses replicas)
+    {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.warmUpSecondsMax());
+        int quietTurns = 0;
+        while (quietTurns < QUIET_TURNS && System.nanoTime() - endNs < 0)
+        {
+            long compilerNs = replicas.compilerNs();
+            driver.run(load, 1);
+            quietTurns++;
+            while (replicas.compilerNs() - compilerNs > QUIET_COMPILER_NS && System.nanoTime() - endNs < 0)
+            {
+                quietTurns = 0;
+                compilerNs = replicas.compilerNs();
+                pause(load);
+            }
+        }
+        return quietTurns == QUIET_TURNS;
+    }
+
+    /** The speed of a shared machine changes within seconds, and short turns give both servers the same speeds. */
+    private void measureInTurns(final MasterLoad load, final ReplicaProcesses replicas)
+    {
+        final MeasuredLoad master = new MeasuredLoad(load, replicas::processorNs);
+        if (RedisServer.isInstalled())
+        {
+            driver.begin("master and Redis in turns");
+            try (RedisServer server = new RedisServer(RedisServer.Persistence.EVERY_SECOND);
+                RedisLoad redisLoad = new RedisLoad(server, settings.window()))
+            {
+                final MeasuredLoad redis = new MeasuredLoad(redisLoad, server::processorNs);
+                driver.run(redisLoad, 1);
+                for (int turn = 0; turn < settings.seconds(); turn++)
+                {
+                    master.run(driver, 1);
+                    pause(load);
+                    result.redis = redis.run(driver, 1).throughput();
+                }
+            }
+            driver.begin("master");
+        }
+        else
+        {
+            master.run(driver, settings.seconds());
+        }
+        result.commands = master.throughput();
+    }
+
+    private static void pause(final MasterLoad load)
+    {
+        for (final long startNs = System.nanoTime(); System.nanoTime() - startNs < PAUSE_NS;)
+        {
+            LockSupport.parkNanos(load.pollLinks(System.nanoTime()) > 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(1));
         }
     }
 
@@ -99,8 +157,7 @@ final class MasterBenchmark
             awaitLeader(replicas);
             try (EchoLoad load = new EchoLoad(client, replicas.ingressEndpoints(), settings.window(), roundTripNs))
             {
-                driver.warmUp(load);
-                result.rawEcho = measure(load, replicas::processorNs);
+                result.rawEcho = measure(load, replicas);
                 measureRoundTrip(load);
                 result.rawP50Us = micros(50);
                 result.rawP99Us = micros(99);
@@ -110,42 +167,15 @@ final class MasterBenchmark
             try (EchoLoad load = new EchoLoad(
                 client, replicas.ingressEndpoints(), result.master.bytes(), window, roundTripNs))
             {
-                driver.warmUp(load);
-                result.equalEcho = measure(load, replicas::processorNs);
+                result.equalEcho = measure(load, replicas);
             }
         }
     }
 
-    private void measureRedis()
+    private Throughput measure(final EchoLoad load, final ReplicaProcesses replicas)
     {
-        if (!RedisServer.isInstalled())
-        {
-            return;
-        }
-        driver.begin("Redis");
-        try (RedisServer server = new RedisServer(RedisServer.Persistence.EVERY_SECOND);
-            RedisLoad load = new RedisLoad(server, settings.window()))
-        {
-            driver.warmUp(load);
-            result.redis = measure(load, server::processorNs);
-        }
-    }
-
-    /** @param serversNs returns the processor time of the servers. */
-    private Throughput measure(final Load load, final LongSupplier serversNs)
-    {
-        final long repliesBefore = load.commands();
-        final long clientBeforeNs = clientNs();
-        final long serversBeforeNs = serversNs.getAsLong();
-        final double perSecond = driver.measure(load, settings.seconds());
-        final long replies = Math.max(1, load.commands() - repliesBefore);
-        final double serversUs = (serversNs.getAsLong() - serversBeforeNs) / 1e3 / replies;
-        return new Throughput(perSecond, serversUs + (clientNs() - clientBeforeNs) / 1e3 / replies, serversUs);
-    }
-
-    private static long clientNs()
-    {
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
+        driver.warmUp(load);
+        return new MeasuredLoad(load, replicas::processorNs).run(driver, settings.seconds()).throughput();
     }
 
     private void measureRoundTrip(final ClusterLoad load)

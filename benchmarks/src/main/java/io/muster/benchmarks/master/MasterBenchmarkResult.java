@@ -132,7 +132,7 @@ final class MasterBenchmarkResult
         }
         if (!isSteady)
         {
-            out.printf(Locale.ROOT, "%nNOT STEADY: a rate still changed by more than 5 %% after %d s of warm-up.%n",
+            out.printf(Locale.ROOT, "%nNOT STEADY: code was still compiled, or a rate changed, after %d s of warm-up.%n",
                 settings.warmUpSecondsMax());
         }
         if (refused > 0)

@@ -16,10 +16,11 @@ import java.util.Optional;
     name = "master",
     header = "Measure the master against raw Aeron Cluster and Redis.",
     description = {
-        "All are measured in sequence on this machine, with one client thread. The master and raw Aeron Cluster have" +
+        "All are measured on this machine, with one client thread. The master and raw Aeron Cluster have" +
             " three replica processes and the same settings. Redis, if it is installed, has one process.",
-        "Each measurement starts when the rate is steady: the mean of ten seconds differs by at most 5 %% from that" +
-            " of the ten seconds before. With the defaults the command takes three to eight minutes."
+        "The master and Redis take turns, once the replicas have compiled their code. Raw Aeron Cluster follows when" +
+            " its rate is steady: the mean of ten seconds differs by at most 5 %% from that of the ten seconds" +
+            " before. With the defaults the command takes three to eight minutes."
     },
     footer = "  ./muster bench master --seconds 30 --json bench.json")
 public final class MasterCommand implements MusterCommand
