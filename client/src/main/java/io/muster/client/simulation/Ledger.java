@@ -69,6 +69,7 @@ final class Ledger implements FrameListener
     private long ackedSeq;
     private long eventSeq;
     private long caughtUpSeq;
+    private long eventSeqAtEntry;
     private long repeatableSeq;
     private boolean isLoggingIn;
     private boolean isLoggedIn;
@@ -205,6 +206,7 @@ final class Ledger implements FrameListener
     private void onEntering(final boolean isLogin)
     {
         isLoggingIn = isLogin;
+        eventSeqAtEntry = eventSeq;
         isLoggedIn = false;
     }
 
@@ -250,7 +252,8 @@ final class Ledger implements FrameListener
             counts.commandsAcknowledged++;
         }
         caughtUpSeq = message.eventSeq();
-        repeatableSeq = isLoggingIn ? message.eventSeq() : 0;
+        // In a move, the first connection may have brought events after the Resume that asks for them.
+        repeatableSeq = isLoggingIn ? message.eventSeq() : eventSeq > eventSeqAtEntry ? eventSeq : 0;
         isLoggedIn = true;
     }
 

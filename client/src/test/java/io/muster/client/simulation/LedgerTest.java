@@ -15,6 +15,7 @@ import io.muster.codecs.WelcomeEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -62,6 +63,22 @@ class LedgerTest
         closed(2);
 
         expect(0, 2, 0);
+    }
+
+    @Test
+    void shouldAllowAnEventAgainOnlyIfItArrivedAfterTheResume()
+    {
+        sent(ResumeEncoder.TEMPLATE_ID, 0);
+        closed(2);
+        welcome(USER, 1, 2, 0);
+        closed(2);
+        final long inMove = counts.eventsDuplicated;
+
+        sent(ResumeEncoder.TEMPLATE_ID, 0);
+        welcome(USER, 1, 2, 0);
+        closed(2);
+
+        assertEquals(List.of(0L, 1L), List.of(inMove, counts.eventsDuplicated));
     }
 
     @Test
