@@ -80,7 +80,13 @@ final class FaultyServers
 
     private void start(final int id)
     {
-        final List<String> command = new ArrayList<>(Muster.inOwnJvm(JvmCommandLine.SERVER));
+        final List<String> flags = new ArrayList<>(JvmCommandLine.SERVER);
+        if (ports.size() > Runtime.getRuntime().availableProcessors())
+        {
+            // The optimizing compiler of each new server takes a core for minutes, and elections would time out.
+            flags.add("-XX:TieredStopAtLevel=1");
+        }
+        final List<String> command = new ArrayList<>(Muster.inOwnJvm(flags));
         command.addAll(List.of("serve", "--data", data(id).toString()));
         command.addAll(ports.size() == 1 ? List.of("--first-port", String.valueOf(ports.get(0).port(0))) :
             List.of("--set", "master.members=" + members, "--set", "master.memberId=" + id));
