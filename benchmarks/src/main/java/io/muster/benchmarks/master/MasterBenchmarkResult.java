@@ -132,7 +132,7 @@ final class MasterBenchmarkResult
         }
         if (!isSteady)
         {
-            out.printf(Locale.ROOT, "%nNOT STEADY: code was still compiled, or a rate changed, after %d s of warm-up.%n",
+            out.printf(Locale.ROOT, "%nNOT STEADY: code was compiled, or a rate changed, after %d s of warm-up.%n",
                 settings.warmUpSecondsMax());
         }
         if (refused > 0)
