@@ -216,6 +216,7 @@ public final class Replica implements AutoCloseable
             final ConsensusModule.Context context = consensusContext();
             consensusModule =
                 ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
+            elections.silenceTimeout().applyTo(consensusModule);
             final AutoCloseable module = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
             final AutoCloseable watch = threads.driverInvoker() == null ? null :
                 wakeUps.watch(threads, context, archive.context(), settings.peerIds().length > 0, tickMs);

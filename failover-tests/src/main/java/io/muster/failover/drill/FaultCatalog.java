@@ -35,6 +35,7 @@ import io.muster.failover.fault.network.StaggeredIsolation;
 import io.muster.failover.fault.network.StaleTerm;
 import io.muster.failover.fault.overload.CrowdedServer;
 import io.muster.failover.fault.overload.LoginStorm;
+import io.muster.failover.fault.overload.StarvedMachine;
 import io.muster.failover.fault.peer.HostilePeers;
 import io.muster.failover.fault.process.BackupUnderLoad;
 import io.muster.failover.fault.process.ChangeLeader;
@@ -161,6 +162,7 @@ final class FaultCatalog
         new BlockedDatagrams(),
         new CrowdedServer(),
         new LoginStorm(),
+        new StarvedMachine(),
         new SlowReaders(),
         new Ghosts(),
         new FrameFloods(),

@@ -170,6 +170,12 @@ class DrillIT
     }
 
     @Test
+    void shouldElectALeaderThatLastsWithoutFreeProcessors() throws Exception
+    {
+        assertNothingIsLost(drill("masters-starved"));
+    }
+
+    @Test
     void shouldLoseNothingWhenDatagramsAreBlocked() throws Exception
     {
         assertNothingIsLost(drill("datagrams-blocked"));

@@ -1,6 +1,7 @@
 package io.muster.master.election;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.muster.master.handover.NominationDelay;
 
 /**
@@ -8,13 +9,14 @@ import io.muster.master.handover.NominationDelay;
  *
  * @param nominationDelay determines the candidate of a handover.
  * @param watch           detects a consensus module that waits forever.
+ * @param silenceTimeout  must be applied to the launched module.
  */
-public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watch)
+public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watch, SilenceTimeout silenceTimeout)
 {
     /** Creates the objects for one process. */
     public ElectionHooks()
     {
-        this(new NominationDelay(), new ConsensusWatch());
+        this(new NominationDelay(), new ConsensusWatch(), new SilenceTimeout());
     }
 
     /** Lets a consensus module use them. */
@@ -24,7 +26,10 @@ public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watc
             .clusterTimeConsumerSupplier((concluded) ->
             {
                 nominationDelay.relativeTo(concluded::electionTimeoutNs);
-                return watch.before(new ElectionBackoff(concluded));
+                final TermPatience patience = new TermPatience(concluded.leaderHeartbeatTimeoutNs(), silenceTimeout);
+                return watch.before(new ElectionBackoff(concluded).andThen((cycleMs) -> patience.onCycle(
+                    ElectionState.get(concluded.electionStateCounter()) == ElectionState.CLOSED,
+                    concluded.commitPositionCounter().get(), cycleMs)));
             });
     }
 }
