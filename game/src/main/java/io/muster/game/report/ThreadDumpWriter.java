@@ -50,7 +50,7 @@ final class ThreadDumpWriter
                 (thread.getName().equals(firstThread) ? "0 " : "1 ") + thread.getName() + " " + thread.getId(),
                 textOf(thread, stack)));
             DurableFiles.createDirectories(file.getParent());
-            DurableFiles.write(file, String.join("\n", stacks.values()));
+            DurableFiles.writeSecret(file, String.join("\n", stacks.values()));
             deleteOldest(file.getParent().toFile());
             return file.toString();
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -29,6 +30,7 @@ class ThreadDumpWriterTest
         final Path dump = Path.of(new ThreadDumpWriter(dir, "game-1").write(Thread.currentThread().getName()));
 
         assertTrue(Files.readString(dump).startsWith('"' + Thread.currentThread().getName()));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(dump)));
         assertEquals(ThreadDumpWriter.KEPT_MAX + 1, dir.toFile().list().length);
         assertTrue(Files.exists(ofAnotherNode) && Files.exists(dir.resolve("game-1-365-threads-2.txt")));
         assertFalse(Files.exists(dir.resolve("game-1-1-threads-2.txt")));
