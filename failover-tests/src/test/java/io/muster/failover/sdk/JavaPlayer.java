@@ -420,7 +420,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
 
     private void onMirrored()
     {
-        for (Mirror.Event event = mirror.nextEvent(); event != null; event = mirror.nextEvent())
+        for (Mirror.Event event = mirror.nextEventAfterState(); event != null; event = mirror.nextEventAfterState())
         {
             events.add(event.name().equals("Hatched") ?
                 "hatched " + ((Map<?, ?>)beeOf(event).get("egg")).get("caste") :

@@ -120,7 +120,8 @@ public final class TypedRehearsal<S>
             client.mirror.onSeatClosed();
         }
 
-        Stream.generate(client.mirror::nextEvent).takeWhile(Objects::nonNull).forEachOrdered(client.events::add);
+        Stream.generate(client.mirror::nextEventAfterState).takeWhile(Objects::nonNull)
+            .forEachOrdered(client.events::add);
         return List.copyOf(client.events);
     }
 

@@ -170,17 +170,27 @@ class FormatTwoTest
     }
 
     @Test
+    void shouldNotHoldAnEventFromAProgramThatNeverReportsTheEndOfItsSeat()
+    {
+        final Mirror ann = clientOf(0);
+        rehearsal.join(2, "cyd");
+        ann.onEvent(rehearsal.lastOutputTo(0));
+
+        assertEquals(new Mirror.Event("Spawned", Map.of("id", 2)), ann.nextEvent());
+    }
+
+    @Test
     void shouldHoldAnEventUntilTheStateOfItsTickHasArrived()
     {
         final Mirror ann = clientOf(0);
         rehearsal.join(2, "cyd");
         ann.onEvent(rehearsal.lastOutputTo(0));
-        assertNull(ann.nextEvent());
+        assertNull(ann.nextEventAfterState());
 
         rehearsal.tick();
         pass(ann, (key) -> rehearsal.stateOf(0, key));
 
-        assertEquals(new Mirror.Event("Spawned", Map.of("id", 2)), ann.nextEvent());
+        assertEquals(new Mirror.Event("Spawned", Map.of("id", 2)), ann.nextEventAfterState());
         assertEquals(Set.of(0, 1, 2), knightsIn(ann.state()).keySet());
     }
 

@@ -112,7 +112,7 @@ final class LossyClient
     private void check(final String line)
     {
         final StringBuilder reply = new StringBuilder();
-        for (Mirror.Event event = mirror.nextEvent(); event != null; event = mirror.nextEvent())
+        for (Mirror.Event event = mirror.nextEventAfterState(); event != null; event = mirror.nextEventAfterState())
         {
             assertTrue(held.peek().tick <= mirror.tick(), "an event has come before the state of its tick");
             assertEquals(held.remove().fields, event.fields());

@@ -176,17 +176,24 @@ public final class Mirror
         return isTyped;
     }
 
-    /** Returns the next typed event, or null. An event waits here for the {@link #shape} and the state of its tick. */
+    /** As {@link #nextEvent}, but an event also waits for the state of its tick, or for {@link #onSeatClosed}. */
+    public Event nextEventAfterState()
+    {
+        final DirectBuffer next = events.peek();
+        final boolean isEarly = next != null && !isClosed && next.getByte(0) != GameShape.REFUSAL_EVENT &&
+            reader.wrap(next, 1, next.capacity() - 1).getTickOfEvent() > tick;
+        return isEarly ? null : nextEvent();
+    }
+
+    /** Returns the next typed event, or null. Events wait here until the {@link #shape} has arrived. */
     public Event nextEvent()
     {
-        final DirectBuffer next = shape == null ? null : events.peek();
-        if (next == null || !isClosed && next.getByte(0) != GameShape.REFUSAL_EVENT &&
-            reader.wrap(next, 1, next.capacity() - 1).getTickOfEvent() > tick)
+        final DirectBuffer next = shape == null ? null : events.poll();
+        if (next == null)
         {
             return null;
         }
 
-        events.remove();
         final int kind = reader.wrap(next, 0, next.capacity()).getByte();
         if (kind == GameShape.REFUSAL_EVENT)
         {

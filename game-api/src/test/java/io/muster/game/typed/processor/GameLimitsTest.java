@@ -131,7 +131,6 @@ class GameLimitsTest
             rehearsal.input(0, mirror.input(isLong ? "say" : "i199", values, 0));
             rehearsal.tick();
             mirror.onEvent(rehearsal.lastOutputTo(0));
-            mirror.onSeatClosed();
             assertEquals(new Mirror.Event(isLong ? "Said" : "E199", values), mirror.nextEvent());
         }
     }
