@@ -118,6 +118,12 @@ public final class MasterPublisher
         return level >= ClusterRules.FAIR_PLAY;
     }
 
+    /** True if every standby lets a transfer wait for a player that is away and lacks events. */
+    boolean awaitsTravellers()
+    {
+        return level >= ClusterRules.FAIR_PLAY;
+    }
+
     /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */
     boolean knowsRooms()
     {

@@ -196,7 +196,7 @@ final class SeatClosing
         return true;
     }
 
-    private static boolean isDone(final Seat seat, final long nowNs)
+    private boolean isDone(final Seat seat, final long nowNs)
     {
         final SeatEnd end = seat.end;
         if (end.reason == null)
@@ -204,7 +204,7 @@ final class SeatClosing
             return false;
         }
         final boolean isAbsentTooLong =
-            (end.reason == REMOVED_BY_GAME || end.reason == TRANSFERRED) &&
+            (end.reason == REMOVED_BY_GAME || end.reason == TRANSFERRED && !host.master().awaitsTravellers()) &&
             !seat.isAttached() && nowNs - end.sinceNs >= ABSENT_WAIT_NS;
         return end.isOverdue(nowNs) || isAbsentTooLong ||
             (end.reason == TRANSFERRED ? seat.outputs.isEmpty() : end.reason != LEFT && seat.isFullyAcked());

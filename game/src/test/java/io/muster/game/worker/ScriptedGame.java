@@ -1,10 +1,11 @@
 package io.muster.game.worker;
 
 import io.muster.game.Attribute;
+import io.muster.game.Destination;
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -170,6 +171,12 @@ public final class ScriptedGame implements Game
         {
             stage.releaseSeat(stage.seatsMax() - 1);
         }
+    }
+
+    @Override
+    public DirectBuffer handOver(final int seat, final Destination destination)
+    {
+        return new UnsafeBuffer(new byte[0]);
     }
 
     @Override

@@ -183,6 +183,24 @@ class SeatClosingTest
     }
 
     @Test
+    void shouldTransferAPlayerThatIsAwayOnlyWhenItHasItsEvents()
+    {
+        fixture.input(GAME, BOB, 1, "e1");
+        fixture.advance(100);
+        fixture.handOver(GAME, BOB);
+        fixture.advance(10_000);
+        assertCommands();
+
+        fixture.attach(2, GAME, BOB, 1, 0);
+        fixture.ack(GAME, BOB, 1);
+        fixture.work();
+
+        assertPackets("2 attached 1 outputs 0 states 0", "2 output 1/1 e1");
+        assertEquals(1, fixture.commands().size());
+        assertEquals(1, fixture.counted.seatsTaken.get());
+    }
+
+    @Test
     void shouldWaitThreeSecondsForAReleasedPlayerThatIsAway()
     {
         fixture.input(GAME, BOB, 1, "e1");

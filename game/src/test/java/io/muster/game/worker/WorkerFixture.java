@@ -1,6 +1,8 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.HandOverEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepLimits;
@@ -124,6 +126,13 @@ final class WorkerFixture
     void vacate(final long instanceId, final long userId)
     {
         event(messages.vacateSeat(instanceId, userId));
+    }
+
+    void handOver(final long instanceId, final long userId)
+    {
+        event(new HandOverEncoder().wrapAndApplyHeader(messages.buffer, 0, new MessageHeaderEncoder())
+            .instanceId(instanceId).userId(userId).transferId(1).toArea(0).toInstanceId(instanceId + 1)
+            .code(RefusalCode.NONE).limit());
     }
 
     void draining(final boolean isDraining)
