@@ -197,8 +197,10 @@ public final class RecordedMessageReader
         header.wrap(term, frame, HEADER_LENGTH);
         final int frameLength = header.frameLength();
         final int alignedLength = BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
-        check(frameLength >= HEADER_LENGTH && alignedLength > 0 && alignedLength <= left,
-            loadedPosition + frame, "a frame has the invalid length " + frameLength);
+        if (frameLength < HEADER_LENGTH || alignedLength <= 0 || alignedLength > left)
+        {
+            throw corruption(loadedPosition + frame, "a frame has the invalid length " + frameLength);
+        }
         checkPosition(loadedPosition + frame);
         final boolean isData = header.headerType() == HeaderFlyweight.HDR_TYPE_DATA;
         check(isData || header.headerType() == HeaderFlyweight.HDR_TYPE_PAD &&
@@ -263,8 +265,13 @@ public final class RecordedMessageReader
     {
         if (!isValid)
         {
-            throw new CorruptionException(
-                "at position " + position + " of recording " + layout.recordingId() + " " + error);
+            throw corruption(position, error);
         }
+    }
+
+    private CorruptionException corruption(final long position, final String error)
+    {
+        return new CorruptionException(
+            "at position " + position + " of recording " + layout.recordingId() + " " + error);
     }
 }
