@@ -13,6 +13,7 @@ import io.muster.codecs.UserEnterEncoder;
 import io.muster.codecs.UserRequestWriter;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.NodeView;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -67,7 +68,7 @@ final class Workload
     /** Sets the limits for this load, registers both nodes, and logs every player in. */
     void enterAll()
     {
-        allowAnyRateOfCreates();
+        configure();
         register(SESSION_NODE, NodeKind.SESSION, 0);
         register(GAME_NODE, NodeKind.GAME, 1);
         for (int user = 0; user < USERS; user += ENTER)
@@ -87,11 +88,13 @@ final class Workload
         }
     }
 
-    /** The users create instances in a loop. */
-    private void allowAnyRateOfCreates()
+    /** The users create instances in a loop. As in a new cluster, the level is the newest. */
+    private void configure()
     {
         final ChangeSettingsEncoder change = new ChangeSettingsEncoder().wrapAndApplyHeader(buffer, 0, header);
-        change.changesSeen(0).settingsCount(1).next().value(0).setting(ClusterSetting.CREATE_INTERVAL_MS);
+        change.changesSeen(0).settingsCount(2)
+            .next().value(0).setting(ClusterSetting.CREATE_INTERVAL_MS)
+            .next().value(FeatureLevel.NEWEST).setting(ClusterSetting.FEATURE_LEVEL);
         sink.batch(buffer, HEADER + change.encodedLength());
     }
 
