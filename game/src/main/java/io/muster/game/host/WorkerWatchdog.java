@@ -30,6 +30,8 @@ final class WorkerWatchdog
     private final long stuckMaxNs;
     private final long[] cycles;
     private final long[] idleNs;
+    /** The part of that time in which the worker has run or was blocked. */
+    private final long[] ownNs;
     private final BufferBudget memory;
     private long checkedNs;
     private boolean isHalfUsed;
@@ -50,6 +52,7 @@ final class WorkerWatchdog
         memory = new BufferBudget(counters.bufferBytes, settings.limits.outputs().nodeBytesMax());
         cycles = new long[workers.count()];
         idleNs = new long[workers.count()];
+        ownNs = new long[workers.count()];
     }
 
     void check(final long nowNs)
@@ -92,6 +95,7 @@ final class WorkerWatchdog
         {
             cycles[worker.index] = now;
             idleNs[worker.index] = 0;
+            ownNs[worker.index] = 0;
             if (worker.isStuck)
             {
                 setStuck(worker, false);
@@ -101,7 +105,8 @@ final class WorkerWatchdog
 
         final long beforeNs = idleNs[worker.index];
         idleNs[worker.index] += elapsedNs;
-        if (!worker.isStuck && idleNs[worker.index] >= STUCK_NS)
+        ownNs[worker.index] += worker.channel.progress().withoutWaitForProcessor(elapsedNs);
+        if (!worker.isStuck && (ownNs[worker.index] >= STUCK_NS || idleNs[worker.index] >= stuckMaxNs))
         {
             setStuck(worker, true);
         }

@@ -2,6 +2,7 @@ package io.muster.game.progress;
 
 import io.muster.game.guard.GameThread;
 
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -14,6 +15,9 @@ public final class WorkerProgress
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong instanceId = new AtomicLong();
     private final AtomicLong nextTickNs = new AtomicLong();
+    /** Null for a worker without a thread of its own. */
+    private volatile Thread thread;
+    private long processorNs;
 
     /** Returns the number of duty cycles so far. */
     public long cycles()
@@ -44,8 +48,28 @@ public final class WorkerProgress
         nextTickNs.setRelease(dueNs);
     }
 
+    /**
+     * Returns an interval without the time in which the worker has waited for a processor, as while a whole server
+     * loads its classes. A worker that is blocked in a system call is runnable too, but has not run at all.
+     */
+    public long withoutWaitForProcessor(final long intervalNs)
+    {
+        final Thread worker = thread;
+        if (worker == null || worker.getState() != Thread.State.RUNNABLE)
+        {
+            return intervalNs;
+        }
+        final long beforeNs = processorNs;
+        processorNs = ManagementFactory.getThreadMXBean().getThreadCpuTime(worker.getId());
+        return processorNs > beforeNs ? Math.min(intervalNs, processorNs - beforeNs) : intervalNs;
+    }
+
     public void startCycle()
     {
+        if (thread == null && Thread.currentThread() instanceof GameThread own)
+        {
+            thread = own;
+        }
         cycles.setRelease(cycles.getPlain() + 1);
     }
 
