@@ -32,7 +32,6 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -100,7 +99,7 @@ public final class Gateway implements AutoCloseable
         this.certificate = certificate;
         refusals = new RefusalCounters(counters);
         final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
-        eventLoops = new MultiThreadIoEventLoopGroup(settings.eventLoops, new DefaultThreadFactory("gateway"),
+        eventLoops = new FairEventLoops(settings.eventLoops,
             (executor) -> addReader(new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
             SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound)));
         pace.setInbound(inbound::isEmpty);
