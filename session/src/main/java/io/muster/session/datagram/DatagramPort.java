@@ -38,6 +38,8 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
     private static final int READ_BYTES = 2_048;
     /** Datagrams in one read, after which the event loop serves the connections. */
     private static final int READS_MAX = 512;
+    /** Further datagrams for each player. A loop that reads less than it sends would leave inputs in the socket. */
+    private static final int READS_PER_PLAYER = 4;
     /** The kernel grants at most net.core.rmem_max and net.core.wmem_max. */
     private static final int SOCKET_BYTES = 4 << 20;
 
@@ -45,6 +47,7 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
     final String playerHost;
 
     private final List<DatagramLoop> loops = new ArrayList<>();
+    private final FixedRecvByteBufAllocator reads = new FixedRecvByteBufAllocator(READ_BYTES);
     private final DatagramSettings settings;
     private final LagSettings lag;
     private final ErrorHandler onError;
@@ -90,8 +93,7 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
         final ChannelFuture bound = new Bootstrap().group(eventLoop).channel(NioDatagramChannel.class)
             .option(ChannelOption.SO_RCVBUF, SOCKET_BYTES).option(ChannelOption.SO_SNDBUF, SOCKET_BYTES)
             .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-            .option(ChannelOption.RECVBUF_ALLOCATOR,
-                new FixedRecvByteBufAllocator(READ_BYTES).maxMessagesPerRead(READS_MAX))
+            .option(ChannelOption.RECVBUF_ALLOCATOR, reads.maxMessagesPerRead(READS_MAX))
             .handler(this).bind(host, port).awaitUninterruptibly();
         if (!bound.isSuccess())
         {
@@ -190,6 +192,8 @@ public final class DatagramPort extends ChannelInboundHandlerAdapter
     public void channelReadComplete(final ChannelHandlerContext context)
     {
         context.fireChannelReadComplete();
+        reads.maxMessagesPerRead(
+            READS_MAX + READS_PER_PLAYER * (int)(counters.udpPlayers.get() + counters.webTransportPlayers.get()));
         for (int i = 0; i < loops.size(); i++)
         {
             loops.get(i).onReadComplete();
