@@ -103,14 +103,16 @@ public final class DiskStallDetector
         // A late poll shows that processors are scarce. The archive's thread has then waited as well, not the disk.
         runningNs += nowNs - polledNs > LATE_NS ? INTERVAL_NS : nowNs - polledNs;
         polledNs = nowNs;
-        position = Math.max(position, recorded.read());
+        final long recordedPosition = recorded.read();
+        position = Math.max(position, recordedPosition);
         int ahead = 0;
         for (final PeerProgress peer : peers)
         {
             final boolean isFresh = nowNs - peer.heardNs < FRESH_NS;
             ahead += peer.aheadNs(position, wasPaused, runningNs) >= stallNs && isFresh ? 1 : 0;
         }
-        if (isLeader && ahead >= quorum)
+        // An election ends the recording, perhaps behind the followers, while the service still has its role.
+        if (isLeader && recordedPosition >= 0 && ahead >= quorum)
         {
             throw new CodedException(ErrorCode.DISK_STALLED, "the disk of this leader has stalled at log position " +
                 position + " for " + TimeUnit.NANOSECONDS.toMillis(stallNs) + " ms, while " + ahead +

@@ -48,6 +48,16 @@ class DiskStallDetectorTest
     }
 
     @Test
+    void shouldNotStopAFormerLeaderWhoseRecordingAnElectionHasEnded()
+    {
+        recorded.close();
+
+        pass(3 * STALL_MS, 1_096, 1_096);
+
+        assertEquals(1_000, detector.position());
+    }
+
+    @Test
     void shouldTolerateASlowDiskThatCatchesUpInTime()
     {
         for (int i = 1; i <= 20; i++)
