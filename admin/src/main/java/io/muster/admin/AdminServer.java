@@ -7,6 +7,7 @@ import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.web.ConsoleFiles;
 import io.muster.console.local.LocalCluster;
 import io.muster.node.Preflight;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.tls.CertificateWatcher;
@@ -66,7 +67,9 @@ final class AdminServer implements AutoCloseable
     static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
     {
         final CertificateWatcher<KeyCertOptions> certificate = certificate(settings);
-        final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS));
+        final VertxOptions options = new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS);
+        options.getFileSystemOptions().setFileCacheDir(ScratchDirectory.ofThisProcess().resolve("vertx").toString());
+        final Vertx vertx = Vertx.vertx(options);
         final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
         final ClusterMonitor monitor = new ClusterMonitor(cluster, settings.hostsFile(), settings.timelineFile());
         try

@@ -6,6 +6,7 @@ import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Job;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.version.VersionFile;
 import org.agrona.CloseHelper;
 
@@ -62,7 +63,7 @@ public final class JarVersion extends URLClassLoader
     /** Returns the loader of a private copy of a jar. */
     static JarVersion copyOf(final Path jar) throws IOException
     {
-        final File copy = File.createTempFile("muster-game-", ".jar");
+        final File copy = File.createTempFile("muster-game-", ".jar", ScratchDirectory.ofThisProcess().toFile());
         copy.deleteOnExit();
         try
         {

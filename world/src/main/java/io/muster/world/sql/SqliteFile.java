@@ -1,6 +1,7 @@
 package io.muster.world.sql;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.ErrorCode;
 import org.sqlite.BusyHandler;
 import org.sqlite.SQLiteConfig;
@@ -9,6 +10,7 @@ import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
+import javax.sql.DataSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -20,7 +22,6 @@ import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import javax.sql.DataSource;
 
 /** The file of an SQLite database, which the processes of one machine share. */
 final class SqliteFile
@@ -78,6 +79,8 @@ final class SqliteFile
     /** Returns a source of connections. They never create the file, so a deleted database does not become empty. */
     static DataSource dataSource(final Path file)
     {
+        // The driver unpacks its native library there.
+        System.getProperties().putIfAbsent("org.sqlite.tmpdir", ScratchDirectory.ofThisProcess().toString());
         final SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
