@@ -243,7 +243,8 @@ public final class LocalNode
     {
         try
         {
-            final byte[] bytes = Files.readAllBytes(spec.log());
+            // The nodes of a server have no logs of their own.
+            final byte[] bytes = Files.exists(spec.log()) ? Files.readAllBytes(spec.log()) : new byte[0];
             final int begin = (int)Math.min(run.logBegin, bytes.length);
             return new String(bytes, begin, bytes.length - begin, StandardCharsets.UTF_8);
         }

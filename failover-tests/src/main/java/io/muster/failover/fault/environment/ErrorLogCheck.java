@@ -40,6 +40,10 @@ public final class ErrorLogCheck
             "no connection established for replayChannel=.*",
         "muster: (survived|\\d+ x) io\\.aeron\\.archive\\.client\\.ArchiveEvent: ERROR - " +
             "response publication is closed: .*",
+        // The driver keeps the session id of a closed stream for a while. A catch-up or a snapshot then tries again.
+        "muster: (survived|\\d+ x) io\\.aeron\\..* existing publication has clashing sessionId=.*",
+        // The scheduled backup of a server, unless it fails with a code.
+        "backup: (?!.*\\bM\\d{4}\\b).*",
         // Aeron recovers from these by itself: elections, and operations that an election interrupts.
         "muster: (survived|\\d+ x) io\\.aeron\\.\\S+: WARN - .*");
 

@@ -25,7 +25,8 @@ public final class FaultyCluster implements AutoCloseable
 {
     private static final long STATE_MS = 2_000;
     private static final long LEADER_MS = 30_000;
-    private static final long RECOVERY_MAX_MS = 60_000;
+    /** A master that is stuck in an election stops after a minute, and must then start again. */
+    private static final long RECOVERY_MAX_MS = 120_000;
     private static final char STOPPED = 'T';
 
     private final LocalCluster cluster;
