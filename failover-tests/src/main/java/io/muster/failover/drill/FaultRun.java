@@ -139,7 +139,7 @@ final class FaultRun
         try
         {
             players.start();
-            injectRepeatedly(cluster);
+            tryToInject(cluster);
             players.stopPlaying();
             if (!Await.within(END_MS, this::isDone))
             {
@@ -172,6 +172,19 @@ final class FaultRun
             progress.print("the logs of the nodes for " + fault.name() + " are in " + cluster.keepFiles());
         }
         return row(players.result());
+    }
+
+    /** The players also finish after a failure, since a balance that they have not read would count as lost. */
+    private void tryToInject(final FaultyCluster cluster)
+    {
+        try
+        {
+            injectRepeatedly(cluster);
+        }
+        catch (final IneffectiveFaultException | CodedException | IllegalStateException ex)
+        {
+            violations.add((ex instanceof IneffectiveFaultException ? "void: " : "") + ex.getMessage());
+        }
     }
 
     /** Starts only once players play, since otherwise they could not notice the fault. */
