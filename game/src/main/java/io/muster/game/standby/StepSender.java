@@ -13,6 +13,8 @@ final class StepSender
     /** Fits into the shortest term of a stream between nodes. */
     private static final int PACKET_BYTES_MAX = 7 * 1024;
     private static final int WINDOW_BYTES = 64 * 1024;
+    /** The window after a repetition without progress. Whole repetitions would keep a slow link congested. */
+    private static final int PROBE_BYTES = 256;
 
     final StepBuffer stream = new StepBuffer();
 
@@ -21,6 +23,7 @@ final class StepSender
     private long sent;
     private long sentNs;
     private long progressNs;
+    private int repetitions;
 
     StepSender(final Pair pair, final PairMessages messages, final long nowNs)
     {
@@ -42,6 +45,7 @@ final class StepSender
         {
             stream.removeUpTo(position);
             sent = Math.max(sent, position);
+            repetitions = 0;
             progressNs = nowNs;
         }
     }
@@ -51,6 +55,7 @@ final class StepSender
     {
         if (sent == stream.start() || nowNs - progressNs >= INTERVAL_NS)
         {
+            repetitions += sent > stream.start() ? 1 : 0;
             sent = stream.start();
             progressNs = nowNs;
         }
@@ -78,6 +83,7 @@ final class StepSender
 
     private int nextLength()
     {
-        return (int)Math.min(PACKET_BYTES_MAX, Math.min(stream.end(), stream.start() + WINDOW_BYTES) - sent);
+        final int windowBytes = repetitions > 1 ? PROBE_BYTES : WINDOW_BYTES;
+        return (int)Math.min(PACKET_BYTES_MAX, Math.min(stream.end(), stream.start() + windowBytes) - sent);
     }
 }
