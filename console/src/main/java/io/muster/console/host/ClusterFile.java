@@ -61,6 +61,7 @@ public record ClusterFile(
         boolean isStopped)
     {
         private static final Duration CLOCK_SLACK = Duration.ofSeconds(2);
+        private static final Duration CLOCK_STEP_MAX = Duration.ofMinutes(1);
 
         /** Returns the entry of a new process. */
         public static ProcessEntry of(final String name, final ProcessHandle process)
@@ -103,8 +104,14 @@ public record ClusterFile(
         /** Returns the process if it runs. */
         public Optional<ProcessHandle> process()
         {
-            return ProcessHandle.of(pid).filter(ProcessFiles::isRunning).filter((process) ->
-                Duration.between(Instant.ofEpochMilli(beganMs), startTime(process)).abs().compareTo(CLOCK_SLACK) <= 0);
+            return ProcessHandle.of(pid).filter(ProcessFiles::isRunning).filter(this::hasSameStart);
+        }
+
+        /** A step of the clock moves the boot time, and so each start time, by whole seconds. */
+        private boolean hasSameStart(final ProcessHandle process)
+        {
+            final Duration shift = Duration.between(Instant.ofEpochMilli(beganMs), startTime(process)).abs();
+            return shift.compareTo(shift.getNano() == 0 ? CLOCK_STEP_MAX : CLOCK_SLACK) <= 0;
         }
 
         private static Instant startTime(final ProcessHandle process)
