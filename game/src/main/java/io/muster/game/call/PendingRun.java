@@ -10,6 +10,8 @@ import io.muster.game.runner.ServiceSet;
 import io.muster.game.version.LoadedVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -17,11 +19,17 @@ import java.util.function.Consumer;
 /** A RunCall from its arrival to its reply. The first result counts: that of the method, or that of its time limit. */
 final class PendingRun
 {
+    /** Periods of {@link ServiceHost#ANSWER_NS}. All end before the world node gives the call up. */
+    static final int PERIODS_MAX = 3;
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
     final byte[] message;
     final int nodeId;
     final long requestId;
     final CallInput input;
-    final long arrivedNs;
+    /** The start of the present period. */
+    long periodNs;
 
     /** Null if no version has the method. */
     LoadedVersion version;
@@ -33,6 +41,8 @@ final class PendingRun
     private final Consumer<PendingRun> onAnswered;
 
     private Thread thread;
+    private long startProcessorNs;
+    private int periods;
     private boolean isAnswered;
 
     PendingRun(final byte[] message, final long nowNs, final Consumer<PendingRun> onAnswered)
@@ -44,7 +54,7 @@ final class PendingRun
         nodeId = packet.nodeId();
         requestId = packet.requestId();
         input = CallMessages.inputOf(packet);
-        arrivedNs = nowNs;
+        periodNs = nowNs;
     }
 
     void run()
@@ -61,12 +71,22 @@ final class PendingRun
     private synchronized boolean begin()
     {
         thread = Thread.currentThread();
+        startProcessorNs = THREADS.getCurrentThreadCpuTime();
         return !isAnswered;
     }
 
-    /** Fails a method that is blocked, and interrupts it. */
-    synchronized void expire()
+    /**
+     * Fails a method that is blocked, and interrupts it. A method that may only lack a processor gets more time.
+     *
+     * @return false if the run goes on.
+     */
+    synchronized boolean expire(final long nowNs)
     {
+        if (thread != null && !isAnswered && ++periods < PERIODS_MAX && mayBeStarved())
+        {
+            periodNs = nowNs;
+            return false;
+        }
         if (thread != null && !isAnswered)
         {
             final Throwable blocked = new TimeoutException("the method does not return");
@@ -75,6 +95,15 @@ final class PendingRun
             answer(new CallResult(RefusalCode.CALL_FAILED.name(), "", List.of(), blocked));
         }
         answer(null);
+        return true;
+    }
+
+    /** A run that has just got its thread, or that loads classes on a busy machine, is no fault of the method. */
+    private boolean mayBeStarved()
+    {
+        final Thread.State state = thread.getState();
+        return (state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED) &&
+            THREADS.getThreadCpuTime(thread.getId()) - startProcessorNs < ServiceTools.RUN_NS_MAX;
     }
 
     synchronized boolean isAnswered()

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Offers the services of this node to the world nodes, and runs their calls. Owned by the game agent's thread. */
 public final class ServiceHost
 {
-    /** A run has its reply after this time at the latest. */
+    /** A run has its reply after this time, unless it lacks a processor. */
     static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long CYCLE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
@@ -117,9 +117,13 @@ public final class ServiceHost
     {
         runningNs += Math.max(0, Math.min(cycleNs - nowNs, CYCLE_NS_MAX));
         nowNs = cycleNs;
-        while (!pending.isEmpty() && (pending.peek().isAnswered() || runningNs - pending.peek().arrivedNs >= ANSWER_NS))
+        while (!pending.isEmpty() && (pending.peek().isAnswered() || runningNs - pending.peek().periodNs >= ANSWER_NS))
         {
-            pending.remove().expire();
+            final PendingRun run = pending.remove();
+            if (!run.expire(runningNs))
+            {
+                pending.add(run);
+            }
         }
         int work = 0;
         for (PendingRun run = answered.poll(); run != null; run = answered.poll(), work++)

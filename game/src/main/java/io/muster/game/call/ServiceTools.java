@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 public record ServiceTools(int nodeId, Executor threads, Runnable wake, CaptureRing capture, ServiceSet builtIn)
 {
     /** The processor time after which a method is stopped. Each stop halves it for that method, down to a fifth. */
-    private static final long RUN_NS_MAX = TimeUnit.SECONDS.toNanos(1);
+    static final long RUN_NS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /** Returns the tools of a host that starts no thread: a method runs when its message arrives. */
     public static ServiceTools inline(final int nodeId, final ServiceSet builtIn)
@@ -33,8 +33,8 @@ public record ServiceTools(int nodeId, Executor threads, Runnable wake, CaptureR
     /** Returns threads that stop an endless method. They end when they have been idle for a minute. */
     public static ExecutorService newThreads()
     {
-        final StepLimits limits =
-            new StepLimits(SystemNanoClock.INSTANCE, RUN_NS_MAX, RUN_NS_MAX + ServiceHost.ANSWER_NS);
+        final StepLimits limits = new StepLimits(
+            SystemNanoClock.INSTANCE, RUN_NS_MAX, RUN_NS_MAX + PendingRun.PERIODS_MAX * ServiceHost.ANSWER_NS);
         limits.setStrict(true);
         return Executors.newCachedThreadPool((work) ->
         {

@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 /** Sends runs to the game nodes. A run changes nothing, so one without a reply goes to the next node. Thread-safe. */
 final class Runners
 {
-    /** Above the time after which a game node stops a method. */
+    /** Above the time after which a game node stops a method that has a processor. */
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(8);
     private static final long SCAN_NS = TimeUnit.MILLISECONDS.toNanos(100);
