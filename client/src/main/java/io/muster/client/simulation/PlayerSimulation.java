@@ -197,6 +197,12 @@ public final class PlayerSimulation implements AutoCloseable
         client.await(1);
     }
 
+    /** True if the players of the request load all wait for the master. */
+    boolean isMasterAway()
+    {
+        return !loadPlayers.isEmpty() && loadPlayers.stream().allMatch(RequestLoadPlayer::isStalled);
+    }
+
     boolean gapsSpanReconnects()
     {
         return settings.gapsSpanReconnects;

@@ -19,6 +19,7 @@ final class RequestLoadPlayer implements PlayerListener
 {
     private static final String GAME_TYPE = "connect-four";
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(5);
 
     private enum RequestStep
     {
@@ -64,6 +65,11 @@ final class RequestLoadPlayer implements PlayerListener
     boolean isDone()
     {
         return step == RequestStep.DONE;
+    }
+
+    boolean isStalled()
+    {
+        return !isDone() && simulation.nowNs() - stepNs > restNs + STALL_NS;
     }
 
     void closeWaits()

@@ -147,6 +147,11 @@ final class SimulatedPlayer implements PlayerListener
 
     private boolean isQueued(final long nowNs)
     {
+        if (simulation.isMasterAway())
+        {
+            // Only the master can replace the match node or the world node for which a ticket waits.
+            ticket.excuseSilence();
+        }
         return hasParty() ? social.isQueued(nowNs, isStopping) : ticket.poll(nowNs, isStopping);
     }
 

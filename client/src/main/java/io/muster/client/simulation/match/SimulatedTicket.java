@@ -86,6 +86,12 @@ public final class SimulatedTicket implements TicketListener
         return isOpen;
     }
 
+    /** Restarts the time in which a match node must confirm the ticket. */
+    public void excuseSilence()
+    {
+        confirmedNs = nowNs;
+    }
+
     private void lose(final String sentence)
     {
         if (!isLost)

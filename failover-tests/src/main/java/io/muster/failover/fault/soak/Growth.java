@@ -11,6 +11,8 @@ final class Growth
 
     private static final int QUARTERS = 4;
     private static final double RISE_MAX = 1.5;
+    /** A steady leak that exceeds the other limit adds a fifth in the last quarter. */
+    private static final double LAST_RISE_MAX = 1.05;
     /** A low percentile leaves out garbage, and what a fault takes for a moment. */
     private static final int LOW_ONE_IN = 5;
 
@@ -40,6 +42,7 @@ final class Growth
     {
         final List<Double> levels = levels();
         return samples.size() >= SAMPLES_MIN && levels.get(3) > RISE_MAX * levels.get(1) &&
-            levels.get(3) > levels.get(2) && levels.get(2) > levels.get(1) && levels.get(1) > levels.get(0);
+            levels.get(3) > LAST_RISE_MAX * levels.get(2) && levels.get(2) > levels.get(1) &&
+            levels.get(1) > levels.get(0);
     }
 }

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 final class ResourceWatch implements AutoCloseable
 {
     private static final int INTERVAL_S = 5;
+    /** A game node deletes a segment of its spool only when the segment is full. */
+    private static final long SPOOL_BYTES = 5 << 20;
     private static final Map<ServerMetric, String> METRICS = Map.of(
         ServerMetric.HEAP_BYTES, "jvm_memory_used_bytes{area=\"heap\"} ",
         ServerMetric.DIRECT_BYTES, "jvm_buffer_pool_used_bytes{pool=\"direct\"} ",
@@ -81,7 +83,7 @@ final class ResourceWatch implements AutoCloseable
             final String resource = metric.name().toLowerCase(Locale.ROOT);
             final ArrayNode levels = json.withObjectProperty(process).putArray(resource);
             growth.levels().forEach((level) -> levels.add(Math.round(level)));
-            if (growth.isUnbounded())
+            if (growth.isUnbounded() && (metric != ServerMetric.DISK_BYTES || growth.levels().get(3) > SPOOL_BYTES))
             {
                 violations.accept(resource + " of " + process + " grows in each quarter of the run: " + levels);
             }

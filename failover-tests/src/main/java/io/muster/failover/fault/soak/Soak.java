@@ -50,6 +50,8 @@ import java.util.stream.Stream;
 public final class Soak implements StoreFault
 {
     private static final int WANDERERS = 8;
+    /** A shorter soak has the same rate of trades as a soak of an hour. */
+    private static final int TRADING_S = 3_600;
     private static final int OPERATIONS_MAX = 20;
     /** A ticket can wait through two rounds. The end of each round checks that the players are back. */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
@@ -186,7 +188,7 @@ public final class Soak implements StoreFault
         final List<SessionNode> webSockets = urls.stream().map(SessionNode::of).toList();
         wanderers = CompletableFuture.supplyAsync(
             () -> Wanderers.run(webSockets, WANDERERS, (transfers) -> isWandering.get()), threads);
-        traders = new TradingBots(cluster.processes().playerEndpoints(), seconds);
+        traders = new TradingBots(cluster.processes().playerEndpoints(), Math.max(seconds, TRADING_S));
         schedule = new SoakSchedule(Disturbances.of(servers, database, versions), seed);
         resources = new ResourceWatch(cluster, recorder);
     }

@@ -41,6 +41,7 @@ class SoakPartsTest
         assertTrue(isUnbounded((second) -> 100 + second + second % 7 * 50));
         assertFalse(isUnbounded((second) -> 100 + second % 70 * 50));
         assertFalse(isUnbounded((second) -> Math.min(300, 3 * second)));
+        assertFalse(isUnbounded((second) -> Math.min(second, 260) + second / 100.0));
     }
 
     private List<List<SoakSchedule.Entry>> rounds(final long seed)
