@@ -111,7 +111,6 @@ public final class BackupRun
     /** Returns the follower with the newest log, or the leader if there is no other master. */
     private MasterPage source()
     {
-        MasterPages.leaderOf(masters.readAll());
         // The newest snapshot of the source must be complete, because it is copied.
         if (masters.readAll().stream().anyMatch(MasterPage::isWritingSnapshot))
         {
@@ -121,7 +120,9 @@ public final class BackupRun
         {
             throw ErrorCode.RESULT_UNKNOWN.exception("a master has been writing a snapshot for ten minutes");
         }
-        return masters.readAll().stream()
+        final List<MasterPage> pages = masters.readAll();
+        MasterPages.leaderOf(pages);
+        return pages.stream()
             .max(Comparator.comparing((MasterPage page) -> !page.isLeader())
                 .thenComparingLong((page) -> page.number("applied_position"))).orElseThrow();
     }
