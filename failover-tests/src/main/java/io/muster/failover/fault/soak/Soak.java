@@ -52,6 +52,7 @@ public final class Soak implements StoreFault
     private static final int WANDERERS = 8;
     /** A shorter soak has the same rate of trades as a soak of an hour. */
     private static final int TRADING_S = 3_600;
+    private static final int FRAMES_SHOWN = 6;
     private static final int OPERATIONS_MAX = 20;
     /** A ticket can wait through two rounds. The end of each round checks that the players are back. */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
@@ -225,6 +226,12 @@ public final class Soak implements StoreFault
         {
             count(null);
             return name + " does not count: " + ex.getMessage().lines().findFirst().orElse("");
+        }
+        catch (final RuntimeException ex)
+        {
+            cluster.addViolation(name + " has failed without a code: " + ex + " at " +
+                Stream.of(ex.getStackTrace()).limit(FRAMES_SHOWN).toList());
+            return name + " has failed: " + ex;
         }
     }
 
