@@ -959,6 +959,7 @@
             <validValue name="STOP" sinceVersion="6" description="The master has removed the instance. Only a saved game has this step">13</validValue>
             <validValue name="CLOCK" sinceVersion="6" description="The game's clock was corrected: id is the new time of tick 0">14</validValue>
             <validValue name="ABSENT" sinceVersion="6" description="The user with the id has not reached its new seat, and counts as disconnected">15</validValue>
+            <validValue name="MASTER_LATE" sinceVersion="6" description="The master does not reply, so the waits of closed seats begin again">16</validValue>
         </enum>
         <enum name="PayloadKind" encodingType="uint8" description="The buffer of an instance in which a payload is kept">
             <validValue name="OUTPUT" description="An unacknowledged output of a place">1</validValue>

@@ -1,6 +1,8 @@
 package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.game.GameAction;
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
+import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.node.SimulatedGames;
 import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.world.SimulatedWorld;
@@ -51,6 +53,22 @@ class SeatScenarioTest
 
         assertEquals(instanceId, player.instanceId());
         assertEquals(1 + 2 * INPUTS, player.answeredInputs());
+    }
+
+    @Test
+    void shouldKeepTheLastOutputWhileItsPlayerCannotReturnWithoutAMaster()
+    {
+        world.cluster().members().forEach(SimulatedMember::kill);
+        world.gameTypes().get(0).resumeFaults();
+        player.play(GameAction.END);
+        world.run(4);
+        player.disconnect();
+        world.run(2 * SentBeforeClosedArrives.OUTPUTS_WAIT_MS);
+
+        world.cluster().members().forEach(world.cluster()::restart);
+        await(player::isFree);
+
+        assertEquals(2, player.answeredInputs());
     }
 
     private void playAll()

@@ -174,6 +174,7 @@ public final class GameAgent implements Agent
             commands.send(master);
             return master.poll(nowNs) + players.poll(packets, PACKET_LIMIT) + sendToWorld(nowNs);
         }
+        counters.masterLate.setRelease(master.isLate(nowNs) ? 1 : 0);
         watchdog.check(nowNs);
         blockedSteps.check(nowNs);
         commands.versions.poll(nowNs);

@@ -15,6 +15,7 @@ final class HostCounters
     final AtomicCounter workersStuck;
     final AtomicCounter instancesAbandoned;
     final AtomicCounter draining;
+    final AtomicCounter masterLate;
 
     /** The memory of the workers' buffers. */
     final AtomicCounter bufferBytes;
@@ -23,6 +24,7 @@ final class HostCounters
     HostCounters(final Counters counters, final InstanceCounters ofWorkers)
     {
         bufferBytes = ofWorkers.bufferBytes;
+        masterLate = ofWorkers.masterLate;
         registered = counters.counter("registered", "1 while this node is registered at the master");
         eventsUnknown = counters.counter("events_unknown_total", "events of a type that game nodes do not handle");
         packetsMalformed = counters.counter("packets_malformed_total", "malformed packets from session nodes");

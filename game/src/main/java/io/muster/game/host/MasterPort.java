@@ -20,6 +20,12 @@ public interface MasterPort extends AutoCloseable
         return send(new UnsafeBuffer(command), 0, command.length);
     }
 
+    /** As {@link LinkProtocol#isMasterLate}. */
+    default boolean isLate(final long nowNs)
+    {
+        return false;
+    }
+
     /** Returns the protocol of the link, which a node needs only if it saves games. */
     default LinkProtocol protocol()
     {
@@ -44,6 +50,12 @@ public interface MasterPort extends AutoCloseable
             public boolean send(final DirectBuffer buffer, final int offset, final int length)
             {
                 return link.send(buffer, offset, length);
+            }
+
+            @Override
+            public boolean isLate(final long nowNs)
+            {
+                return link.protocol().isMasterLate(nowNs);
             }
 
             @Override

@@ -458,6 +458,10 @@ public final class Instance implements InstanceAccounts.JoinListener
             if (newTick % type.ticksPerSecond() == 0 && runner.stage().featureLevel() >= 6)
             {
                 findAbsent(nowNs);
+                if (closing.mayWait() && host.counters().masterLate.get() != 0)
+                {
+                    restartWaits(nowNs);
+                }
             }
             tick(newTick, accounts != null && accounts.isPaused(), nowNs);
         }
@@ -483,6 +487,13 @@ public final class Instance implements InstanceAccounts.JoinListener
         final Seat seat = seats.of(userId);
         traffic.detach(userId, seat == null ? 0 : seat.attachment);
         applyEffects(nowNs);
+    }
+
+    /** Without the master, no player can come back for its last outputs. */
+    void restartWaits(final long nowNs)
+    {
+        step(StepKind.MASTER_LATE, 0, 0, "", nowNs);
+        closing.restartWaits(nowNs);
     }
 
     /** A clock that is behind, as after a restart, jumps. A clock that is ahead stands still, and never goes back. */

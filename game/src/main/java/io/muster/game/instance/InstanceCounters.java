@@ -44,6 +44,8 @@ public final class InstanceCounters
     public final AtomicCounter packetsLate;
     public final AtomicCounter ticks;
     public final AtomicCounter ticksSkipped;
+    /** Written by the game agent. */
+    public final AtomicCounter masterLate;
     final DurationHistogram tickDurations;
     private final Counters counters;
     private final Map<String, AtomicInteger> withoutSnapshot = new ConcurrentHashMap<>();
@@ -84,6 +86,7 @@ public final class InstanceCounters
         packetsLate = counters.counter("packets_late_total", "packets dropped that belong to an earlier seat");
         ticks = counters.counter("ticks_total", "ticks of instances");
         ticksSkipped = counters.counter("ticks_skipped_total", "ticks of instances skipped because a worker was late");
+        masterLate = counters.counter("master_late", "1 while a command has waited a second for the master");
     }
 
     /** Returns the number of instances of a game type on all workers. */

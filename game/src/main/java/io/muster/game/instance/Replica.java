@@ -221,6 +221,7 @@ public final class Replica
             case END -> instance.end(SeatReason.get((short)step.number()), step.text(), nowNs);
             case CLOCK -> instance.setClock(step.id(), nowNs);
             case ABSENT -> instance.onAbsent(step.id(), nowNs);
+            case MASTER_LATE -> instance.restartWaits(nowNs);
             case STOP -> instance.stop(nowNs);
             case NODE_GONE -> instance.onNodeGone((int)step.id(), nowNs);
             case NODE_STOPPING -> instance.nodeStopping(nowNs);

@@ -158,6 +158,24 @@ final class SeatClosing
         mayHaveWork = true;
     }
 
+    boolean mayWait()
+    {
+        return mayHaveWork;
+    }
+
+    /** Gives each closed seat its whole time again. */
+    void restartWaits(final long nowNs)
+    {
+        for (int i = 0; i < seats.places(); i++)
+        {
+            final SeatEnd end = seats.at(i).end;
+            if (end.reason != null)
+            {
+                end.await(nowNs, end.waitNs);
+            }
+        }
+    }
+
     /** Replies to the session nodes that wait, and reports the seats whose wait is over. */
     void poll(final long nowNs)
     {

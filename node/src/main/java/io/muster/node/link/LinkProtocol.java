@@ -42,6 +42,7 @@ public final class LinkProtocol
     private static final long NO_INCARNATION = 0;
     /** A new leader is reported in two ways: by itself and by the cluster. This is the time limit for the second. */
     private static final long SECOND_REPORT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long LATE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State
     {
@@ -231,6 +232,12 @@ public final class LinkProtocol
     public boolean waitsForFinalize()
     {
         return counters.waitsForFinalize.get() != 0;
+    }
+
+    /** True while a command has waited for the master for a second or more. */
+    public boolean isMasterLate(final long nowNs)
+    {
+        return latency.waitedNs(nowNs) >= LATE_NS;
     }
 
     /** Handles a new leader or a new cluster session, since batches in flight may be lost. */

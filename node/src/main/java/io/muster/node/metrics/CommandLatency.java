@@ -42,6 +42,12 @@ public final class CommandLatency
         }
     }
 
+    /** Returns the age of the oldest open command, or 0. */
+    public long waitedNs(final long nowNs)
+    {
+        return count == 0 ? 0 : nowNs - timesNs[first];
+    }
+
     public void onApplied(final long nowNs, final long appliedSeq)
     {
         while (count > 0 && measuredSeq < appliedSeq)

@@ -47,6 +47,12 @@ public final class LedgerGameType implements GameType
         isFaultless = true;
     }
 
+    /** Lets the inputs of a script have their actions. */
+    public void resumeFaults()
+    {
+        isFaultless = false;
+    }
+
     /** Names the version that snapshots carry. @param receiver gets the version of each snapshot that is restored. */
     public void setVersion(final long name, final LongConsumer receiver)
     {

@@ -30,6 +30,12 @@ final class SimulatedMasterPort implements MasterPort
     }
 
     @Override
+    public boolean isLate(final long nowNs)
+    {
+        return link.isMasterLate(nowNs);
+    }
+
+    @Override
     public LinkProtocol protocol()
     {
         return link;
