@@ -67,6 +67,7 @@ public final class Standbys implements Feature
     private final GameCounts counts;
     private final SavedGames savedGames;
     private final IntConsumer endPair = this::endPair;
+    private final IntConsumer takeOverWithOffers = this::takeOverWithOffers;
     private final SeatAssigner seats;
     private final Suspensions suspensions;
     private final FeatureLevel level;
@@ -164,8 +165,30 @@ public final class Standbys implements Feature
         {
             final Node silent = pairs.primaryOf(record);
             pairs.takeOver(record);
+            if (!silent.isSuspended() && level.inForce() >= FeatureLevel.FAIR_PLAY)
+            {
+                instances.visitOnNode(silent, takeOverWithOffers);
+            }
             suspensions.suspect(silent);
         }
+    }
+
+    /**
+     * A suspension withdraws the offers, which may close the instance and drop its standby. But only a standby that
+     * takes over releases the accounts that the primary has loaded for those offers.
+     */
+    private void takeOverWithOffers(final int instance)
+    {
+        final int record = standbys.table.find(instances.id(instance));
+        if (record != NONE && seats.hasOffers(instance) && hasAbleStandby(record))
+        {
+            pairs.takeOver(record);
+        }
+    }
+
+    private boolean hasAbleStandby(final int record)
+    {
+        return pairs.mayTakeOver(record) && !pairs.standbyOf(record).isSuspended();
     }
 
     public void on(final Node from, final InstanceBlockedDecoder command)
@@ -256,7 +279,7 @@ public final class Standbys implements Feature
     private void endPair(final int instance)
     {
         final int record = standbys.table.find(instances.id(instance));
-        if (record != NONE && pairs.mayTakeOver(record) && !pairs.standbyOf(record).isSuspended())
+        if (record != NONE && hasAbleStandby(record))
         {
             pairs.takeOver(record);
         }
