@@ -14,6 +14,7 @@ import io.muster.session.chat.ChannelReaders;
 import io.muster.session.chat.ChatCalls;
 import io.muster.session.chat.SenderRates;
 import io.muster.session.drain.NodeDrain;
+import io.muster.session.drain.NodeListUpdates;
 import io.muster.session.drain.PlayerMover;
 import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
@@ -138,7 +139,7 @@ final class SessionFeatures
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
             watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
-            nearerNodes };
+            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes) };
     }
 
     void onRegistered()

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 /** Sends players to other session nodes, to each of them at most as many as it can take. */
 public final class PlayerMover
 {
-    private static final int FIRST_VERSION_WITH_MOVES = 4;
+    static final int FIRST_VERSION_WITH_MOVES = 4;
+
     private static final int TARGETS_MAX = 64;
 
     private final PlayerPublisher publisher;

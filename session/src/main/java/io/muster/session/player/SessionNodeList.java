@@ -30,6 +30,7 @@ public final class SessionNodeList
     /** Nodes that are up, but take no new players. */
     private final List<NodeAddress> draining = new ArrayList<>();
     private final int ownNodeId;
+    private int additions;
 
     private record NodeAddress(int nodeId, int tcpPort, int webSocketPort, byte[] host, byte[] webSocketUrl)
     {
@@ -61,6 +62,12 @@ public final class SessionNodeList
         return ownNodeId;
     }
 
+    /** Returns how often another node has entered the list. */
+    public int additions()
+    {
+        return additions;
+    }
+
     /** Adds or updates a session node. Nodes without a port for players are left out. */
     public void put(final int nodeId, final SessionPart address)
     {
@@ -79,6 +86,7 @@ public final class SessionNodeList
         if (nodes.size() < NODES_MAX && encodedLength() + node.encodedLength() <= LENGTH_MAX)
         {
             nodes.add(node.nodeId == ownNodeId ? 0 : nodes.size(), node);
+            additions += node.nodeId == ownNodeId ? 0 : 1;
         }
     }
 

@@ -26,6 +26,23 @@ class NodeDrainTest
         fixture.close();
     }
 
+    @Test
+    void shouldListANodeAgainThatWasDrainedWhenThePlayerCame()
+    {
+        fixture.master.nodeUp(5, NodeKind.SESSION);
+        fixture.master.draining(5, true, 1);
+        fixture.advance(10);
+        fixture.step();
+        final RawPlayer player = fixture.loggedIn(500);
+
+        fixture.master.draining(5, false, 1);
+        fixture.advance(10);
+        fixture.step();
+        fixture.advance(1_000);
+
+        assertEquals(2, fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID).sessionNodes().nodes().count());
+    }
+
     /** There is room for one of them; the other one chooses a node itself. */
     @Test
     void shouldMovePlayersWithoutASeatFirst()
