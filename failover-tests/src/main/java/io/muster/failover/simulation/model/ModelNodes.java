@@ -184,15 +184,14 @@ final class ModelNodes
         }
     }
 
-    /** Suspends the former primary's node, if the command has led to a takeover. */
+    /** Suspends the former primary's node, if the command has led to takeovers. */
     void onPrimarySilent()
     {
         model.foreign.catchUp();
         if (!model.foreign.takeovers.isEmpty())
         {
             final ModelNode silent = model.instances.get(model.foreign.takeovers.element().instanceId()).node;
-            followTakeover();
-            model.foreign.catchUp();
+            followTakeovers();
             silent.suspectedMs = silent.isStopped() ? silent.suspectedMs : model.nowMs;
             silent.isSuspended = true;
             new ArrayList<>(silent.instances.values()).forEach(users::withdrawOffers);
