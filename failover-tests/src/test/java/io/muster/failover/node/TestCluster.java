@@ -92,6 +92,12 @@ public final class TestCluster implements AutoCloseable
         return player;
     }
 
+    /** True if the last list of session nodes has named a node. An address from the settings has no id. */
+    public boolean isListed(final LocalNode node)
+    {
+        return client.sessionNodes().stream().anyMatch((known) -> known.nodeId() == node.spec().nodeId());
+    }
+
     /** Returns the session node that a player is connected to. */
     public LocalNode sessionNodeOf(final TestPlayer player)
     {

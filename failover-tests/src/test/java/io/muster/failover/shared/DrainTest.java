@@ -30,6 +30,8 @@ class DrainTest
         assertTrue(drain.join().contains("1 players moved, 0 left by themselves, 0 lost"), drain::join);
         assertNotEquals(drained, cluster.players.sessionNodeOf(ada));
         assertEquals(instanceId, ada.player().instanceId());
+        cluster.players.await(() -> !cluster.players.isListed(drained), ada);
         cluster.operator.run("drain " + drained + " --cancel");
+        cluster.players.await(() -> cluster.players.isListed(drained), ada);
     }
 }
