@@ -56,7 +56,7 @@ public final class MasterSettings
         aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "of the media driver, emptied at start"));
         status = statusSettings(settings);
         isWitnessRequired = settings.flag(
-            "master.witness", true, "send nothing before a second replica has the same result; off is unsafe");
+            "master.witness", true, "send nothing before a majority has the same result; off is unsafe");
         engine = EngineSettingsParser.parse(settings, EngineSettings.DEFAULT);
 
         leaderTimeoutNs = settings.durationNs(

@@ -9,7 +9,7 @@
  * batches, query results, and its own positions with digests. The clustered service's thread owns everything here
  * except the startup ({@code MasterNode}, {@code Replica}).
  * <p>
- * Only entries of the log change the engine, and nothing is sent before a second replica has the same result. Frames
+ * Only entries of the log change the engine, and nothing is sent before a majority has the same result. Frames
  * that are refused or dropped here never become replicated state.
  */
 package io.muster.master;

@@ -107,10 +107,11 @@ class DrillIT
         assertNothingIsLost(drill("majority-kill", "--masters", "5"));
     }
 
-    @Test
-    void shouldLoseNothingWhenALogOfAnOldTermCountsTowardsAMajority() throws Exception
+    @ParameterizedTest
+    @ValueSource(strings = { "3", "5" })
+    void shouldLoseNothingWhenALogOfAnOldTermCountsTowardsAMajority(final String masters) throws Exception
     {
-        assertNothingIsLost(drill("stale-term"));
+        assertNothingIsLost(drill("stale-term", "--masters", masters));
     }
 
     /** Proves that the test before can fail. The players wait a hundred seconds for lost replies. */

@@ -1,6 +1,6 @@
 package io.muster.master.witness;
 
-/** Two other replicas agree on a result that differs from this replica's. Its state is wrong, and it must stop. */
+/** A majority agrees on a result that differs from this replica's. Its state is wrong, and it must stop. */
 public final class DivergenceException extends IllegalStateException
 {
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ public final class DivergenceException extends IllegalStateException
         this.agreedPosition = agreedPosition;
     }
 
-    /** Returns the last position at which another replica had the same result as this one. */
+    /** Returns the last position at which a majority had the result of this replica. */
     public long agreedPosition()
     {
         return agreedPosition;

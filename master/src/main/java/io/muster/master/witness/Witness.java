@@ -8,7 +8,7 @@ import org.agrona.collections.Int2IntHashMap;
 import java.util.Arrays;
 
 /**
- * Compares the results of the replicas: the position up to which another replica has the same digest as this one.
+ * Compares the results of the replicas: the position up to which a majority has the same digest as this one.
  * <p>
  * A replica remembers each position that it has applied and receives some positions of the others. Where both are
  * known, the digests are compared. A digest covers the whole state, so equal digests prove equality up to that
@@ -26,6 +26,8 @@ public final class Witness
     private final PeerClaims[] peers;
     private final Int2IntHashMap peerIndexById = new Int2IntHashMap(8, Hashing.DEFAULT_LOAD_FACTOR, -1);
     private final boolean required;
+    /** Of all replicas. A follower also applies what its leader has committed by mistake, so fewer prove nothing. */
+    private final int majority;
     private long witnessed;
     private long disagreements;
     private boolean hasAgreed;
@@ -47,6 +49,7 @@ public final class Witness
     public Witness(final int[] peerIds, final boolean required, final int positionsMax)
     {
         this.required = required;
+        majority = (peerIds.length + 1) / 2 + 1;
         own = new PositionHistory(positionsMax);
         peers = new PeerClaims[peerIds.length];
         for (int i = 0; i < peerIds.length; i++)
@@ -59,7 +62,7 @@ public final class Witness
     /**
      * Records a position that this replica has applied. Positions rise.
      *
-     * @throws DivergenceException if two other replicas agree on another digest.
+     * @throws DivergenceException if a majority agrees on another digest.
      */
     public void applied(final long position, final long digest)
     {
@@ -78,7 +81,7 @@ public final class Witness
      * Handles a position that another replica has applied. Unknown members and positions that do not rise are ignored:
      * a restarted replica repeats earlier positions.
      *
-     * @throws DivergenceException if two other replicas agree on another digest.
+     * @throws DivergenceException if a majority agrees on another digest.
      */
     public void onPeerApplied(final int memberId, final long position, final long digest)
     {
@@ -106,7 +109,7 @@ public final class Witness
         return schemaVersion > Schema1Log.VERSION;
     }
 
-    /** Returns the highest position that this replica and another one have applied with the same result. */
+    /** Returns the highest position that a majority has applied with the result of this replica. */
     public long witnessed()
     {
         return witnessed;
@@ -176,8 +179,7 @@ public final class Witness
         {
             if (digest == own.digest(peer.nextOwn))
             {
-                witnessed = Math.max(witnessed, position);
-                hasAgreed = true;
+                onAgreement(peer, position);
             }
             else
             {
@@ -191,13 +193,37 @@ public final class Witness
         }
     }
 
+    private void onAgreement(final PeerClaims peer, final long position)
+    {
+        hasAgreed = true;
+        peer.agreed = position;
+        for (final PeerClaims candidate : peers)
+        {
+            if (candidate.agreed > witnessed && replicasAgreeingAt(candidate.agreed) >= majority)
+            {
+                witnessed = candidate.agreed;
+            }
+        }
+    }
+
+    private int replicasAgreeingAt(final long position)
+    {
+        int replicas = 1;
+        for (final PeerClaims peer : peers)
+        {
+            replicas += peer.agreed >= position ? 1 : 0;
+        }
+        return replicas;
+    }
+
     private void onDisagreement(final PeerClaims peer, final long position, final long digest)
     {
         disagreements++;
         peer.different.add(position, digest);
+        int contradicting = 1;
         for (final PeerClaims other : peers)
         {
-            if (other != peer && other.different.contains(position, digest))
+            if (other != peer && other.different.contains(position, digest) && ++contradicting >= majority)
             {
                 throw new DivergenceException(position, peer.memberId, other.memberId, digest, witnessed);
             }
@@ -215,6 +241,8 @@ public final class Witness
         private final PositionHistory different = new PositionHistory(DIFFERENT_MAX);
         private long nextClaim;
         private long nextOwn;
+        /** The last position with the digest of this replica. */
+        private long agreed;
 
         private PeerClaims(final int memberId, final int claimsMax)
         {

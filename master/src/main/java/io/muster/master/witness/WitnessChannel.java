@@ -43,7 +43,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     private static final int FRAGMENT_LIMIT = 32;
     private static final long STANDBY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Between two followers, each of which has the leader as a witness already. */
+    /** Between the two followers of three replicas, each of which is a majority with the leader. */
     private static final long FOLLOWERS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int APPLIED_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + AppliedEncoder.BLOCK_LENGTH;
@@ -134,7 +134,8 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
 
     private long untilDueNs(final PeerPublication peer, final long position, final long nowNs)
     {
-        final long standbyNs = memberId == leaderId ? STANDBY_INTERVAL_NS : FOLLOWERS_INTERVAL_NS;
+        final long standbyNs =
+            memberId == leaderId || publications.size() > 2 ? STANDBY_INTERVAL_NS : FOLLOWERS_INTERVAL_NS;
         final long intervalNs = peer.memberId == leaderId ? gatherNs : standbyNs;
         return position > peer.position ? peer.publishedNs + intervalNs - nowNs : Long.MAX_VALUE;
     }

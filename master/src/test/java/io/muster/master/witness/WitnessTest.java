@@ -17,8 +17,10 @@ class WitnessTest
 {
     private static final int B = 1;
     private static final int C = 2;
+    private static final int D = 3;
+    private static final int E = 4;
 
-    private final Witness witness = new Witness(new int[]{B, C}, true);
+    private Witness witness = new Witness(new int[]{B, C}, true);
 
     @Test
     void shouldWitnessAPositionThatAnotherReplicaAppliedWithTheSameResult()
@@ -47,6 +49,32 @@ class WitnessTest
         witness.onPeerApplied(C, 64, digestOf(64));
 
         assertEquals(192, witness.witnessed());
+    }
+
+    @Test
+    void shouldNeedTwoWitnessesAmongFiveReplicas()
+    {
+        witness = new Witness(new int[]{B, C, D, E}, true);
+        apply(64, 128, 192, 256);
+        witness.onPeerApplied(B, 192, digestOf(192));
+        assertEquals(0, witness.witnessed());
+
+        witness.onPeerApplied(C, 64, digestOf(64));
+        assertEquals(64, witness.witnessed());
+
+        witness.onPeerApplied(E, 256, digestOf(256));
+        assertEquals(192, witness.witnessed());
+    }
+
+    @Test
+    void shouldNotStopForAMinorityOfFiveReplicas()
+    {
+        witness = new Witness(new int[]{B, C, D, E}, true);
+        apply(64);
+        witness.onPeerApplied(B, 64, 13);
+        witness.onPeerApplied(C, 64, 13);
+
+        assertThrows(DivergenceException.class, () -> witness.onPeerApplied(D, 64, 13));
     }
 
     @Test

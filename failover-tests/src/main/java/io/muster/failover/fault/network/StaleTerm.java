@@ -9,6 +9,7 @@ import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -21,7 +22,7 @@ import java.util.Set;
  * <li>The new leader is killed, and the third member, which has none of these entries, leads.
  * </ol>
  * At most one process is down at a time. With witnesses, none of the lost entries was acknowledged; with {@code
- * master.witness=false} they were.
+ * master.witness=false} they were. Among five masters, one follower stays with the new leader, and is killed with it.
  */
 public final class StaleTerm implements Fault
 {
@@ -76,8 +77,10 @@ public final class StaleTerm implements Fault
         {
             leaveTail(cluster, stale);
             final LocalNode leader = cluster.awaitLeaderAmong(cluster.others(stale));
-            final LocalNode third = cluster.others(stale).stream().filter((node) -> node != leader).findFirst()
-                .orElseThrow();
+            final List<LocalNode> followers = cluster.others(stale).stream().filter((node) -> node != leader).toList();
+            final List<LocalNode> cut = followers.subList(0, cluster.masters().size() / 2);
+            final LocalNode[] minority =
+                cluster.others(stale).stream().filter((node) -> !cut.contains(node)).toArray(LocalNode[]::new);
             Await.delay(CALM_MS);
             cluster.restart(stale);
             IneffectiveFaultException.unless(
@@ -85,7 +88,7 @@ public final class StaleTerm implements Fault
             Await.delay(CANVASS_MS);
 
             cluster.notifyPlayers();
-            cluster.network().disconnect(leader, third);
+            cluster.network().isolate(leader, cut);
             Await.delay(STALL_MS);
             final long before = cluster.counter(leader, COMMIT);
             // The stale member must not receive the leader's requests, or it soon has the entries it is counted for.
@@ -94,12 +97,12 @@ public final class StaleTerm implements Fault
             final boolean committed = Await.within(COMMIT_MS, () -> cluster.counter(leader, COMMIT) > before);
             Await.delay(REPORT_MS);
             final long after = cluster.counter(leader, COMMIT);
-            cluster.kill(leader);
+            cluster.kill(minority);
             cluster.network().heal();
-            IneffectiveFaultException.unless(committed, leader + " did not commit alone");
+            IneffectiveFaultException.unless(committed, leader + " did not commit without a majority");
             cluster.awaitLeaderAmong(cluster.others(leader));
-            cluster.restart(leader);
-            return leader + " committed " + (after - before) + " bytes that no other master had";
+            cluster.restart(minority);
+            return leader + " committed " + (after - before) + " bytes that no majority had";
         }
         finally
         {
