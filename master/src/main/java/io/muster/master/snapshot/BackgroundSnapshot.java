@@ -41,7 +41,8 @@ public final class BackgroundSnapshot implements AutoCloseable
     private final Supplier<AeronArchive> connect;
     private final Runnable otherWork;
     private final SnapshotCounters counters;
-    private OneToOneRingBuffer ring;
+    private final OneToOneRingBuffer ring = new OneToOneRingBuffer(
+        new UnsafeBuffer(ByteBuffer.allocateDirect(RING_BYTES + RingBufferDescriptor.TRAILER_LENGTH)));
     private SnapshotWriter writer;
     private SnapshotRecorder recorder;
     private Thread thread;
@@ -97,11 +98,6 @@ public final class BackgroundSnapshot implements AutoCloseable
         {
             poll();
             otherWork.run();
-        }
-        if (ring == null)
-        {
-            ring = new OneToOneRingBuffer(
-                new UnsafeBuffer(ByteBuffer.allocateDirect(RING_BYTES + RingBufferDescriptor.TRAILER_LENGTH)));
         }
         counters.unfinished.setRelease(1);
         beganNs = System.nanoTime();
