@@ -21,6 +21,7 @@ public final class LoadClient implements AutoCloseable
 {
     final NodeSettings settings;
     public final Aeron aeron;
+    private final PeerAuthentication peers;
     private final MediaDriver driver;
 
     /** @param networkSettings of the driver, the same as those of the replicas. */
@@ -35,8 +36,8 @@ public final class LoadClient implements AutoCloseable
         final Map<String, String> all = new HashMap<>(networkSettings);
         all.put("node.aeronDir", baseDir().resolve("muster-bench-client-" + ProcessHandle.current().pid()).toString());
         settings = new NodeSettings(Settings.of(null, all), "benchmark");
-        driver = AeronLauncher.launchDriver(
-            settings, new PeerAuthentication(settings, new Counters(), System.err::println), onFailure);
+        peers = new PeerAuthentication(settings, new Counters(), System.err::println);
+        driver = AeronLauncher.launchDriver(settings, peers, onFailure);
         aeron = AeronLauncher.connect(settings, onFailure);
     }
 
@@ -61,6 +62,6 @@ public final class LoadClient implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(aeron, driver);
+        CloseHelper.closeAll(aeron, driver, peers);
     }
 }
