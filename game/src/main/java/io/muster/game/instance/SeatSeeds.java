@@ -14,6 +14,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Copies the seats of an instance, with their unacknowledged outputs, into a seed and out of it. */
 public final class SeatSeeds
 {
+    /** A closed seat may have acknowledged inputs that the game no longer took. */
+    private static final int DISCARDED_INPUTS_SINCE_VERSION = 6;
+
     private SeatSeeds()
     {
     }
@@ -32,7 +35,7 @@ public final class SeatSeeds
         }
     }
 
-    private static void write(final Seat seat, final StepBuffer out)
+    static void write(final Seat seat, final StepBuffer out)
     {
         final SeatEnd end = seat.end;
         out.commit(new StandbySeatEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header())
@@ -46,7 +49,8 @@ public final class SeatSeeds
             .supportsTickOutputs(seat.supportsTickOutputs ? BooleanType.TRUE : BooleanType.FALSE)
             .leaveReason(end.leaveReason == null ? SeatReason.NULL_VAL : end.leaveReason)
             .endReason(end.reason == null ? SeatReason.NULL_VAL : end.reason)
-            .lastInputSeq(end.lastInputSeq).flushNodeId(end.flushNodeId).flushEventSeq(end.flushEventSeq)
+            .lastInputSeq(end.reason == null ? end.lastInputSeq : seat.queuedInputSeq)
+            .flushNodeId(end.flushNodeId).flushEventSeq(end.flushEventSeq)
             .endSinceNs(end.sinceNs).endWaitNs(end.waitNs).transferId(end.transferId).endText(end.text)
             .putEndState(end.state, 0, end.state.capacity()).limit());
     }
@@ -62,7 +66,11 @@ public final class SeatSeeds
     /** Restores a seat. Its payloads follow. */
     public static void read(final Instance instance, final StandbySeatDecoder message, final long nowNs)
     {
-        final Seat seat = instance.seats.restore(message.place(), message.userId(), nowNs);
+        read(instance.seats.restore(message.place(), message.userId(), nowNs), message);
+    }
+
+    static void read(final Seat seat, final StandbySeatDecoder message)
+    {
         seat.lastUserId = message.lastUserId();
         seat.nodeId = message.nodeId();
         seat.attachment = message.attachment();
@@ -80,6 +88,10 @@ public final class SeatSeeds
         end.leaveReason = message.leaveReason() == SeatReason.NULL_VAL ? null : message.leaveReason();
         end.reason = message.endReason() == SeatReason.NULL_VAL ? null : message.endReason();
         end.lastInputSeq = message.lastInputSeq();
+        if (end.reason != null && message.actingVersion() >= DISCARDED_INPUTS_SINCE_VERSION)
+        {
+            seat.queuedInputSeq = Math.max(seat.appliedInputSeq, message.lastInputSeq());
+        }
         end.flushNodeId = message.flushNodeId();
         end.flushEventSeq = message.flushEventSeq();
         end.await(message.endSinceNs(), message.endWaitNs());
