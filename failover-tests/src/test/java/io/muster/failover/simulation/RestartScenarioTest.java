@@ -147,6 +147,24 @@ class RestartScenarioTest
     }
 
     @Test
+    void shouldFreeADurableGameWhoseStandbyTakesOverAfterItsEnd()
+    {
+        gameNodes.forEach(SimulatedGameNode::makeDurable);
+        final SimulatedGameNode node = start(0);
+        await(() -> node.instancesAlone() == 0);
+        world.run(100);
+        world.gameTypes().get(0).resumeFaults();
+        world.cluster().members().forEach(
+            (member) -> world.cluster().network().disconnect(node.address(), member.address()));
+
+        player.play(GameAction.END);
+        await(() -> gameNodes.stream().anyMatch((other) -> other.counter("takeovers_total") == 1));
+        world.cluster().network().reconnectAll();
+
+        await(() -> player.isFree() && node.instances() == 0);
+    }
+
+    @Test
     void shouldEndAGameThatTheDiskDoesNotTakeAtAStop()
     {
         final SimulatedGameNode node = start(1);

@@ -199,7 +199,7 @@ public final class Standbys
         return standby;
     }
 
-    /** Frees an instance whose standby may have taken over. */
+    /** Frees an instance whose standby may have taken over. A durable game that has ended outlasts its pair. */
     private void drop(final long instanceId, final long nowNs)
     {
         if (disks.of(instanceId) != null)
@@ -207,9 +207,10 @@ public final class Standbys
             disks.forget(instanceId);
             disks.remove(instanceId);
         }
-        if (primaries.containsKey(instanceId))
+        final Instance instance = instances.byId(instanceId);
+        if (instance != null)
         {
-            context.leave(primaries.get(instanceId).replica.instance, nowNs);
+            context.leave(instance, nowNs);
         }
     }
 
