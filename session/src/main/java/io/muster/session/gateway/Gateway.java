@@ -99,9 +99,10 @@ public final class Gateway implements AutoCloseable
         this.certificate = certificate;
         refusals = new RefusalCounters(counters);
         final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
+        final Overload overload = new Overload(settings.lateMaxNs > 0);
         eventLoops = new FairEventLoops(settings.eventLoops,
             (executor) -> addReader(new GatheringIoHandler(NioIoHandler.newFactory().newHandler(executor),
-            SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound)));
+            SystemNanoClock.INSTANCE, settings.gatherNs, pace.addReader(), inbound, overload)));
         pace.setInbound(inbound::isEmpty);
         final GatewayErrorHandler errors = new GatewayErrorHandler(gatewayCounters, onFailure, onBug);
         datagrams =
@@ -109,7 +110,6 @@ public final class Gateway implements AutoCloseable
         final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
         final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
-        final Overload overload = new Overload(settings.lateMaxNs > 0);
         for (final EventExecutor eventLoop : eventLoops)
         {
             final int index = loops.size();

@@ -1,6 +1,8 @@
 package io.muster.session.gateway;
 
 import io.muster.node.play.TickPace;
+import io.muster.session.overload.LoopLoad;
+import io.muster.session.overload.Overload;
 import io.muster.session.ring.InboundRing;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
@@ -50,6 +52,7 @@ final class GatheringIoHandler implements IoHandler
     private final long gatherNs;
     private final TickPace.Reader pace;
     private final InboundRing inbound;
+    private final LoopLoad load;
 
     private long intervalEndNs;
     private int reads;
@@ -61,7 +64,8 @@ final class GatheringIoHandler implements IoHandler
         final NanoClock clock,
         final long gatherNs,
         final TickPace.Reader pace,
-        final InboundRing inbound)
+        final InboundRing inbound,
+        final Overload overload)
     {
         this.sockets = sockets;
         this.clock = clock;
@@ -69,6 +73,7 @@ final class GatheringIoHandler implements IoHandler
         this.pace = pace;
         this.inbound = inbound;
         intervalEndNs = clock.nanoTime();
+        load = new LoopLoad(overload, intervalEndNs);
     }
 
     @Override
@@ -82,11 +87,14 @@ final class GatheringIoHandler implements IoHandler
         if (pauseNs > 0)
         {
             pause(context, pauseNs);
+            final long wokenNs = clock.nanoTime();
+            load.onPass(wokenNs - nowNs, wokenNs);
             return 0;
         }
 
         final int served = sockets.run(isBusy ? WITHOUT_WAIT : context);
         final long readNs = isBusy ? nowNs : clock.nanoTime();
+        load.onPass(readNs - nowNs, readNs);
         if (isBusy || readNs - intervalEndNs >= 0)
         {
             intervalEndNs = readNs + gatherNs;

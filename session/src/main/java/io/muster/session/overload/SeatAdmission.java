@@ -10,8 +10,8 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Limits the seats of a node's players to what the machine carries, as TCP limits its window. The limit doubles each
- * second until an overload cuts it. It then rises slowly, until nobody has waited for a while. Owned by the session
- * agent's thread.
+ * second until a loop is half full. An overload cuts the limit, which then rises slowly until nobody has waited for a
+ * while. Owned by the session agent's thread.
  */
 public final class SeatAdmission
 {
@@ -27,6 +27,7 @@ public final class SeatAdmission
     /** The factors of the limit for each step. */
     private static final double FAST_RISE = 1.072;
     private static final double SLOW_RISE = 1.008;
+    private static final double RISE_AFTER_CUT = 1.003;
     private static final double CUT = 0.85;
 
     private final Overload overload;
@@ -93,9 +94,9 @@ public final class SeatAdmission
         {
             limit = Math.max(LIMIT_MIN, Math.min(limit, CUT * counted));
         }
-        else if (isCareful)
+        else if (isCareful || overload.sinceHalfFullNs(nowNs) < WAIT_MAX_NS)
         {
-            limit = Math.min(limit * SLOW_RISE, counted + LIMIT_MIN);
+            limit = Math.min(limit * (calmNs < CAREFUL_NS ? RISE_AFTER_CUT : SLOW_RISE), counted + LIMIT_MIN);
         }
         else
         {

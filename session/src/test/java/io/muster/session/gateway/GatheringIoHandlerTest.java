@@ -1,6 +1,7 @@
 package io.muster.session.gateway;
 
 import io.muster.node.play.TickPace;
+import io.muster.session.overload.Overload;
 import io.muster.session.ring.InboundRing;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
@@ -23,8 +24,8 @@ class GatheringIoHandlerTest
     private final CachedNanoClock clock = new CachedNanoClock();
     private final TickPace pace = new TickPace();
     private final InboundRing inbound = new InboundRing(1 << 16);
-    private final ManualIoEventLoop loop = new ManualIoEventLoop(
-        null, (executor) -> new GatheringIoHandler(new OneReady(), clock, GATHER_NS, pace.addReader(), inbound));
+    private final ManualIoEventLoop loop = new ManualIoEventLoop(null, (executor) ->
+        new GatheringIoHandler(new OneReady(), clock, GATHER_NS, pace.addReader(), inbound, new Overload(false)));
 
     @Test
     void shouldServeAFewSocketsAtOnceAndTheOthersInTheNextInterval()

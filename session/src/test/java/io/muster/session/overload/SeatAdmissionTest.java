@@ -18,6 +18,7 @@ class SeatAdmissionTest
     private final Counters counters = new Counters();
     private final Overload overload = new Overload(true);
     private final LoopLateness loop = new LoopLateness(4 * MS, 5 * MS, overload, counters.counter("late_us", ""));
+    private final LoopLoad load = new LoopLoad(overload, 0);
     /** The times at which the seats end. */
     private final PriorityQueue<Long> seats = new PriorityQueue<>();
     private final Random random = new Random(1);
@@ -25,6 +26,8 @@ class SeatAdmissionTest
     private final SeatAdmission admission =
         new SeatAdmission(overload, () -> users, seats::size, counters.counter("waits", ""));
     private long nowNs;
+    /** The time that the loop works for a seat in each 20 ms. */
+    private long seatNs;
 
     @Test
     void shouldKeepTheSeatsNearWhatTheMachineCarries()
@@ -36,9 +39,22 @@ class SeatAdmissionTest
     }
 
     @Test
+    void shouldKeepAReserveSoThatTheLoopIsNeverSaturated()
+    {
+        seatNs = 20 * MS / 2_000;
+
+        final IntSummaryStatistics start = IntStream.range(0, 30).map((i) -> play(1, 2_000)).summaryStatistics();
+        final IntSummaryStatistics taken = IntStream.range(0, 120).map((i) -> play(1, 2_000)).summaryStatistics();
+        assertTrue(start.getMax() < 2_000, start::toString);
+        assertTrue(taken.getMin() > 900 && taken.getMax() < 1_400, taken::toString);
+    }
+
+    @Test
     void shouldSeatThousandsWithinSecondsInSpiteOfOnePause()
     {
+        nowNs += 2_000 * MS;
         loop.onTimer(2_000 * MS, nowNs);
+        load.onPass(0, nowNs);
 
         assertTrue(play(4, 100_000) > 4_000);
     }
@@ -63,6 +79,7 @@ class SeatAdmissionTest
             if (i % 200 == 0)
             {
                 loop.onTimer((seats.size() > capacity ? 30 : 5) * MS, nowNs);
+                load.onPass(Math.max(0, 20 * MS - seats.size() * seatNs), nowNs);
             }
             if (admission.tryAdmit(nowNs))
             {
