@@ -108,6 +108,7 @@ public final class PlayerSimulation implements AutoCloseable
         final ClientSettings clientSettings = new ClientSettings();
         clientSettings.sessionNodes = settings.sessionNodes;
         clientSettings.tls = settings.tls;
+        clientSettings.datagrams = settings.datagrams;
         clientSettings.seed = 2 * settings.seed + 1; // Never 0, and other choices than those of the players.
         client = new Client(clientSettings);
         // Short, since a name has at most 16 characters.

@@ -18,6 +18,8 @@ public final class PlayerSimulationSettings
 
     /** As {@link io.muster.client.ClientSettings#tls}. */
     public SSLContext tls;
+    /** As {@link io.muster.client.ClientSettings#datagrams}. */
+    public boolean datagrams = true;
 
     /** Simulated players, 1 to 100,000. */
     public int players = 200;

@@ -122,7 +122,7 @@ public final class DrillCommand implements MusterCommand
     @Override
     public Optional<List<String>> ownJvm()
     {
-        return isList ? Optional.empty() : Optional.of(JvmCommandLine.QUICK_START);
+        return isList ? Optional.empty() : Optional.of(JvmCommandLine.quickStart(DrillSandbox.SHORT_PAUSES));
     }
 
     @Override

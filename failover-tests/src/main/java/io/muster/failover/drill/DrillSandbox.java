@@ -24,6 +24,9 @@ import java.util.Set;
  */
 final class DrillSandbox
 {
+    /** The players run in the JVM of the drill, and would count a long collection as a delay of the cluster. */
+    static final String SHORT_PAUSES = "-Xmn16m";
+
     private static final Path IPV6 = Path.of("/proc/net/if_inet6");
     private static final String INSIDE = "muster.drill.inside";
     private static final List<String> CORNER = List.of("unshare", "--net", "--mount", "--propagation", "private");
@@ -56,8 +59,8 @@ final class DrillSandbox
         final List<String> command = new ArrayList<>(CORNER);
         // A JVM that starts without any IPv6 address does not use IPv6 later.
         command.addAll(List.of("sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
-        command.addAll(
-            Muster.inOwnJvm(JvmCommandLine.quickStart("-D" + INSIDE + "=true", "-Dsun.net.inetaddr.ttl=1")));
+        command.addAll(Muster.inOwnJvm(
+            JvmCommandLine.quickStart(SHORT_PAUSES, "-D" + INSIDE + "=true", "-Dsun.net.inetaddr.ttl=1")));
         command.addAll(arguments);
         return ForegroundProcess.run(command);
     }

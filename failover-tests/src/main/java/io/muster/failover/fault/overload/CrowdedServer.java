@@ -143,6 +143,8 @@ public final class CrowdedServer implements Fault
         settings.players = count;
         settings.games = List.of("arena");
         settings.gamesMin = 0;
+        // Only observers use datagrams, whose encryption by all bots would take a core from the server.
+        settings.datagrams = count < CROWD;
         settings.finishMaxNs = 0;
         settings.seed = crowds.size() + 1;
         final PlayerSimulationThread crowd = new PlayerSimulationThread(settings);
