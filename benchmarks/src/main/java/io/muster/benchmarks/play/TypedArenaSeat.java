@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 
 /**
  * One round of a player in the typed arena. The players share the cores with the servers, so a state counts as showing
- * the inputs that it acknowledges. Only the last state is read by field, which checks that count.
+ * the inputs that it acknowledges. Only the last states are read by field, which checks that count.
  */
 final class TypedArenaSeat
 {
@@ -40,9 +40,13 @@ final class TypedArenaSeat
         {
             return;
         }
-        if (lastTick == 0)
+        if (mirror.tick() >= lastTick)
         {
+            // A late node skips numbers of ticks, so the round may end later than computed.
             lastTick = mirror.tick() + (Integer)mirror.state().get("ticksLeft");
+        }
+        if (random == null)
+        {
             random = new SplittableRandom(player.seat());
             arena.onSeated(player.seat(), (ignored) -> move(player));
         }

@@ -48,6 +48,15 @@ class BenchPlayIT
     }
 
     @Test
+    void shouldPlayTheTypedArenaAcrossTheEndOfARound() throws IOException
+    {
+        final JsonNode json = run("typed", NODE, "7");
+
+        assertPositive(json, "typedPacketsPerSecond", "typedP99Ms");
+        assertEquals(0, json.get("typedInputsLost").asInt(), json::toPrettyString);
+    }
+
+    @Test
     void shouldMeasureOneProcessAndTheLoops() throws IOException
     {
         final JsonNode json = run("front,serve,loop,captured,handed", NODE, "3");
