@@ -4,6 +4,7 @@ import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.ForwardedHeader;
 import io.muster.session.address.ProxyHeaderHandler;
 import io.muster.session.address.TrustedProxies.WebSocketForm;
+import io.muster.session.tls.HandshakeQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -28,6 +29,9 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
     /** Browsers send the cookies of the whole domain, which may take more than 8 KiB. */
     private static final int HTTP_HEADER_BYTES_MAX = 32 * 1024;
     private static final int HTTP_BODY_BYTES_MAX = 1024;
+
+    /** One queue for all listeners, since they share the processors. */
+    private static final HandshakeQueue HANDSHAKES = HandshakeQueue.withOwnThreads();
 
     private final List<GatewayEventLoop> loops;
     private final GatewaySettings settings;
@@ -75,7 +79,8 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
         }
         if (certificate.isEnabled())
         {
-            pipeline.addLast(new PlainClientRefusal(framing), certificate.context().newHandler(channel.alloc()));
+            pipeline.addLast(new PlainClientRefusal(framing),
+                certificate.context().newHandler(channel.alloc(), HANDSHAKES.executorOf(channel)));
         }
         switch (framing)
         {
