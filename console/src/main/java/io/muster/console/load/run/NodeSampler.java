@@ -16,6 +16,7 @@ final class NodeSampler
     private final ConcurrentRecorder recorder;
     private JsonNode before = MissingNode.getInstance();
     private long beforeMs;
+    private long readBeforeMs;
     private long ledTerm = -1;
     private boolean isSilent;
 
@@ -34,9 +35,11 @@ final class NodeSampler
             recorder.mark(isSilent ? requestMs : nowMs, node + (isSilent ? " does not reply" : " replies again"));
         }
         final JsonNode now = page.orElse(MissingNode.getInstance());
+        // The node has read its totals at some time between the request and the reply.
+        final long readMs = (requestMs + nowMs) / 2;
         for (final ServerMetric metric : ServerMetric.values())
         {
-            final double value = metric.between(before, now, (nowMs - beforeMs) / MS_PER_SECOND);
+            final double value = metric.between(before, now, (readMs - readBeforeMs) / MS_PER_SECOND);
             if (Double.isFinite(value))
             {
                 recorder.add(TimeUnit.MILLISECONDS.toSeconds(requestMs), Measurements.of(node, metric, value));
@@ -54,5 +57,6 @@ final class NodeSampler
         }
         before = now;
         beforeMs = nowMs;
+        readBeforeMs = readMs;
     }
 }

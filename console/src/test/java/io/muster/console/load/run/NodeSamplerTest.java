@@ -35,6 +35,17 @@ class NodeSamplerTest
             run.marks());
     }
 
+    @Test
+    void shouldShowNoPeakAfterASlowReply()
+    {
+        sampler.onPage(Optional.of(JsonNodeFactory.instance.objectNode().put("process_cpu_ms_total", 0)), 1_000, 1_900);
+        read(2_000, 275, "follower");
+
+        final LoadRun run = recorder.finish("", new LoadSource("", "", "ok", 0, 0, 0, 0, 0));
+
+        assertEquals(500, run.timeline().steps().get(0).values().peak(ServerMetric.PROCESSOR_MS, "master-1"));
+    }
+
     private void read(final long nowMs, final long processorMs, final String role)
     {
         sampler.onPage(Optional.of(JsonNodeFactory.instance.objectNode().put("process_cpu_ms_total", processorMs)
