@@ -1,7 +1,9 @@
 package io.muster.session.gateway;
 
 import io.muster.node.play.TickPace;
+import io.muster.node.status.Counters;
 import io.muster.session.overload.Overload;
+import io.muster.session.overload.SeatAdmission;
 import io.muster.session.ring.InboundRing;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
@@ -15,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The interval is an hour, so a missed wake-up would hang a test. */
 class GatheringIoHandlerTest
@@ -24,8 +28,9 @@ class GatheringIoHandlerTest
     private final CachedNanoClock clock = new CachedNanoClock();
     private final TickPace pace = new TickPace();
     private final InboundRing inbound = new InboundRing(1 << 16);
+    private final Overload overload = new Overload(true);
     private final ManualIoEventLoop loop = new ManualIoEventLoop(null, (executor) ->
-        new GatheringIoHandler(new OneReady(), clock, GATHER_NS, pace.addReader(), inbound, new Overload(false)));
+        new GatheringIoHandler(new OneReady(), clock, GATHER_NS, pace.addReader(), inbound, overload));
 
     @Test
     void shouldServeAFewSocketsAtOnceAndTheOthersInTheNextInterval()
@@ -77,9 +82,31 @@ class GatheringIoHandlerTest
         assertEquals(2_000, handled, "only tasks, and no sockets");
     }
 
+    @Test
+    void shouldLimitTheSeatsWhenTheLoopNeverPauses()
+    {
+        final SeatAdmission admission =
+            new SeatAdmission(overload, () -> 1_000, () -> 300, new Counters().counter("waits", ""));
+        serveUntilThePause();
+        assertTrue(admission.tryAdmit(clock.nanoTime()));
+
+        for (int i = 0; i < 2; i++)
+        {
+            clock.advance(GATHER_NS);
+            serveEagerReads();
+        }
+
+        assertFalse(admission.tryAdmit(clock.nanoTime()));
+    }
+
     private void serveUntilThePause()
     {
         loop.setOwningThread(Thread.currentThread());
+        serveEagerReads();
+    }
+
+    private void serveEagerReads()
+    {
         for (int i = 0; i < GatheringIoHandler.EAGER_READS; i++)
         {
             assertEquals(1, loop.runNow());

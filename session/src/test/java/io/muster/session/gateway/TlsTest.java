@@ -84,6 +84,21 @@ class TlsTest
         }
     }
 
+    @Test
+    void shouldComputeHandshakesOutsideTheEventLoops()
+    {
+        final SessionFixture fixture = new SessionFixture(tlsAnd("session.loginMax", "1m"));
+        try
+        {
+            fixture.await(() -> isTrusted(trusting, fixture.gateway.tcpPort()) &&
+                Thread.getAllStackTraces().keySet().stream().anyMatch((it) -> it.getName().startsWith("handshake")));
+        }
+        finally
+        {
+            fixture.close();
+        }
+    }
+
     private static boolean isTrusted(final SSLContext client, final int port)
     {
         try (SSLSocket socket = (SSLSocket)client.getSocketFactory().createSocket("127.0.0.1", port))
