@@ -27,14 +27,16 @@ public final class CrowdedServer implements Fault
     private static final int CROWDS_MAX = 24;
     /** Steps in a row in which the server has seated at most half of the players. */
     private static final int FULL_STEPS = 4;
+    private static final int PEAK_STEPS = 8;
     private static final long STEP_MS = 4_000;
     private static final long USUAL_MS = 15_000;
-    private static final long PEAK_MS = 30_000;
     private static final long RECOVERY_MS = 10_000;
     private static final String WAITS = "seat_waits_total";
 
     private final List<PlayerSimulationThread> crowds = new ArrayList<>();
     private final ObjectNode figures = JsonNodeFactory.instance.objectNode();
+
+    private long seatedMax;
 
     @Override
     public String name()
@@ -92,22 +94,12 @@ public final class CrowdedServer implements Fault
         final LocalNode session = cluster.sessions().get(0);
         final long term = cluster.counter(cluster.awaitLeader(), NodeStatus.TERM);
         final PlayerSimulationThread observers = addCrowd(cluster, CROWD / 2);
-        measure(observers, FaultPhase.BEFORE, USUAL_MS);
+        measureUsual(observers);
         final LocalNode game = cluster.processes().nodes(ProcessKind.GAME).get(0);
-        long seatedMax = 0;
-        for (int fullSteps = 0; fullSteps < FULL_STEPS; )
-        {
-            seatedMax = Math.max(seatedMax, cluster.counter(game, "seats_taken"));
-            final long missing = 2 * seatedMax - cluster.counter(session, "users");
-            fullSteps = missing > 0 ? 0 : fullSteps + 1;
-            if (missing > 0)
-            {
-                addCrowd(cluster, (int)Math.max(CROWD, Math.min(missing, 2 * CROWD)));
-            }
-            IneffectiveFaultException.unless(crowds.size() < CROWDS_MAX, "the server carries all crowds");
-            Await.delay(STEP_MS);
-        }
-        measure(observers, FaultPhase.DURING, PEAK_MS);
+        offerTwice(cluster, game, FULL_STEPS);
+        observers.startPhase(FaultPhase.DURING);
+        offerTwice(cluster, game, PEAK_STEPS);
+        observers.startPhase(FaultPhase.UNDEFINED);
         final long seated = cluster.counter(game, "seats_taken");
         final long offered = cluster.counter(session, "users");
         end(cluster, crowds.subList(1, crowds.size()));
@@ -115,7 +107,7 @@ public final class CrowdedServer implements Fault
         final long waits = cluster.counter(session, WAITS);
         final PlayerSimulationThread later = addCrowd(cluster, CROWD / 2);
         end(cluster, List.of(observers));
-        measure(later, FaultPhase.BEFORE, USUAL_MS);
+        measureUsual(later);
         end(cluster, List.of(later));
 
         final double usualMs = p99Ms(observers, FaultPhase.BEFORE);
@@ -136,6 +128,23 @@ public final class CrowdedServer implements Fault
             figures.get("afterwardsP99Ms").asDouble());
     }
 
+    /** Adds crowds while the limit of seats rises, and returns after so many steps in a row without a new crowd. */
+    private void offerTwice(final FaultyCluster cluster, final LocalNode game, final int steps)
+    {
+        for (int fullSteps = 0; fullSteps < steps; )
+        {
+            Await.delay(STEP_MS);
+            seatedMax = Math.max(seatedMax, cluster.counter(game, "seats_taken"));
+            final long missing = 2 * seatedMax - cluster.counter(cluster.sessions().get(0), "users");
+            fullSteps = missing > 0 ? 0 : fullSteps + 1;
+            if (missing > 0)
+            {
+                addCrowd(cluster, (int)Math.max(CROWD, Math.min(missing, 2 * CROWD)));
+            }
+            IneffectiveFaultException.unless(crowds.size() < CROWDS_MAX, "the server carries all crowds");
+        }
+    }
+
     private PlayerSimulationThread addCrowd(final FaultyCluster cluster, final int count)
     {
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
@@ -154,11 +163,11 @@ public final class CrowdedServer implements Fault
     }
 
     /** The first seconds of a crowd are those of its logins. */
-    private static void measure(final PlayerSimulationThread crowd, final FaultPhase phase, final long durationMs)
+    private static void measureUsual(final PlayerSimulationThread crowd)
     {
         Await.delay(STEP_MS);
-        crowd.startPhase(phase);
-        Await.delay(durationMs);
+        crowd.startPhase(FaultPhase.BEFORE);
+        Await.delay(USUAL_MS);
         crowd.startPhase(FaultPhase.UNDEFINED);
     }
 
