@@ -1358,7 +1358,7 @@
         <field name="left" id="1" type="int32" description="Connections of players (session node) or instances (game node)"/>
     </sbe:message>
 
-    <sbe:message name="EventBatch" id="70" semanticType="master>node" description="Events of one node's outbox, in order. Two replicas have produced each of them with the same digest">
+    <sbe:message name="EventBatch" id="70" semanticType="master>node" description="Events of one node's outbox, in order. Most replicas have produced each of them with the same digest">
         <field name="incarnation" id="1" type="int64" description="The incarnation of the node; a node drops batches for another one"/>
         <field name="firstEventSeq" id="2" type="int64" description="The number of the first event, from 1 in each incarnation"/>
         <field name="appliedCommandSeq" id="3" type="int64" description="Every command up to this number had been applied when the last event of the batch was produced"/>

@@ -42,7 +42,7 @@ public final class ServiceRehearsal
     private long nowMs = START_MS;
     private long calls;
 
-    /** Creates a rehearsal of some classes with {@link Service}, whose accounts are empty. */
+    /** Creates a rehearsal of some classes with {@link io.muster.game.service.Service}, whose accounts are empty. */
     public ServiceRehearsal(final Class<?>... services)
     {
         this(new RehearsalStore(), services);

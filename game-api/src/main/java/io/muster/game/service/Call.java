@@ -14,7 +14,7 @@ import java.util.Map;
  * receives a code such as {@code BALANCE_TOO_LOW}. Reads include the earlier effects of the same call.
  * <p>
  * A name or an amount that is not valid refuses the call with {@code WRITE_MALFORMED}, so both may come from a player.
- * Names have the limits of {@link Change}.
+ * Names have the limits of {@link io.muster.game.Change}.
  */
 public interface Call
 {
