@@ -109,7 +109,7 @@ final class ReplicaStartup
         {
             throw refusal;
         }
-        replaceLog(ErrorCode.FILES_CORRUPT, reason.getMessage());
+        replaceLog(ErrorCode.FILES_CORRUPT, reason.getMessage().replace(ErrorCode.FILES_CORRUPT.code() + " ", ""));
     }
 
     private void openLog()
