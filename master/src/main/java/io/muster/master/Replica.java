@@ -20,6 +20,7 @@ import io.aeron.driver.MediaDriver;
 import io.muster.master.disk.ArchiveThread;
 import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
+import io.muster.master.election.TruncationWatch;
 import io.muster.master.metrics.DiskSyncTimer;
 import io.muster.node.AeronLauncher;
 import io.muster.node.Await;
@@ -216,7 +217,7 @@ public final class Replica implements AutoCloseable
             final ConsensusModule.Context context = consensusContext();
             consensusModule =
                 ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
-            elections.silenceTimeout().applyTo(consensusModule);
+            elections.agent().attach(consensusModule);
             final AutoCloseable module = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
             final AutoCloseable watch = threads.driverInvoker() == null ? null :
                 wakeUps.watch(threads, context, archive.context(), settings.peerIds().length > 0, tickMs);
@@ -318,7 +319,7 @@ public final class Replica implements AutoCloseable
             thrown.getMessage().matches(".*quorum position went backwards.* quorumPosition=0");
         if (!isOwnQuorum && !(isClosing && thrown instanceof ClusterTerminationException))
         {
-            repeatedErrors.before(onError).onError(thrown);
+            repeatedErrors.before(onError).onError(TruncationWatch.escalate(thrown));
         }
     }
 

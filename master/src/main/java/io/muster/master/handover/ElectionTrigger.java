@@ -6,6 +6,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.muster.node.peer.RetriedPublication;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -17,13 +18,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ElectionTrigger implements ElectionStarter
 {
-    private static final int NO_MEMBER = -1;
-    private static final long NO_TERM = -1;
+    public static final int NO_MEMBER = -1;
 
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final RequestVoteEncoder request = new RequestVoteEncoder();
-    private final UnsafeBuffer buffer =
-        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH]);
+    private static final long NO_TERM = -1;
+    private static final int REQUEST_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH;
+
     private final Aeron aeron;
     private final String channel;
     private RetriedPublication publication;
@@ -44,18 +43,20 @@ public final class ElectionTrigger implements ElectionStarter
             publication =
                 RetriedPublication.addAsync(aeron, channel, ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT);
         }
-        return publication.poll() && offer(termId);
+        return publication.poll() && publication.offer(request(termId + 1), 0, REQUEST_BYTES);
     }
 
-    private boolean offer(final long termId)
+    /** Returns the request that ends every term before the given term. */
+    public static DirectBuffer request(final long termId)
     {
-        request.wrapAndApplyHeader(buffer, 0, header)
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[REQUEST_BYTES]);
+        new RequestVoteEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .logLeadershipTermId(NO_TERM)
             .logPosition(0)
-            .candidateTermId(termId + 1)
+            .candidateTermId(termId)
             .candidateMemberId(NO_MEMBER)
             .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
-        return publication.offer(buffer, 0, buffer.capacity());
+        return buffer;
     }
 
     /** Closes the connection; the next {@link #fire} opens another one. */

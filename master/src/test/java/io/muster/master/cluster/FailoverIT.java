@@ -1,5 +1,6 @@
 package io.muster.master.cluster;
 
+import io.aeron.cluster.NodeStateFile;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.node.Await;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +163,25 @@ class FailoverIT
         assertEquals(3, second.awaitEnd(), cluster.output());
         assertTrue(second.output().contains("M0112"), second.output());
         assertTrue(cluster.member(follower).isAlive());
+    }
+
+    /** The winner of that vote may be only paused, and would then remove what the earlier leader has acknowledged. */
+    @Test
+    void shouldFollowNoLeaderOfATermBeforeItsVote() throws IOException
+    {
+        final int voter = cluster.awaitFollower();
+        cluster.member(voter).kill();
+        final long votedTerm = cluster.status(cluster.awaitLeader(), "leadership_term") + 100;
+        final long position = cluster.status(cluster.awaitLeader(), "applied_position");
+        try (NodeStateFile votes = new NodeStateFile(dir.resolve("master-" + voter + "/cluster").toFile(), false, 0))
+        {
+            votes.updateCandidateTermId(votedTerm, position, 0);
+        }
+
+        cluster.member(voter).start();
+
+        cluster.awaitStatus(voter, "leadership_term", votedTerm);
+        cluster.awaitStatus(voter, "witnessed_position", cluster.status(cluster.awaitLeader(), "applied_position"));
     }
 
     @Test

@@ -1,0 +1,84 @@
+package io.muster.master.election;
+
+import io.aeron.ExclusivePublication;
+import io.aeron.FragmentAssembler;
+import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.logbuffer.FragmentHandler;
+import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
+
+import java.lang.reflect.Field;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/**
+ * The parts of a consensus module's agent for which Aeron has no API. With a version of Aeron that lacks one of the
+ * fields, no master starts. The module's thread calls the methods, which wait until the module is attached.
+ */
+public final class ConsensusAgent
+{
+    private static final Field AGENT = field(ConsensusModule.class, "conductor");
+    private static final Field MEMBERS = field(AGENT.getType(), "activeMembers");
+    private static final Field ADAPTER = field(AGENT.getType(), "consensusAdapter");
+    private static final long ASSEMBLER_OFFSET =
+        UnsafeApi.objectFieldOffset(field(ADAPTER.getType(), "fragmentAssembler"));
+    private static final long TIMEOUT_OFFSET =
+        UnsafeApi.objectFieldOffset(field(AGENT.getType(), "leaderHeartbeatTimeoutNs"));
+
+    private final CompletableFuture<Object> agent = new CompletableFuture<>();
+    private boolean isIntercepted;
+
+    /** To be called right after the launch. */
+    public void attach(final ConsensusModule module)
+    {
+        agent.complete(read(module, AGENT));
+    }
+
+    /** Sets the silence that ends a term. The agent reads that timeout from its context only at its start. */
+    void setSilenceTimeout(final long timeoutNs)
+    {
+        UnsafeApi.putLong(agent.join(), TIMEOUT_OFFSET, timeoutNs);
+    }
+
+    /** Puts a handler before Aeron's handler for the messages of the other members. */
+    void interceptOnce(final UnaryOperator<FragmentHandler> before)
+    {
+        if (!isIntercepted)
+        {
+            isIntercepted = true;
+            final FragmentHandler adapter = (FragmentHandler)read(agent.join(), ADAPTER);
+            UnsafeApi.putReference(adapter, ASSEMBLER_OFFSET, new FragmentAssembler(before.apply(adapter)));
+        }
+    }
+
+    /** Offers a message to another member. The message is dropped if there is no connection. */
+    void offer(final DirectBuffer message, final int memberId)
+    {
+        for (final ClusterMember member : (ClusterMember[])read(agent.join(), MEMBERS))
+        {
+            final ExclusivePublication publication = member.publication();
+            if (member.id() == memberId && publication != null)
+            {
+                publication.offer(message);
+            }
+        }
+    }
+
+    private static Object read(final Object owner, final Field field)
+    {
+        return UnsafeApi.getReference(owner, UnsafeApi.objectFieldOffset(field));
+    }
+
+    private static Field field(final Class<?> owner, final String name)
+    {
+        try
+        {
+            return owner.getDeclaredField(name);
+        }
+        catch (final NoSuchFieldException ex)
+        {
+            throw new IllegalStateException("this version of Aeron is not supported", ex);
+        }
+    }
+}
