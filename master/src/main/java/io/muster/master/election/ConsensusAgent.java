@@ -14,25 +14,47 @@ import java.util.function.UnaryOperator;
 
 /**
  * The parts of a consensus module's agent for which Aeron has no API. With a version of Aeron that lacks one of the
- * fields, no master starts. The module's thread calls the methods, which wait until the module is attached.
+ * fields, no master starts.
  */
 public final class ConsensusAgent
 {
     private static final Field AGENT = field(ConsensusModule.class, "conductor");
     private static final Field MEMBERS = field(AGENT.getType(), "activeMembers");
     private static final Field ADAPTER = field(AGENT.getType(), "consensusAdapter");
+    private static final Field ELECTION = field(AGENT.getType(), "election");
+    private static final long COMMIT_OFFSET =
+        UnsafeApi.objectFieldOffset(field(ELECTION.getType(), "notifiedCommitPosition"));
     private static final long ASSEMBLER_OFFSET =
         UnsafeApi.objectFieldOffset(field(ADAPTER.getType(), "fragmentAssembler"));
     private static final long TIMEOUT_OFFSET =
         UnsafeApi.objectFieldOffset(field(AGENT.getType(), "leaderHeartbeatTimeoutNs"));
 
     private final CompletableFuture<Object> agent = new CompletableFuture<>();
-    private boolean isIntercepted;
+    private UnaryOperator<FragmentHandler> interceptor = UnaryOperator.identity();
 
-    /** To be called right after the launch. */
+    /** Puts a handler before Aeron's handler for the messages of the other members, from {@link #attach} on. */
+    void intercept(final UnaryOperator<FragmentHandler> before)
+    {
+        interceptor = before;
+    }
+
+    /** To be called right after the launch. From then on, the module's thread owns this object. */
     public void attach(final ConsensusModule module)
     {
-        agent.complete(read(module, AGENT));
+        final Object launched = read(module, AGENT);
+        final FragmentHandler adapter = (FragmentHandler)read(launched, ADAPTER);
+        UnsafeApi.putReference(adapter, ASSEMBLER_OFFSET, new FragmentAssembler(interceptor.apply(adapter)));
+        agent.complete(launched);
+    }
+
+    /** Returns a thread for the module that waits for {@link #attach}, so that no message passes unseen. */
+    Thread newThread(final Runnable module)
+    {
+        return new Thread(() ->
+        {
+            agent.join();
+            module.run();
+        });
     }
 
     /** Sets the silence that ends a term. The agent reads that timeout from its context only at its start. */
@@ -41,15 +63,10 @@ public final class ConsensusAgent
         UnsafeApi.putLong(agent.join(), TIMEOUT_OFFSET, timeoutNs);
     }
 
-    /** Puts a handler before Aeron's handler for the messages of the other members. */
-    void interceptOnce(final UnaryOperator<FragmentHandler> before)
+    /** True if the running election has learnt a commit position from its winner. */
+    boolean hasCommitPosition()
     {
-        if (!isIntercepted)
-        {
-            isIntercepted = true;
-            final FragmentHandler adapter = (FragmentHandler)read(agent.join(), ADAPTER);
-            UnsafeApi.putReference(adapter, ASSEMBLER_OFFSET, new FragmentAssembler(before.apply(adapter)));
-        }
+        return UnsafeApi.getLong(read(agent.join(), ELECTION), COMMIT_OFFSET) != 0;
     }
 
     /** Offers a message to another member. The message is dropped if there is no connection. */

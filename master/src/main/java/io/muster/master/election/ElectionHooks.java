@@ -2,11 +2,10 @@ package io.muster.master.election;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import io.aeron.logbuffer.FragmentHandler;
 import io.muster.master.handover.NominationDelay;
 
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * The objects that the consensus module shares with the service.
@@ -26,21 +25,24 @@ public record ElectionHooks(NominationDelay nominationDelay, ConsensusWatch watc
     /** Lets a consensus module use them. */
     public ConsensusModule.Context addTo(final ConsensusModule.Context context)
     {
-        return context.random(nominationDelay).clusterTimeConsumerSupplier((concluded) ->
+        return context.random(nominationDelay).threadFactory(agent::newThread)
+            .clusterTimeConsumerSupplier(this::cycles);
+    }
+
+    /** Returns the listener for the duty cycles of a module that is being created. */
+    private LongConsumer cycles(final ConsensusModule.Context context)
+    {
+        nominationDelay.relativeTo(context::electionTimeoutNs);
+        final Supplier<ElectionState> state = () -> ElectionState.get(context.electionStateCounter());
+        final TermPatience patience = new TermPatience(context.leaderHeartbeatTimeoutNs(), agent::setSilenceTimeout);
+        final VoteGuard guard = new VoteGuard(context.clusterMemberId(), context.nodeStateFile(), state, agent::offer);
+        final CommitWait commitWait = new CommitWait();
+        agent.intercept((handler) -> commitWait.before(guard.before(handler)));
+        return watch.before(new ElectionBackoff(context).andThen((cycleMs) ->
         {
-            nominationDelay.relativeTo(concluded::electionTimeoutNs);
-            final Supplier<ElectionState> state = () -> ElectionState.get(concluded.electionStateCounter());
-            final TermPatience patience =
-                new TermPatience(concluded.leaderHeartbeatTimeoutNs(), agent::setSilenceTimeout);
-            final VoteGuard guard = new VoteGuard(concluded.nodeStateFile(), state, agent::offer);
-            final UnaryOperator<FragmentHandler> guarded = guard::before;
-            return watch.before(new ElectionBackoff(concluded).andThen((cycleMs) ->
-            {
-                // An election ignores all messages in its first duty cycle.
-                agent.interceptOnce(guarded);
-                guard.onCycle();
-                patience.onCycle(state.get() == ElectionState.CLOSED, concluded.commitPositionCounter().get(), cycleMs);
-            }));
-        });
+            guard.onCycle();
+            commitWait.onCycle(state.get() == ElectionState.FOLLOWER_REPLAY && !agent.hasCommitPosition(), cycleMs);
+            patience.onCycle(state.get() == ElectionState.CLOSED, context.commitPositionCounter().get(), cycleMs);
+        }));
     }
 }

@@ -1,16 +1,20 @@
 package io.muster.master.election;
 
 import io.aeron.Aeron;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.NodeStateFile;
-import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
-import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.muster.master.handover.ElectionTrigger;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.List;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
@@ -26,7 +30,8 @@ final class VoteGuard
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
-    private final RequestVoteDecoder request = new RequestVoteDecoder();
+    private final CommitPositionDecoder heartbeat = new CommitPositionDecoder();
+    private final int memberId;
     private final NodeStateFile votes;
     private final Supplier<ElectionState> state;
     private final ObjIntConsumer<DirectBuffer> sender;
@@ -34,11 +39,16 @@ final class VoteGuard
     private ElectionState lastState = ElectionState.INIT;
     /** The earliest term whose leader this member may follow. A refused vote or a lost candidacy promises nothing. */
     private long promisedTerm;
-    private long wonTerm;
+    private boolean isFromFile = true;
 
     /** @param sender offers a message to the member with an id. */
-    VoteGuard(final NodeStateFile votes, final Supplier<ElectionState> state, final ObjIntConsumer<DirectBuffer> sender)
+    VoteGuard(
+        final int memberId,
+        final NodeStateFile votes,
+        final Supplier<ElectionState> state,
+        final ObjIntConsumer<DirectBuffer> sender)
     {
+        this.memberId = memberId;
         this.votes = votes;
         this.state = state;
         this.sender = sender;
@@ -52,8 +62,7 @@ final class VoteGuard
         final ElectionState current = state.get();
         if (lastState == ElectionState.CANDIDATE_BALLOT && current == ElectionState.LEADER_LOG_REPLICATION)
         {
-            wonTerm = storedTerm();
-            promisedTerm = Math.max(promisedTerm, wonTerm);
+            promise(storedTerm());
         }
         lastState = current;
     }
@@ -68,7 +77,7 @@ final class VoteGuard
                 next.onFragment(buffer, offset, length, frame);
                 if (state.get() == ElectionState.FOLLOWER_BALLOT)
                 {
-                    promisedTerm = Math.max(promisedTerm, storedTerm());
+                    promise(storedTerm());
                 }
             }
         };
@@ -82,42 +91,49 @@ final class VoteGuard
             announcement.wrapAndApplyHeader(buffer, offset, header);
             return admitLeader(announcement.leaderMemberId(), announcement.leadershipTermId());
         }
-        if (templateId == RequestVoteDecoder.TEMPLATE_ID &&
-            request.wrapAndApplyHeader(buffer, offset, header).candidateMemberId() == ElectionTrigger.NO_MEMBER)
-        {
-            resignIfOutvoted(request.candidateTermId());
-        }
-        return true;
+        // The heartbeats of an outvoted leader would keep this member from becoming a candidate.
+        return templateId != CommitPositionDecoder.TEMPLATE_ID ||
+            heartbeat.wrapAndApplyHeader(buffer, offset, header).leadershipTermId() >= promisedTerm;
     }
 
-    private boolean admitLeader(final int memberId, final long term)
+    private boolean admitLeader(final int leaderId, final long term)
     {
-        if (promisedTerm > term + TERMS_AHEAD_MAX)
+        if (isFromFile && promisedTerm > term + TERMS_AHEAD_MAX)
         {
             votes.updateCandidateTermId(term + 1, Aeron.NULL_VALUE, System.currentTimeMillis());
+            promisedTerm = term;
         }
-        else if (term < promisedTerm)
+        if (term < promisedTerm)
         {
-            // The first request ends the leader's term, and the second makes the next election use a later term.
-            final DirectBuffer notice = ElectionTrigger.request(promisedTerm);
-            sender.accept(notice, memberId);
-            sender.accept(notice, memberId);
+            depose(leaderId);
             return false;
         }
-        promisedTerm = term;
+        promise(term);
         return true;
     }
 
-    /** Aeron lets a winner wait for its followers without a timeout. An exception begins the election again. */
-    private void resignIfOutvoted(final long term)
+    /**
+     * The first request ends a term that has begun, and the second gives the next election a later term. A winner that
+     * still waits for its followers has no timeout, and resigns only for the position of a later term.
+     */
+    private void depose(final int leaderId)
     {
-        final ElectionState current = state.get();
-        if (term > wonTerm &&
-            (current == ElectionState.LEADER_LOG_REPLICATION || current == ElectionState.LEADER_READY))
-        {
-            votes.proposeMaxCandidateTermId(term, votes.candidateTerm().logPosition(), System.currentTimeMillis());
-            throw new ClusterEvent("a member has voted in a later term");
-        }
+        final DirectBuffer request = ElectionTrigger.request(promisedTerm);
+        final UnsafeBuffer position =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + CanvassPositionEncoder.BLOCK_LENGTH]);
+        new CanvassPositionEncoder().wrapAndApplyHeader(position, 0, new MessageHeaderEncoder())
+            .logLeadershipTermId(promisedTerm)
+            .logPosition(0)
+            .leadershipTermId(promisedTerm)
+            .followerMemberId(memberId)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+        List.of(request, request, position).forEach((message) -> sender.accept(message, leaderId));
+    }
+
+    private void promise(final long term)
+    {
+        promisedTerm = Math.max(promisedTerm, term);
+        isFromFile = false;
     }
 
     private long storedTerm()

@@ -18,8 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ElectionTrigger implements ElectionStarter
 {
-    public static final int NO_MEMBER = -1;
-
+    private static final int NO_MEMBER = -1;
     private static final long NO_TERM = -1;
     private static final int REQUEST_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH;
 

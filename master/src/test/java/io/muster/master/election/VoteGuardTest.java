@@ -3,13 +3,13 @@ package io.muster.master.election;
 import io.aeron.Aeron;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.NodeStateFile;
-import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
+import io.aeron.cluster.codecs.CommitPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
-import io.muster.master.handover.ElectionTrigger;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -19,13 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class VoteGuardTest
@@ -34,7 +33,7 @@ class VoteGuardTest
     private static final long POSITION = 640;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
-    private final Map<Integer, Long> termsTold = new HashMap<>();
+    private final List<String> told = new ArrayList<>();
     private ElectionState state = ElectionState.CANVASS;
     private NodeStateFile votes;
     private VoteGuard guard;
@@ -60,7 +59,7 @@ class VoteGuardTest
         enter(ElectionState.CANVASS);
 
         assertFalse(follows(31));
-        assertEquals(Map.of(LEADER, 33L), termsTold);
+        assertEquals(List.of("request 33", "request 33", "position 33"), told);
         assertTrue(follows(33));
     }
 
@@ -89,7 +88,7 @@ class VoteGuardTest
         stand(33, ElectionState.CANVASS);
 
         assertTrue(follows(31));
-        assertEquals(Map.of(), termsTold);
+        assertEquals(List.of(), told);
     }
 
     @Test
@@ -111,20 +110,36 @@ class VoteGuardTest
     }
 
     @Test
-    void shouldStopWaitingForFollowersThatHaveVotedInALaterTerm()
+    void shouldKeepAVoteOfThisRunHoweverFarAhead()
     {
-        stand(31, ElectionState.LEADER_LOG_REPLICATION);
-        assertTrue(isPassedOn(ElectionTrigger.request(31)));
+        answerCandidate(1 << 20, ElectionState.FOLLOWER_BALLOT);
 
-        assertThrows(ClusterEvent.class, () -> isPassedOn(ElectionTrigger.request(33)));
-        assertEquals(33, votes.candidateTerm().candidateTermId());
+        assertFalse(follows(31));
+    }
+
+    @Test
+    void shouldIgnoreTheHeartbeatsOfAnOutvotedLeader()
+    {
+        final CommitPositionEncoder heartbeat =
+            new CommitPositionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+
+        assertFalse(isPassedOn(heartbeat.leadershipTermId(28).buffer()));
+        assertTrue(isPassedOn(heartbeat.leadershipTermId(29).buffer()));
     }
 
     private void startWith(final long term, final long position)
     {
         votes.updateCandidateTermId(term, position, 0);
-        guard = new VoteGuard(votes, () -> state, (message, memberId) -> termsTold.put(memberId,
-            new RequestVoteDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder()).candidateTermId()));
+        guard = new VoteGuard(1, votes, () -> state, this::onSent);
+    }
+
+    private void onSent(final DirectBuffer message, final int memberId)
+    {
+        assertEquals(LEADER, memberId);
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
+        told.add(header.templateId() == RequestVoteDecoder.TEMPLATE_ID ?
+            "request " + new RequestVoteDecoder().wrapAndApplyHeader(message, 0, header).candidateTermId() :
+            "position " + new CanvassPositionDecoder().wrapAndApplyHeader(message, 0, header).logLeadershipTermId());
     }
 
     private void answerCandidate(final long term, final ElectionState outcome)
