@@ -107,6 +107,12 @@ class DrillIT
         assertNothingIsLost(drill("majority-kill", "--masters", "5"));
     }
 
+    @Test
+    void shouldStopAMasterThatHasAppliedEntriesWhichTheNextLeaderLacks() throws Exception
+    {
+        assertNothingIsLost(drill("stale-term-cut"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "3", "5" })
     void shouldLoseNothingWhenALogOfAnOldTermCountsTowardsAMajority(final String masters) throws Exception

@@ -8,9 +8,11 @@ import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The sequence of restarts in which Aeron Cluster loses committed entries:
@@ -36,16 +38,25 @@ public final class StaleTerm implements Fault
     private static final long COMMIT_MS = 4_000;
     private static final long REPORT_MS = 300;
 
+    private final boolean isCut;
+
+    /** @param isCut true if the new leader is only isolated, and returns with entries applied that the log lacks. */
+    public StaleTerm(final boolean isCut)
+    {
+        this.isCut = isCut;
+    }
+
     @Override
     public String name()
     {
-        return "stale-term";
+        return isCut ? "stale-term-cut" : "stale-term";
     }
 
     @Override
     public String description()
     {
-        return "a stale log of an old term counts towards a majority: Aeron alone loses committed entries";
+        return isCut ? "as stale-term, but the leader that has committed alone keeps running" :
+            "a stale log of an old term counts towards a majority: Aeron alone loses committed entries";
     }
 
     @Override
@@ -59,6 +70,12 @@ public final class StaleTerm implements Fault
     public boolean mayDiverge()
     {
         return true;
+    }
+
+    @Override
+    public List<String> expectedLogLines()
+    {
+        return isCut ? List.of("muster: .*M0146 .*", ".*DivergenceException.*|\\s+at .*") : List.of();
     }
 
     /** The leader must keep leading after it has lost the others: first to append its tail, then to commit. */
@@ -97,15 +114,38 @@ public final class StaleTerm implements Fault
             final boolean committed = Await.within(COMMIT_MS, () -> cluster.counter(leader, COMMIT) > before);
             Await.delay(REPORT_MS);
             final long after = cluster.counter(leader, COMMIT);
-            cluster.kill(minority);
-            cluster.network().heal();
+            final List<LocalNode> majority = Stream.concat(cut.stream(), Stream.of(stale)).toList();
+            separate(cluster, minority, majority);
             IneffectiveFaultException.unless(committed, leader + " did not commit without a majority");
-            cluster.awaitLeaderAmong(cluster.others(leader));
+            cluster.awaitLeaderAmong(majority);
+            cluster.network().heal();
+            if (!Await.within(START_MS, () -> Stream.of(minority).noneMatch(LocalNode::isAlive)))
+            {
+                cluster.addViolation("a master keeps running with entries that the log lacks");
+                cluster.kill(minority);
+            }
             cluster.restart(minority);
-            return leader + " committed " + (after - before) + " bytes that no majority had";
+            return leader + " committed " + (after - before) + " bytes that no majority had" + (!isCut ? "" :
+                cluster.errors(leader, ErrorCode.APPLIED_ENTRIES_REMOVED) > 0 ? "; M0146" : "; contradicted");
         }
         finally
         {
+            cluster.network().heal();
+        }
+    }
+
+    private void separate(final FaultyCluster cluster, final LocalNode[] minority, final List<LocalNode> majority)
+    {
+        if (isCut)
+        {
+            Stream.of(minority).forEach(cluster::pause);
+            cluster.network().heal();
+            Stream.of(minority).forEach((node) -> cluster.network().isolate(node, majority));
+            Stream.of(minority).forEach(cluster::resume);
+        }
+        else
+        {
+            cluster.kill(minority);
             cluster.network().heal();
         }
     }
