@@ -469,8 +469,9 @@ final class SimulatedPlayer implements PlayerListener
 
     private void play(final long nowNs)
     {
-        final boolean mustStop = isStopping && (strategy.isWaitingForPlayers() || nowNs - leaveAtNs >= 0);
-        final boolean isAlone = strategy.isWaitingForPlayers() && nowNs - stepNs >= patienceNs;
+        final boolean mayLeave = strategy.isWaitingForPlayers() && strategy.hasPlayed(ledger.ackedInputSeq());
+        final boolean mustStop = isStopping && (mayLeave || nowNs - leaveAtNs >= 0);
+        final boolean isAlone = mayLeave && nowNs - stepNs >= patienceNs;
         final boolean isEndOverdue = strategy.isOver() && nowNs - outputNs >= END_TIMEOUT_NS;
         if (mustStop || isAlone || isEndOverdue || (strategy.isOver() && !isPatient))
         {

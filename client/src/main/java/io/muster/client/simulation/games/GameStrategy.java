@@ -32,6 +32,12 @@ public interface GameStrategy
     /** True if the game waits for other players. */
     boolean isWaitingForPlayers();
 
+    /** False while the game has not applied an input without which the visit would have tested nothing. */
+    default boolean hasPlayed(final long ackedInputSeq)
+    {
+        return true;
+    }
+
     /** True if the final output of the game was received. */
     boolean isOver();
 

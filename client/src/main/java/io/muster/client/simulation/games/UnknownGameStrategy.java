@@ -25,6 +25,8 @@ public final class UnknownGameStrategy implements GameStrategy
     private final Random random;
     private final InputPacer pacer;
     private Mirror mirror = new Mirror();
+    /** The number of the first valid input to a typed game, or 0. */
+    private long firstTypedSeq;
 
     /**
      * @param inputs  a random one is sent each time; if empty, a number from 0 to 99.
@@ -61,6 +63,7 @@ public final class UnknownGameStrategy implements GameStrategy
     public void begin(final Player player, final long nowNs)
     {
         mirror = new Mirror();
+        firstTypedSeq = 0;
         pacer.begin(nowNs);
     }
 
@@ -93,7 +96,9 @@ public final class UnknownGameStrategy implements GameStrategy
         while (hasRoom && pacer.isDue(nowNs))
         {
             final DirectBuffer input = mirror.shape() == null ? nextText() : mirror.randomInput(random);
-            hasRoom = pacer.onOffered(player.input(input, 0, input.capacity()));
+            final long seq = player.input(input, 0, input.capacity());
+            firstTypedSeq = firstTypedSeq == 0 && mirror.shape() != null ? seq : firstTypedSeq;
+            hasRoom = pacer.onOffered(seq);
         }
     }
 
@@ -111,7 +116,14 @@ public final class UnknownGameStrategy implements GameStrategy
         return true;
     }
 
-    /** There is no known final output. */
+    /** A slow machine needs seconds to learn the types of a game, and the game refuses the texts until then. */
+    @Override
+    public boolean hasPlayed(final long ackedInputSeq)
+    {
+        return mirror.shape() == null ? ackedInputSeq > 0 : firstTypedSeq > 0 && ackedInputSeq >= firstTypedSeq;
+    }
+
+    /** There is no known output. */
     @Override
     public boolean isOver()
     {
