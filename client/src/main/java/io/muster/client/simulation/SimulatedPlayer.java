@@ -469,7 +469,9 @@ final class SimulatedPlayer implements PlayerListener
 
     private void play(final long nowNs)
     {
-        final boolean mayLeave = strategy.isWaitingForPlayers() && strategy.hasPlayed(ledger.ackedInputSeq());
+        // Only outputs and states acknowledge an input, and a game may stay silent.
+        final boolean mayLeave = strategy.isWaitingForPlayers() &&
+            (strategy.hasPlayed(ledger.ackedInputSeq()) || nowNs - stepNs >= END_TIMEOUT_NS);
         final boolean mustStop = isStopping && (mayLeave || nowNs - leaveAtNs >= 0);
         final boolean isAlone = mayLeave && nowNs - stepNs >= patienceNs;
         final boolean isEndOverdue = strategy.isOver() && nowNs - outputNs >= END_TIMEOUT_NS;

@@ -120,7 +120,7 @@ public final class UnknownGameStrategy implements GameStrategy
     @Override
     public boolean hasPlayed(final long ackedInputSeq)
     {
-        return mirror.shape() == null ? ackedInputSeq > 0 : firstTypedSeq > 0 && ackedInputSeq >= firstTypedSeq;
+        return mirror.shape() == null || firstTypedSeq > 0 && ackedInputSeq >= firstTypedSeq;
     }
 
     /** There is no known output. */
