@@ -277,7 +277,12 @@ class LoginHandlerTest
         rig.backend.isRegistered = false;
         final RawPlayer player = rig.connect().sendMessage(PlayerFrameEncoder.login(1, "ada"));
         rig.await(() -> count("frames_received_total") == 1);
+        // The agent handles frames in order, so the refusal proves that the login waits.
+        rig.expectRefused(player.sendMessage(PlayerFrameEncoder.login(1, "ada")), RefusalCode.ALREADY_LOGGED_IN);
+        assertTrue(rig.backend.commands.isEmpty());
+
         rig.backend.isRegistered = true;
+        rig.awaitInTime(() -> !rig.backend.commands.isEmpty());
         rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 0, 0);
 
         rig.expectMessage(player, WelcomeDecoder.TEMPLATE_ID);
