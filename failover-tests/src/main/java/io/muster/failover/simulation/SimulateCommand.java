@@ -87,6 +87,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--datagrams", description = "simulate play in datagrams on a bad network")
     private boolean isDatagrams;
 
+    @Option(names = "--operations", description = "simulate operators that keep draining and restarting nodes")
+    private boolean isOperations;
+
     @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
@@ -106,18 +109,7 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
-        if (Stream.of(isMatch, isStore, isParty, isSocial, isAreas, isVersions, isServices, isDatagrams)
-            .filter((it) -> it).count() > 1)
-        {
-            throw new ParameterException(
-                spec.commandLine(),
-                "give only one of --match, --store, --party, --social, --areas, --versions, --services and " +
-                "--datagrams");
-        }
-        final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE :
-            isParty ? SimulationFocus.PARTY : isSocial ? SimulationFocus.SOCIAL :
-            isAreas ? SimulationFocus.AREAS : isVersions ? SimulationFocus.VERSIONS :
-            isServices ? SimulationFocus.SERVICES : isDatagrams ? SimulationFocus.DATAGRAMS : SimulationFocus.ALL;
+        final SimulationFocus focus = focus();
         if (isMutants)
         {
             return new MutantReport(System.out).run(json, focus.mutantPrefix());
@@ -146,5 +138,33 @@ public final class SimulateCommand implements MusterCommand
             }
         }
         return numbers;
+    }
+
+    private SimulationFocus focus()
+    {
+        final List<SimulationFocus> given = Stream.of(SimulationFocus.values()).filter(this::isGiven).toList();
+        if (given.size() > 1)
+        {
+            throw new ParameterException(
+                spec.commandLine(), "give only one of" + given.get(0).option() + " and" + given.get(1).option());
+        }
+        return given.isEmpty() ? SimulationFocus.ALL : given.get(0);
+    }
+
+    private boolean isGiven(final SimulationFocus focus)
+    {
+        return switch (focus)
+        {
+            case ALL -> false;
+            case MATCH -> isMatch;
+            case STORE -> isStore;
+            case PARTY -> isParty;
+            case SOCIAL -> isSocial;
+            case AREAS -> isAreas;
+            case VERSIONS -> isVersions;
+            case SERVICES -> isServices;
+            case DATAGRAMS -> isDatagrams;
+            case OPERATIONS -> isOperations;
+        };
     }
 }

@@ -12,6 +12,7 @@ import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.leaderboard.LeaderboardFeature;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
+import io.muster.failover.simulation.operator.OperatorFeature;
 import io.muster.failover.simulation.party.PartyFeature;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.sanction.SanctionFeature;
@@ -48,7 +49,9 @@ public enum SimulationFocus
     SERVICES(" --services", 2_000),
 
     /** Worlds in which play travels in datagrams that are lost, repeated, reordered and blocked. */
-    DATAGRAMS(" --datagrams", 2_000);
+    DATAGRAMS(" --datagrams", 2_000),
+    /** Worlds in which operators keep draining and restarting nodes. */
+    OPERATIONS(" --operations", 1_200);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -109,6 +112,7 @@ public enum SimulationFocus
             case VERSIONS -> List.of(new VersionFeature());
             case SERVICES -> withServices(new StoreFeature());
             case DATAGRAMS -> List.of(new DatagramFeature());
+            case OPERATIONS -> List.of(new OperatorFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }

@@ -44,6 +44,12 @@ public final class OperatorMessages
         this.nodeIds = nodeIds.clone();
     }
 
+    /** Aims the next reports and cancellations at the operations around the latest that the master has. */
+    public void continueAfter(final long operationId)
+    {
+        begun = operationId;
+    }
+
     /** Returns the next message. */
     public DirectBuffer next(final SeededRandom random)
     {
