@@ -80,6 +80,12 @@ public final class CouchbaseBucket implements AutoCloseable
         RetryReason.NODE_NOT_AVAILABLE, RetryReason.SERVICE_NOT_AVAILABLE, RetryReason.ENDPOINT_CIRCUIT_OPEN);
     /** Attempts to reach a server that is away. Their pauses add up to about 30 ms. */
     private static final int AWAY_ATTEMPTS_MAX = 5;
+    /**
+     * A silent server is given up when half of the requests in a window time out. Blocked threads send few requests,
+     * so in the SDK's window of a minute the earlier successes would outweigh the time-outs.
+     */
+    private static final Duration BREAKER_WINDOW = Duration.ofSeconds(6);
+    private static final int BREAKER_REQUESTS_MIN = 3;
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ThreadPoolExecutor helpers = new ThreadPoolExecutor(0, PARALLEL_MAX, 1, TimeUnit.MINUTES,
@@ -136,7 +142,8 @@ public final class CouchbaseBucket implements AutoCloseable
     private void configure(final ClusterEnvironment.Builder environment)
     {
         environment.transcoder(RawJsonTranscoder.INSTANCE)
-            .ioConfig((io) -> io.kvCircuitBreakerConfig((breaker) -> breaker.enabled(true)))
+            .ioConfig((io) -> io.kvCircuitBreakerConfig((breaker) -> breaker.enabled(true)
+                .rollingWindow(BREAKER_WINDOW).volumeThreshold(BREAKER_REQUESTS_MIN)))
             .retryStrategy((request, reason) -> isSettled() && SERVER_AWAY.contains(reason) &&
                 request.context().retryAttempts() >= AWAY_ATTEMPTS_MAX ?
                 CompletableFuture.completedFuture(RetryAction.noRetry()) :

@@ -887,10 +887,7 @@ abstract class AccountContract
 
     void expectRecovery(final Answer login)
     {
-        while (node.counters.value("accounts_away") != 0)
-        {
-            node.sweep();
-        }
+        Await.until(60, () -> "the outage ends", () -> node.sweep().counters.value("accounts_away") == 0);
         expect(NONE, world.token(login));
         assertTrue(node.warnings.get(0).startsWith("M0520"), node.warnings::toString);
         assertEquals("the database of accounts is back", node.warnings.get(node.warnings.size() - 1));
