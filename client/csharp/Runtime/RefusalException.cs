@@ -8,8 +8,15 @@ namespace Muster
     /// </summary>
     public sealed class RefusalException : Exception
     {
+        /// <summary>The delay that the protocol sets after Overloaded.</summary>
+        private const int OverloadMs = 5_000;
+
         public RefusalException(RefusalCode code, string sentence = "")
-            : base(sentence.Length > 0 ? sentence : code.ToString()) => Code = code;
+            : base(sentence.Length > 0 ? sentence : Schema.SentenceOf(code))
+        {
+            Code = code;
+            UntilMs = code == RefusalCode.Overloaded ? DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() + OverloadMs : 0;
+        }
 
         public RefusalCode Code { get; }
 

@@ -74,6 +74,10 @@ namespace Muster.Driver
                 return thread == Environment.CurrentManagedThreadId ? TextOf(result) :
                     "!a task has ended on another thread";
             }
+            catch (RefusalException refusal) when (refusal.Message == refusal.Code.ToString())
+            {
+                return $"!{refusal.Code} has no sentence";
+            }
             catch (Exception failure)
             {
                 return "!" + (failure is RefusalException refusal ? TextOf(refusal.Code) :

@@ -3,6 +3,9 @@ import type { RefusalCode } from './generated/protocol.js';
 /** The codes of the protocol, and those that only the SDK gives. */
 export type Code = RefusalCode | 'REPLY_LOST' | 'TYPES_MISMATCH' | 'CONNECTION_FAILED';
 
+/** The delay that the protocol sets after OVERLOADED. */
+const OVERLOAD_MS = 5_000;
+
 /** The error with which a promise of the SDK is rejected. docs/reference/protocol.md explains each code. */
 export class Refusal extends Error {
     override readonly name = 'Refusal';
@@ -11,7 +14,8 @@ export class Refusal extends Error {
      * @param untilMs the epoch time at which a ban, a mute or a delay ends; 0 if there is no end.
      * @param isOutcomeUnknown true if the call was sent and has no reply, so that it may have had its effect.
      */
-    constructor(readonly code: Code, sentence?: string, readonly untilMs = 0, readonly isOutcomeUnknown = false) {
+    constructor(readonly code: Code, sentence?: string,
+        readonly untilMs = code === 'OVERLOADED' ? Date.now() + OVERLOAD_MS : 0, readonly isOutcomeUnknown = false) {
         super(sentence || code);
     }
 }

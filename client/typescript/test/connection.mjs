@@ -1,9 +1,9 @@
-// Tests the choice of addresses, and duplicated tabs, against fake sockets and a fake browser.
+// Tests the choice of addresses, the time to retry, and duplicated tabs, against fake sockets and a fake browser.
 
 import { deepEqual, equal, notEqual } from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode, encode } from '../dist/codec.js';
-import { connect } from '../dist/index.js';
+import { connect, Refusal } from '../dist/index.js';
 import { leaveCopiedTab } from '../dist/login.js';
 
 /** Returns a class of sockets that reach only the addresses in `open`, and lists each attempt in `tried`. */
@@ -44,6 +44,12 @@ test('an address with https means TLS', async t => {
     t.after(() => client.close());
 
     deepEqual(tried, ['wss://play/']);
+});
+
+test('a refusal for an overload has the time to retry', t => {
+    t.mock.method(Date, 'now', () => 1_000);
+
+    deepEqual(['OVERLOADED', 'QUEUE_FULL'].map(code => new Refusal(code).untilMs), [6_000, 0]);
 });
 
 test('a duplicated tab forgets the login of the first tab, and a reloaded tab keeps it', async () => {

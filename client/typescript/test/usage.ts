@@ -1,7 +1,10 @@
 // Compiled against the packed SDK and the generated types, and never run: the compiler must find each mistake.
 
 import { connect } from '@muster/client';
+import { SENTENCES } from '@muster/client/sentences';
 import tavern from './tavern.js';
+
+export const sentence: string | undefined = SENTENCES.QUEUE_FULL;
 
 export async function play(): Promise<number | undefined> {
     const room = await (await connect('ws://localhost/', { auth: { guest: '' } })).joinOrCreate(tavern);

@@ -6,6 +6,8 @@ import uk.co.real_logic.sbe.ir.Token;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of a schema that an SDK needs: the messages that players send or receive, and their enums. */
@@ -28,6 +30,14 @@ record PlayerProtocol(int schemaId, int version, List<SchemaModel.Message> messa
     private static Stream<SchemaModel.Field> fieldsOf(final SchemaModel.Block block)
     {
         return Stream.concat(block.fields().stream(), block.groups().stream().flatMap((it) -> fieldsOf(it.block())));
+    }
+
+    /** Returns a line for each refusal code, made of its name and its sentence as a literal in double quotes. */
+    String sentences(final BinaryOperator<String> line)
+    {
+        return enums.get(SentencesSource.ENUM).stream()
+            .map((it) -> line.apply(it.name(), '"' + it.description().replace("\"", "\\\"") + '"') + "\n")
+            .collect(Collectors.joining());
     }
 
     /** Returns the name of the type of a field in the schema. */

@@ -41,6 +41,20 @@ final class TypeScriptSource
         return out.append("};\n").toString();
     }
 
+    /** The sentences would add a seventh to the bundle, so they are a module that an application may import. */
+    static String sentencesOf(final PlayerProtocol protocol)
+    {
+        return """
+            // Generated from codecs/src/main/sbe/muster.xml. Do not edit.
+
+            import type { Code } from '../refusal.js';
+
+            /** An English sentence for each refusal code of the protocol. */
+            export const SENTENCES: Partial<Record<Code, string>> = {
+            %s};
+            """.formatted(protocol.sentences((name, text) -> "    " + name + ": " + text + ","));
+    }
+
     private static String typeOf(final SchemaModel.Block block)
     {
         return "{ " + join(Stream.of(

@@ -20,6 +20,7 @@ class SdkSourcesTest
             PlayerProtocol.of(SchemaModel.of(FrameGenerator.read(ROOT.resolve("codecs/src/main/sbe/muster.xml"))));
 
         assertGenerated("client/typescript/src/generated/protocol.ts", TypeScriptSource.of(protocol));
+        assertGenerated("client/typescript/src/generated/sentences.ts", TypeScriptSource.sentencesOf(protocol));
         assertGenerated("client/csharp/Runtime/Protocol/Messages.g.cs", CSharpSource.of(protocol));
     }
 
