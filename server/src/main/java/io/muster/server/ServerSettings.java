@@ -6,6 +6,7 @@ import io.muster.console.local.ServerPlan;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusSettings;
+import io.muster.session.gateway.GatewaySettings;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,6 @@ final class ServerSettings
         Map.entry("master.feedMax", "65536"),
         Map.entry("master.logTerm", "1m"),
         Map.entry("session.connectionsMax", "10000"),
-        Map.entry("session.addressConnectionsMax", "1000"),
         Map.entry("session.datagrams", "true"),
         Map.entry("game.packetRing", "1m"),
         Map.entry("game.eventRing", "1m"),
@@ -50,6 +50,7 @@ final class ServerSettings
     /** The server itself reads these. Its nodes get the values of the plan. */
     private static final Set<String> OF_SERVER =
         Set.of("master.members", "master.memberId", "node.statusHost", "node.statusPort");
+    private static final int ADDRESS_CONNECTIONS_MAX = 1_000;
     private static final String MTU = "node.mtu";
     private static final String JARS = "game.jars";
 
@@ -81,6 +82,8 @@ final class ServerSettings
         defaults.put(MTU, Settings.of(Files.exists(earlier) ? earlier : null, Map.of()).text(MTU, "1408", ""));
         defaults.put("master.witness", String.valueOf(plan.serverCount() > 1));
         defaults.put("session.tcpHost", plan.node(ProcessKind.SESSION).host());
+        defaults.put("session.addressConnectionsMax",
+            String.valueOf(Math.min(ADDRESS_CONNECTIONS_MAX, GatewaySettings.connectionsMaxOf(ofServer()))));
         defaults.put("admin.port", String.valueOf(plan.ports().adminPort()));
         defaults.put("admin.backupDir", plan.data().resolve("backups").toString());
         options.project().queues().ifPresent((queues) -> defaults.put("match.queueDir", queues));

@@ -67,6 +67,18 @@ class ServerTest
         assertTrue(message.contains(expected), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({ "500, 500", "20000, 1000" })
+    void shouldFitTheLimitOfAnAddressToTheLimitOfConnections(final int connections, final String expected)
+    {
+        final Settings settings = settingsOf("session.connectionsMax=" + connections);
+
+        server(settings).close();
+
+        assertEquals(List.of(expected), settings.describe().stream()
+            .filter((it) -> it.name().equals("session.addressConnectionsMax")).map(SettingDescription::value).toList());
+    }
+
     @Test
     void shouldBeStrictAndKeepAllButThePublicPortOnLoopback()
     {

@@ -70,8 +70,7 @@ public final class GatewaySettings
             "a busy event loop reads its connections once in this time; 0ms: each at once");
         lateMaxNs = settings.durationNs("session.lateMax", "6ms", "0ms", "1s",
             "mean delay of an event loop from which requests for seats wait; 0ms: never");
-        connectionsMax = settings.count(
-            "session.connectionsMax", 10_000, 1, ConnectionIds.CONNECTIONS_MAX, "limit of connections");
+        connectionsMax = connectionsMaxOf(settings);
         limits = new LimitSettings(settings, connectionsMax);
         final String cert = settings.text(
             "session.tlsCertFile", "", "PEM file, read again when it changes; enables TLS");
@@ -95,6 +94,13 @@ public final class GatewaySettings
         lingerNs = settings.durationNs("session.linger", "1s", "10ms", "10s", "time to read the reason for closing");
 
         check(settings, plainAllowed);
+    }
+
+    /** Reads the limit of connections alone, for defaults that depend on that limit. */
+    public static int connectionsMaxOf(final Settings settings)
+    {
+        return settings.count(
+            "session.connectionsMax", 10_000, 1, ConnectionIds.CONNECTIONS_MAX, "limit of connections");
     }
 
     /**
