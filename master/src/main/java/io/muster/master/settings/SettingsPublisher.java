@@ -103,7 +103,7 @@ public final class SettingsPublisher
         if (!differences.isEmpty())
         {
             warnings.accept(ErrorCode.SETTINGS_DIFFER.code() + " " + String.join("; ", differences) +
-                "; the values of the log are in force");
+                "; the values of the log are in force, and ./muster settings set changes them");
         }
     }
 

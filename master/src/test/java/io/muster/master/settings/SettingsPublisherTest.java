@@ -45,7 +45,7 @@ class SettingsPublisherTest
         start(Map.of("master.usersMax", "9"), 0, 0);
 
         assertEquals(List.of("M0142 master.usersMax is 9 (command line), but 7 in the cluster's log; " +
-            "the values of the log are in force"), warnings);
+            "the values of the log are in force, and ./muster settings set changes them"), warnings);
     }
 
     @Test

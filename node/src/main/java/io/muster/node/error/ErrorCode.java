@@ -75,7 +75,7 @@ public enum ErrorCode
         "check the disk; the old files are in the directory set-aside"),
     SETTINGS_DIFFER(142, ErrorCode.SYSTEM,
         "limits or timeouts in the settings file differ from those of the cluster; those of the cluster apply",
-        "update the file; the cluster took its values from the file of its first start, and stores them in the log"),
+        "change the cluster with ./muster settings set, or update the file, which counts only at the first start"),
     CLOCK_DIFFERS(143, ErrorCode.SYSTEM,
         "the wall clock of the leader is far from the log's time; leases and timeouts are not affected",
         "synchronize the clocks of all masters, for example by NTP"),
