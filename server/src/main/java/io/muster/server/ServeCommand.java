@@ -58,6 +58,9 @@ public final class ServeCommand implements MusterCommand
     @Option(names = "--print-settings", description = "print every setting and exit")
     private boolean isPrint;
 
+    @Option(names = "--stop-with-parent", hidden = true, description = "stop when standard input is closed")
+    private boolean stopsWithParent;
+
     @Override
     public Integer call()
     {
@@ -70,6 +73,10 @@ public final class ServeCommand implements MusterCommand
         if (isPrint)
         {
             arguments.add("--print-settings");
+        }
+        if (stopsWithParent)
+        {
+            arguments.add("--stop-with-parent");
         }
         NodeProcess.run(arguments.toArray(String[]::new), (given) -> new Server(given, options));
         return 0;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.MusterProcess;
+import io.muster.node.Await;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,30 @@ class DrillIT
 
         assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);
         assertTrue(row.path("injected").asInt() >= 2 && row.path("resources").size() > 0, row::toPrettyString);
+    }
+
+    @Test
+    void shouldNameTheSettingThatAServerRejects() throws Exception
+    {
+        final JsonNode row = run("soak", "--soak", "--servers", "1", "--set", "foo=1");
+
+        assertTrue(row.toString().contains("M0103"), row::toPrettyString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void shouldLeaveNoServerAfterASignal(final boolean isKilled)
+    {
+        final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
+        command.addAll(List.of("drill", "--soak", "--servers", "1"));
+        final MusterProcess drill = MusterProcess.start(folder, command);
+        final ProcessHandle parent = drill.process().toHandle();
+        Await.until(END_S, drill::text, () -> drill.text().contains("starting") && parent.children().count() > 0);
+        final ProcessHandle server = parent.children().findFirst().orElseThrow();
+
+        assertTrue(isKilled ? parent.destroyForcibly() : parent.destroy());
+
+        Await.until(END_S, () -> "the end of the server", () -> server.info().command().isEmpty());
     }
 
     @Test

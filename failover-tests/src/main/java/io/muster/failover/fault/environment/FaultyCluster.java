@@ -70,9 +70,17 @@ public final class FaultyCluster implements AutoCloseable
         }
         else
         {
+            Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUpServers, "clean-up"));
             server.start();
             awaitAllHealthy();
         }
+    }
+
+    /** For a drill that a signal ends. After {@link #close} nothing is left to do. */
+    private void cleanUpServers()
+    {
+        server.kill();
+        planned.close();
     }
 
     /** Returns a check of what the processes log from now on. @param patterns of the lines that are expected. */

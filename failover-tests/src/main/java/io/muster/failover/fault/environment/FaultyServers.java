@@ -8,6 +8,7 @@ import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.local.ServerPlan;
 import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,8 @@ final class FaultyServers
 {
     private static final long STOP_MS = (ServerPlan.STOP_S + 5) * 1_000L;
     private static final long SECRETS_MS = 60_000;
+    /** The exit status for an invalid setting. */
+    private static final int REJECTED = 2;
     private static final List<String> SECRETS = List.of("cluster.key", "session.key", "status.token", "admin.token");
 
     private final List<PortBlock> ports = new ArrayList<>();
@@ -34,6 +37,7 @@ final class FaultyServers
     private final ClusterPlan plan;
     private final String members;
     private final LocalCluster cluster;
+    private boolean isKilled;
 
     /** @param plan has the directories, the settings, and the ports of the first server. */
     FaultyServers(final ClusterPlan plan, final int count)
@@ -75,11 +79,31 @@ final class FaultyServers
     /** Starts the processes that do not run, and does not wait until they are ready. */
     synchronized void start()
     {
-        ids().filter((id) -> processes.get(id) == null || !processes.get(id).isAlive()).forEach(this::start);
+        ids().filter((id) -> !isKilled && (processes.get(id) == null || !processes.get(id).isAlive()))
+            .forEach(this::start);
+    }
+
+    /** Kills the processes, also paused ones, and refuses further starts. */
+    synchronized void kill()
+    {
+        isKilled = true;
+        ids().mapToObj(processes::get).filter(Objects::nonNull).forEach((it) -> it.destroyForcibly().onExit().join());
+    }
+
+    /** A restart does not help a server that rejects its settings. */
+    private void failIfRejected(final int id)
+    {
+        final Process process = processes.get(id);
+        if (process != null && !process.isAlive() && process.exitValue() == REJECTED)
+        {
+            throw ErrorCode.NODE_FAILED.exception("the server ended: " + ErrorLogCheck.read(log(id), 0).lines()
+                .filter((line) -> line.contains("muster: ")).reduce("", (earlier, last) -> last));
+        }
     }
 
     private void start(final int id)
     {
+        failIfRejected(id);
         final List<String> flags = new ArrayList<>(JvmCommandLine.SERVER);
         if (ports.size() > Runtime.getRuntime().availableProcessors())
         {
@@ -87,7 +111,7 @@ final class FaultyServers
             flags.add("-XX:TieredStopAtLevel=1");
         }
         final List<String> command = new ArrayList<>(Muster.inOwnJvm(flags));
-        command.addAll(List.of("serve", "--data", data(id).toString()));
+        command.addAll(List.of("serve", "--stop-with-parent", "--data", data(id).toString()));
         command.addAll(ports.size() == 1 ? List.of("--first-port", String.valueOf(ports.get(0).port(0))) :
             List.of("--set", "master.members=" + members, "--set", "master.memberId=" + id));
         Stream.of(ProcessKind.values()).flatMap((kind) -> plan.settings(kind).entrySet().stream())
@@ -114,7 +138,8 @@ final class FaultyServers
         for (final String name : SECRETS)
         {
             final Path secret = data(0).resolve("conf").resolve(name);
-            Await.within(SECRETS_MS, () -> secret.toFile().length() > 0);
+            Await.within(SECRETS_MS, () -> secret.toFile().length() > 0 || !processes.get(0).isAlive());
+            failIfRejected(0);
             Files.copy(secret, target.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
