@@ -127,7 +127,7 @@ public final class BotsCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        report.check();
+        report.check(json);
         games = Stream.concat(games.stream(), jars.stream().flatMap((jar) -> JarGameNames.of(jar).stream())).toList();
         jars.forEach((jar) -> GameJarsOption.warnOfMissingClasses(jar, spec.commandLine().getOut()));
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();

@@ -114,7 +114,7 @@ public final class DemoCommand implements MusterCommand
         requireSecond("--kill-game-at", killGame);
         requireSecond("--kill-world-at", killWorld);
         requireSecond("--promote-at", promote);
-        report.check();
+        report.check(json);
         final DemoSettings settings =
             new DemoSettings(players, seconds, kill, killWorld, killGame, promote, games.setting());
         final Demo demo = new Demo(spec.commandLine().getOut(), settings, report);

@@ -6,6 +6,7 @@ import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadRun;
 import io.muster.console.local.LocalCluster;
+import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -26,8 +27,13 @@ public final class ReportOption
      *
      * @throws io.muster.node.error.CodedException FILE_UNWRITABLE.
      */
-    public void check()
+    public void check(final JsonFileOption json)
     {
+        if (file != null && json.file() != null &&
+            file.toAbsolutePath().normalize().equals(json.file().toAbsolutePath().normalize()))
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("--report and --json both name " + file);
+        }
         JsonFileOption.requireWritable(file);
     }
 

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
         "0:every verdict is ok, or impossible on this machine if --all is given",
         "1:a verdict is not ok",
         "2:an invalid option",
-        "3:the fault is impossible on this machine"
+        "3:the fault is impossible on this machine, or a file cannot be written"
     },
     footer = {
         "  ./muster drill --list                    all faults, and what each needs",
@@ -133,7 +133,7 @@ public final class DrillCommand implements MusterCommand
             print(spec.commandLine().getOut());
             return 0;
         }
-        report.check();
+        report.check(json);
         final int seconds = (int)Math.ceil(SECONDS_PER_MINUTE * minutes);
         require(List.of(3, 5).contains(masters), "--masters is 3 or 5, not " + masters);
         require(List.of(0, 1, 3).contains(servers), "--servers is 0, 1 or 3, not " + servers);

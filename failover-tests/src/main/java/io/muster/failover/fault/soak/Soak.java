@@ -73,6 +73,7 @@ public final class Soak implements StoreFault
     private Path folder;
     private LocalPostgres database;
     private SoakSchedule schedule;
+    private ConcurrentRecorder recorder;
     private ResourceWatch resources;
     private TradingBots traders;
     private CompletableFuture<WanderResult> wanderers;
@@ -181,6 +182,7 @@ public final class Soak implements StoreFault
     @Override
     public void begin(final FaultyCluster cluster, final ConcurrentRecorder recorder)
     {
+        this.recorder = recorder;
         versions.get(0).deploy(Disturbances.direct(cluster));
         RealmCommand.defineAreas(Disturbances.direct(cluster));
         final List<String> urls = cluster.sessions().stream()
@@ -216,6 +218,7 @@ public final class Soak implements StoreFault
     {
         final String name = entry.disturbance().name();
         Await.delay(entry.delayMs());
+        recorder.mark(name);
         try
         {
             final String evidence = entry.disturbance().injection().apply(cluster);
@@ -279,8 +282,8 @@ public final class Soak implements StoreFault
         final String trades = traders.check(cluster::addViolation);
         final WanderResult wandered = wanderers.join();
         wandered.violations().forEach(cluster::addViolation);
-        return String.join("\n", faults + " faults and operations had an effect.", trades + ".", wandered.sentence(),
-            browsers.check(cluster::addViolation));
+        return String.join("\n", faults + " faults and operations had an effect, in " + rounds + " injections.",
+            trades + ".", wandered.sentence(), browsers.check(cluster::addViolation));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.muster.failover.simulation.node.LoadNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.operation.OperatorMessages;
 import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.scan.EngineScan;
 import io.muster.failover.simulation.scan.OperationRow;
 import io.muster.failover.simulation.world.SimulatedFeature;
@@ -80,6 +81,7 @@ public final class OperatorFeature implements SimulatedFeature
         for (int i = random.below(MESSAGES_MAX); i > 0; i--)
         {
             leader.onIngress(messages.next(random));
+            world.counters().count(SimulatedFault.OPERATE);
         }
         operations.stream().filter((it) -> it.kind().equals("drain") && !it.isCancelled())
             .filter((drain) -> !drain.state().equals("refused") && random.below(REOPEN_ONE_IN) == 0)
