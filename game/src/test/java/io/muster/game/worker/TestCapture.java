@@ -11,15 +11,21 @@ import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureWriter;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.node.thread.DaemonThreads;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** A real capture on disk for the worker of a test, from which its instances can be replayed. */
 final class TestCapture
 {
+    /** Chronicle refuses a second thread, and JUnit runs a test and its preparation on different threads. */
+    private static final Executor WRITER_THREAD = DaemonThreads.scheduled("capture");
+
     private final CaptureSettings settings;
     private final Capture capture;
     private final CaptureWriter writer;
@@ -30,7 +36,7 @@ final class TestCapture
             null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0", "capture.ring", "64m")));
         capture = Capture.of(settings, new Counters());
         writer = new CaptureWriter(capture, settings, NodeKind.GAME, 1, () -> 1_700_000_000_000L, System.err);
-        writer.onStart();
+        CompletableFuture.runAsync(writer::onStart, WRITER_THREAD).join();
     }
 
     Journal journal()
@@ -46,12 +52,12 @@ final class TestCapture
     /** Writes all captured messages to disk. */
     void flush()
     {
-        writer.doWork();
+        CompletableFuture.runAsync(writer::doWork, WRITER_THREAD).join();
     }
 
     void close()
     {
-        writer.onClose();
+        CompletableFuture.runAsync(writer::onClose, WRITER_THREAD).join();
     }
 
     /** Replays the journal of an instance from a step on. */
