@@ -3,6 +3,7 @@ package io.muster.failover.simulation.log;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.runtime.SimulatedProcess;
+import io.muster.master.engine.settings.LaterLevelException;
 import io.muster.master.witness.DivergenceException;
 import org.agrona.DirectBuffer;
 
@@ -114,6 +115,17 @@ public final class SimulatedMember extends SimulatedProcess
         catch (final DivergenceException contradicted)
         {
             stop(contradicted);
+            return 1;
+        }
+        catch (final LaterLevelException ex)
+        {
+            if (!replica.isLatestCorrupted())
+            {
+                throw ex;
+            }
+            // A flipped bit has made a level that no build knows. A real master stops too, and is restarted.
+            kill();
+            cluster.restartLater(this);
             return 1;
         }
     }
