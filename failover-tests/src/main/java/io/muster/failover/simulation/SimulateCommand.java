@@ -90,7 +90,10 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--operations", description = "simulate operators that keep draining and restarting nodes")
     private boolean isOperations;
 
-    @Option(names = "--social", description = "the same for friends, guilds, chat and leaderboards")
+    @Option(names = "--isolation", description = "simulate game nodes that reach only their players")
+    private boolean isIsolation;
+
+    @Option(names = "--social", description = "simulate friends, guilds, chat and leaderboards")
     private boolean isSocial;
 
     @Mixin
@@ -165,6 +168,7 @@ public final class SimulateCommand implements MusterCommand
             case SERVICES -> isServices;
             case DATAGRAMS -> isDatagrams;
             case OPERATIONS -> isOperations;
+            case ISOLATION -> isIsolation;
         };
     }
 }

@@ -9,6 +9,7 @@ import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.friend.FriendFeature;
 import io.muster.failover.simulation.guild.GuildFeature;
 import io.muster.failover.simulation.invariant.InvariantChecker;
+import io.muster.failover.simulation.isolation.IsolationFeature;
 import io.muster.failover.simulation.leaderboard.LeaderboardFeature;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
@@ -51,7 +52,9 @@ public enum SimulationFocus
     /** Worlds in which play travels in datagrams that are lost, repeated, reordered and blocked. */
     DATAGRAMS(" --datagrams", 2_000),
     /** Worlds in which operators keep draining and restarting nodes. */
-    OPERATIONS(" --operations", 1_200);
+    OPERATIONS(" --operations", 1_200),
+    /** Worlds in which game nodes lose the masters and their standbys, but not their players. */
+    ISOLATION(" --isolation", 1_200);
 
     private static final List<Supplier<SimulatedFeature>> FEATURES =
         List.of(MatchFeature::new, StoreFeature::new, PartyFeature::new);
@@ -113,6 +116,7 @@ public enum SimulationFocus
             case SERVICES -> withServices(new StoreFeature());
             case DATAGRAMS -> List.of(new DatagramFeature());
             case OPERATIONS -> List.of(new OperatorFeature());
+            case ISOLATION -> List.of(new IsolationFeature());
             case SOCIAL -> withSocial(new StoreFeature()).toList();
         };
     }

@@ -10,7 +10,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A game that checks its inputs: it must receive each player's inputs once and in order. It numbers its outputs,
@@ -25,6 +27,7 @@ final class LedgerGame implements Game
 
     private final UnsafeBuffer output = new UnsafeBuffer(new byte[LedgerPayload.BYTES]);
     private final LedgerGameType type;
+    private final List<Runnable> atNextTick = new ArrayList<>();
     private Stage stage;
     private int[] players;
     private int[] stays;
@@ -81,7 +84,7 @@ final class LedgerGame implements Game
     {
         if (reason == LeaveReason.LEFT && inputs[seat] > 0)
         {
-            type.arrivals().onLeaveCalled(players[seat], stays[seat], inputs[seat]);
+            type.arrivals().onLeaveCalled(players[seat], stays[seat], inputs[seat], atNextTick::add);
         }
         players[seat] = NOBODY;
     }
@@ -182,6 +185,8 @@ final class LedgerGame implements Game
     @Override
     public void tick(final long tick)
     {
+        atNextTick.forEach(Runnable::run);
+        atNextTick.clear();
         for (int seat = 0; seat < inputs.length; seat++)
         {
             if ((tick + seat) % OUTPUT_EVERY_TICKS == 0 && inputs[seat] > 0 && players[seat] != NOBODY)

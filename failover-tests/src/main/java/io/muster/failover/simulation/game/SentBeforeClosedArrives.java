@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -70,11 +71,19 @@ public final class SentBeforeClosedArrives
         }
     }
 
-    /** A game has been told that a player has left on its own. */
-    void onLeaveCalled(final int player, final int stay, final int inputsReceived)
+    /**
+     * A game has been told that a player has left on its own. A further copy with fewer inputs counts if it plays on:
+     * a stalled primary may make the call after its standby has taken over, and is then dropped with all its effects.
+     */
+    void onLeaveCalled(final int player, final int stay, final int inputsReceived, final Executor atNextTick)
     {
-        trafficOf(player, stay).inputsAtLeave = inputsReceived;
-        checkInputs(player, stay);
+        final StayTraffic traffic = trafficOf(player, stay);
+        final Executor when = inputsReceived < traffic.inputsAtLeave ? atNextTick : Runnable::run;
+        when.execute(() ->
+        {
+            traffic.inputsAtLeave = inputsReceived;
+            checkInputs(player, stay);
+        });
     }
 
     /**
