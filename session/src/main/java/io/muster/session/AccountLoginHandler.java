@@ -121,7 +121,7 @@ final class AccountLoginHandler
             packet.wrapDetail(view);
             publisher.callRefused(player, packet.code(), packet.callId(), packet.untilMs(), view);
         }
-        else if (!logins.closeIfFull(player))
+        else if (!logins.closeWithoutPlace(player, packet.accountId()))
         {
             publisher.accountAccepted(player, packet, name, view);
             player.login.keyEpoch = packet.keyEpoch();

@@ -52,6 +52,7 @@ final class LoginHandler implements Feature
     private final UserKeys keys;
     private final CommandPublisher commands;
     private final ConnectionCloser closer;
+    private final HeldPlaces places;
     private final NameRules names;
 
     LoginHandler(
@@ -62,8 +63,10 @@ final class LoginHandler implements Feature
         final UserKeys keys,
         final CommandPublisher commands,
         final ConnectionCloser closer,
-        final WorldNodes world)
+        final WorldNodes world,
+        final HeldPlaces places)
     {
+        this.places = places;
         this.world = world;
         this.settings = settings;
         this.clock = clock;
@@ -116,7 +119,7 @@ final class LoginHandler implements Feature
             publisher.refused(player, name.refusal());
             return;
         }
-        if (!closeIfFull(player))
+        if (!closeWithoutPlace(player, 0))
         {
             enterByName(player, 0, clientId, name);
         }
@@ -131,6 +134,17 @@ final class LoginHandler implements Feature
             closer.close(player, CONNECTIONS_FULL);
         }
         return isFull;
+    }
+
+    /** Like {@link #closeIfFull}, and also if the free places are held for others. A visitor has the account 0. */
+    boolean closeWithoutPlace(final Player player, final long accountId)
+    {
+        if (places.hasPlaceFor(accountId))
+        {
+            return closeIfFull(player);
+        }
+        closer.close(player, CONNECTIONS_FULL);
+        return true;
     }
 
     /** Logs in an authenticated account, or a visitor with its clientId. The other id is 0. */
