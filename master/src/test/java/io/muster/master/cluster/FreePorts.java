@@ -82,7 +82,7 @@ public final class FreePorts
     {
         try
         {
-            return LOCKS.tryLock(first, 1, false) != null;
+            return LOCKS.tryLock(first, RANGE, false) != null;
         }
         catch (final IOException ex)
         {
