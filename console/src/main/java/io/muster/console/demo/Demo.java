@@ -95,8 +95,8 @@ final class Demo
                 " " + seconds + " s" +
                 (settings.killWorldAt() == 0 ? "" : "; a world node is killed at second " + settings.killWorldAt()) +
                 (killAt == 0 ? "" : "; the leader is killed at second " + killAt) +
-                (settings.killGameAt() == 0 ? "" : "; a game node is killed at second " + settings.killGameAt()) +
-                (promoteAt == 0 ? "." : "; another one is promoted at second " + promoteAt + "."));
+                (promoteAt == 0 ? "" : "; a follower is promoted at second " + promoteAt) +
+                (settings.killGameAt() == 0 ? "" : "; a game node is killed at second " + settings.killGameAt()) + ".");
             play();
             return conclude(json);
         }
