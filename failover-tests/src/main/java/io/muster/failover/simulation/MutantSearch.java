@@ -24,9 +24,7 @@ public final class MutantSearch
         SimulationFailure failure = null;
         for (long seed = 1; failure == null && seed <= seeds; seed++)
         {
-            final int steps = focus != SimulationFocus.ALL ? focus.steps() :
-                seed % MANY_EVERY == 0 ? STEPS_MANY : STEPS;
-            failure = SimulationFailure.of(Simulation.of(focus, seed, steps), seed, steps);
+            failure = run(focus, seed);
         }
         if (failure == null)
         {
@@ -36,5 +34,12 @@ public final class MutantSearch
         final SimulationFailure shrunk = new PlanShrinker(failure, (runs) -> runs >= SHRINK_RUNS_MAX).run();
         System.out.println("found " + shrunk.invariant() + ' ' + shrunk.seed() + ' ' +
             shrunk.history().size() + ' ' + shrunk.sentence().replace('\n', ' '));
+    }
+
+    /** Runs one seed of the search. @return null if there was no violation. */
+    static SimulationFailure run(final SimulationFocus focus, final long seed)
+    {
+        final int steps = focus != SimulationFocus.ALL ? focus.steps() : seed % MANY_EVERY == 0 ? STEPS_MANY : STEPS;
+        return SimulationFailure.of(Simulation.of(focus, seed, steps), seed, steps);
     }
 }

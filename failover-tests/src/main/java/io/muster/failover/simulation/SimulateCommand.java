@@ -53,7 +53,7 @@ public final class SimulateCommand implements MusterCommand
     @OptionRange(min = 0.01, max = 10_000, unit = "min")
     private Double minutes;
 
-    @Option(names = "--threads", paramLabel = "T", defaultValue = "2", description = "number of seeds run in parallel")
+    @Option(names = "--threads", paramLabel = "T", defaultValue = "2", description = "seeds or mutants run in parallel")
     @OptionRange(min = 1, max = 64)
     private int threads;
 
@@ -115,7 +115,7 @@ public final class SimulateCommand implements MusterCommand
         final SimulationFocus focus = focus();
         if (isMutants)
         {
-            return new MutantReport(System.out).run(json, focus.mutantPrefix());
+            return new MutantReport(System.out).run(json, focus.mutantPrefix(), threads);
         }
         final double length = minutes != null ? minutes : seed == null ? 1 : 0;
         final int stepsOfSeed = spec.commandLine().getParseResult().hasMatchedOption("--steps") ? steps : focus.steps();
