@@ -4,6 +4,11 @@ import io.muster.console.PlayerSimulationThread;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.report.StatusLine;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
 /** Shows the progress of a drill: the players' numbers, and a permanent line for each injected fault. */
 final class DrillProgress
 {
@@ -24,16 +29,27 @@ final class DrillProgress
         this.players = players;
     }
 
-    void show()
+    synchronized void show()
     {
         line.update(() -> fault + ": " + StatusLine.of(players.live()));
     }
 
-    /** Reports a fault that had an effect. */
-    void injected(final int number, final String evidence)
+    /** Runs an injection, which can take a minute, and shows the players meanwhile. Then reports its effect. */
+    void inject(final int number, final Supplier<String> injection)
     {
+        final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        final String evidence;
+        try
+        {
+            timer.scheduleWithFixedDelay(this::show, 1, 1, TimeUnit.SECONDS);
+            evidence = injection.get();
+        }
+        finally
+        {
+            timer.shutdown();
+        }
         injections = number;
-        line.printLine(fault + ": injection " + number + " had an effect: " + evidence);
+        print(fault + ": injection " + number + " had an effect: " + evidence);
     }
 
     /** Number of injections of this run that had an effect. */
@@ -42,7 +58,7 @@ final class DrillProgress
         return injections;
     }
 
-    void print(final String sentence)
+    synchronized void print(final String sentence)
     {
         line.printLine(sentence);
     }

@@ -246,7 +246,7 @@ final class FaultRun
         }
         try
         {
-            progress.injected(starts.size(), fault.inject(cluster));
+            progress.inject(starts.size(), () -> fault.inject(cluster));
         }
         finally
         {
