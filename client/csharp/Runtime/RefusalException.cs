@@ -8,14 +8,15 @@ namespace Muster
     /// </summary>
     public sealed class RefusalException : Exception
     {
-        /// <summary>The delay that the protocol sets after Overloaded.</summary>
+        /// <summary>The delay that the protocol sets after Overloaded. It also suits a server that is full.</summary>
         private const int OverloadMs = 5_000;
 
         public RefusalException(RefusalCode code, string sentence = "")
             : base(sentence.Length > 0 ? sentence : Schema.SentenceOf(code))
         {
             Code = code;
-            UntilMs = code == RefusalCode.Overloaded ? DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() + OverloadMs : 0;
+            UntilMs = code is RefusalCode.Overloaded or RefusalCode.ConnectionsFull ?
+                DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() + OverloadMs : 0;
         }
 
         public RefusalCode Code { get; }

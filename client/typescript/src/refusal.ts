@@ -3,7 +3,7 @@ import type { RefusalCode } from './generated/protocol.js';
 /** The codes of the protocol, and those that only the SDK gives. */
 export type Code = RefusalCode | 'REPLY_LOST' | 'TYPES_MISMATCH' | 'CONNECTION_FAILED';
 
-/** The delay that the protocol sets after OVERLOADED. */
+/** The delay that the protocol sets after OVERLOADED. It also suits a server that is full. */
 const OVERLOAD_MS = 5_000;
 
 /** The error with which a promise of the SDK is rejected. docs/reference/protocol.md explains each code. */
@@ -15,7 +15,8 @@ export class Refusal extends Error {
      * @param isOutcomeUnknown true if the call was sent and has no reply, so that it may have had its effect.
      */
     constructor(readonly code: Code, sentence?: string,
-        readonly untilMs = code === 'OVERLOADED' ? Date.now() + OVERLOAD_MS : 0, readonly isOutcomeUnknown = false) {
+        readonly untilMs = code === 'OVERLOADED' || code === 'CONNECTIONS_FULL' ? Date.now() + OVERLOAD_MS : 0,
+        readonly isOutcomeUnknown = false) {
         super(sentence || code);
     }
 }

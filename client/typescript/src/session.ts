@@ -120,7 +120,7 @@ export class Session extends Emitter<SessionEvents> {
         this.#poll();
     }
 
-    end(code: Code, sentence: string, untilMs = 0): void {
+    end(code: Code, sentence: string, untilMs?: number): void {
         if (this.state !== 'closed') {
             const refusal = new Refusal(code, sentence, untilMs);
             this.state = 'closed';
@@ -330,7 +330,11 @@ export class Session extends Emitter<SessionEvents> {
             this.end(isLoggedOut ? 'LOGGED_OUT' : code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);
         } else {
             connection.reconnect(code);
-            if (this.state === 'online') {
+            // The next Welcome can take long on a full server, so the player learns of its seat and of the cause now.
+            if (code === 'USER_UNKNOWN') {
+                this.#dropSeat();
+            }
+            if (this.state === 'online' || code === 'CONNECTIONS_FULL') {
                 this.state = 'reconnecting';
                 this.emit('connection', 'reconnecting', new Refusal(code, sentence));
             }

@@ -49,7 +49,8 @@ test('an address with https means TLS', async t => {
 test('a refusal for an overload has the time to retry', t => {
     t.mock.method(Date, 'now', () => 1_000);
 
-    deepEqual(['OVERLOADED', 'QUEUE_FULL'].map(code => new Refusal(code).untilMs), [6_000, 0]);
+    deepEqual(['OVERLOADED', 'CONNECTIONS_FULL', 'QUEUE_FULL'].map(code => new Refusal(code).untilMs),
+        [6_000, 6_000, 0]);
 });
 
 test('a duplicated tab forgets the login of the first tab, and a reloaded tab keeps it', async () => {
@@ -68,4 +69,30 @@ test('a duplicated tab forgets the login of the first tab, and a reloaded tab ke
 
     deepEqual(Object.keys(storage).sort(), ['copy tab', 'reload ada', 'reload tab']);
     notEqual(storage['copy tab'], 'first');
+});
+
+test('a player that returns too late to a full server learns of its seat and of the cause', async t => {
+    const replies = { Login: ['Welcome', { userId: '1', heartbeatMs: 60_000, key: 'k' }] };
+    let reply;
+    function WebSocket() {
+        const socket = { close() {}, send: frame => queueMicrotask(() => answer(replies[decode(frame).message])) };
+        const answer = message => message && socket.onmessage?.({ data: encode(...message).buffer });
+        reply = answer;
+        setImmediate(() => socket.onopen?.());
+        return socket;
+    }
+    const client = await connect('ws://play/', { auth: { visitor: 'ada' }, WebSocket });
+    t.after(() => client.close());
+    const seated = new Promise(resolve => client.on('room', resolve));
+    reply(['SeatGranted', { eventSeq: 1, instanceId: '9', gameType: 'arena' }]);
+    const room = await seated;
+    replies.Resume = ['Refused', { code: 'USER_UNKNOWN' }];
+    replies.Login = ['Closing', { code: 'CONNECTIONS_FULL' }];
+    const refused = new Promise(resolve => client.on('connection', (state, { code }) =>
+        code === 'CONNECTIONS_FULL' && resolve(state)));
+
+    client.interrupt();
+
+    equal((await room.closed).reason, 'USER_GONE');
+    equal(await refused, 'reconnecting');
 });

@@ -113,11 +113,12 @@ namespace Muster
             Repeat();
         }
 
-        internal void End(RefusalCode code, string sentence, long untilMs = 0)
+        internal void End(RefusalCode code, string sentence, long? untilMs = null)
         {
             if (State != ConnectionState.Closed)
             {
-                var refusal = new RefusalException(code, sentence) { UntilMs = untilMs };
+                var refusal = new RefusalException(code, sentence);
+                refusal.UntilMs = untilMs ?? refusal.UntilMs;
                 Connection.Close();
                 Become(ConnectionState.Closed, refusal);
                 Calls.OnClosed(refusal);
@@ -223,7 +224,12 @@ namespace Muster
                 return;
             }
             Connection.Reconnect(code);
-            if (State == ConnectionState.Online)
+            // The next Welcome can take long on a full server, so the player learns of its seat and of the cause now.
+            if (code == RefusalCode.UserUnknown)
+            {
+                CloseSeat(new SeatClosed { Reason = SeatReason.UserGone });
+            }
+            if (State == ConnectionState.Online || code == RefusalCode.ConnectionsFull)
             {
                 Become(ConnectionState.Reconnecting, new RefusalException(code, sentence));
             }

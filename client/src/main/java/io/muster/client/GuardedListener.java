@@ -28,6 +28,11 @@ final class GuardedListener
         failures.run(() -> listener.onDisconnected(player, code, sentence));
     }
 
+    void onServerFull(final Player player)
+    {
+        failures.run(() -> listener.onServerFull(player));
+    }
+
     void onUserReplaced(final Player player, final RefusalCode code, final String sentence)
     {
         failures.run(() -> listener.onUserReplaced(player, code, sentence));

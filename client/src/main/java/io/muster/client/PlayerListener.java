@@ -32,6 +32,11 @@ public interface PlayerListener
     {
     }
 
+    /** A session node has refused an attempt to connect with {@code CONNECTIONS_FULL}. The player keeps trying. */
+    default void onServerFull(final Player player)
+    {
+    }
+
     /**
      * The user could not be resumed and was replaced by a new one with the same name. Its seat, requests and inputs are
      * lost. {@link #onWelcome} follows.

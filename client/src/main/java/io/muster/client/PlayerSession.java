@@ -362,6 +362,10 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         {
             listener.onDisconnected(player, code, sentence);
         }
+        else if (code == RefusalCode.CONNECTIONS_FULL)
+        {
+            listener.onServerFull(player);
+        }
     }
 
     /** The session node names the one to which the player shall connect after the Closing that follows. */
