@@ -1275,6 +1275,7 @@
         <field name="keyEpoch" id="11" type="int32" sinceVersion="5" description="From Authenticated. Refused if RevokeAccount has named a higher one"/>
         <field name="isReturn" id="12" type="BooleanType" sinceVersion="6" description="TRUE to continue the login that the upper half of keyGeneration names; FALSE to begin a new login"/>
         <field name="isReattachment" id="13" type="BooleanType" sinceVersion="6" description="TRUE if the node attaches a connection again after a lost link. Refused with USER_MOVED if another connection has the user"/>
+        <field name="places" id="14" type="int32" sinceVersion="6" description="The part of the node's capacity that a new user may fill; 0 for no limit. Refused with CONNECTIONS_FULL if the node has so many users, or if all users, also the detached ones, fill that share of all session nodes"/>
         <data name="name" id="5" type="varString" description="Empty if a key proves the user"/>
     </sbe:message>
     <sbe:message name="UserDetach" id="51" semanticType="session>master" description="The user's connection is closed; the master keeps the user for the grace time. Ignored if the user is attached to another connection">

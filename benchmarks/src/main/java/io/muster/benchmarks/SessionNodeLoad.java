@@ -155,7 +155,7 @@ final class SessionNodeLoad implements LinkListener
             case ENTER -> MessageHeaderEncoder.ENCODED_LENGTH + userEnter.wrapAndApplyHeader(command, 0, headerEncoder)
                 .connectionId(user + 1)
                 .clientId(user + 1)
-                .accountId(0).keyEpoch(0)
+                .accountId(0).keyEpoch(0).places(0)
                 .userId(0)
                 .eventSeq(0)
                 .nameKeyHigh(0)

@@ -121,7 +121,7 @@ final class AccountLoginHandler
             packet.wrapDetail(view);
             publisher.callRefused(player, packet.code(), packet.callId(), packet.untilMs(), view);
         }
-        else if (!logins.closeWithoutPlace(player, packet.accountId()))
+        else if (!logins.closeIfFull(player))
         {
             publisher.accountAccepted(player, packet, name, view);
             player.login.keyEpoch = packet.keyEpoch();

@@ -12,6 +12,7 @@ import io.muster.node.playername.NameRules;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
+import io.muster.session.limit.NewcomerPlaces;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
@@ -27,6 +28,7 @@ import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.TEMPLATE_UNKNOWN;
 import static io.muster.codecs.RefusalCode.USER_MOVED;
 import static io.muster.session.player.PlayerState.CONNECTED;
+import static io.muster.session.player.PlayerState.DELETED;
 import static io.muster.session.player.PlayerState.LOGGING_IN;
 import static io.muster.session.player.PlayerState.LOGGING_OUT;
 import static io.muster.session.player.PlayerState.REATTACHING;
@@ -52,8 +54,8 @@ final class LoginHandler implements Feature
     private final UserKeys keys;
     private final CommandPublisher commands;
     private final ConnectionCloser closer;
-    private final HeldPlaces places;
     private final NameRules names;
+    private final NewcomerPlaces places;
 
     LoginHandler(
         final SessionSettings settings,
@@ -63,10 +65,8 @@ final class LoginHandler implements Feature
         final UserKeys keys,
         final CommandPublisher commands,
         final ConnectionCloser closer,
-        final WorldNodes world,
-        final HeldPlaces places)
+        final WorldNodes world)
     {
-        this.places = places;
         this.world = world;
         this.settings = settings;
         this.clock = clock;
@@ -76,6 +76,7 @@ final class LoginHandler implements Feature
         this.commands = commands;
         this.closer = closer;
         names = new NameRules(settings.reservedNames);
+        places = new NewcomerPlaces(settings.gateway.limits);
     }
 
     NameRules names()
@@ -119,7 +120,7 @@ final class LoginHandler implements Feature
             publisher.refused(player, name.refusal());
             return;
         }
-        if (!closeWithoutPlace(player, 0))
+        if (!closeIfFull(player))
         {
             enterByName(player, 0, clientId, name);
         }
@@ -136,22 +137,12 @@ final class LoginHandler implements Feature
         return isFull;
     }
 
-    /** Like {@link #closeIfFull}, and also if the free places are held for others. A visitor has the account 0. */
-    boolean closeWithoutPlace(final Player player, final long accountId)
-    {
-        if (places.hasPlaceFor(accountId))
-        {
-            return closeIfFull(player);
-        }
-        closer.close(player, CONNECTIONS_FULL);
-        return true;
-    }
-
     /** Logs in an authenticated account, or a visitor with its clientId. The other id is 0. */
     void enterByName(final Player player, final long accountId, final long clientId, final CheckedName name)
     {
         player.login.isNameUnchecked = accountId == 0;
         player.login.checks = 0;
+        player.login.places = places.onLogin(player.network, clock.nanoTime());
         player.accountId = accountId;
         player.name = name;
         player.clientId = clientId;
@@ -261,12 +252,28 @@ final class LoginHandler implements Feature
 
     private void refuseLogin(final Player player, final RefusalCode code, final DirectBuffer sentence)
     {
+        places.onRefused(player.network, player.login.places);
+        player.login.places = 0;
+        if (code == CONNECTIONS_FULL)
+        {
+            closer.close(player, code); // As in closeIfFull: the client tries another node.
+            return;
+        }
         player.become(CONNECTED);
         player.isEnterSent = false;
         player.login.callId = 0;
         player.login.isConfirmed = false; // The next attempt may bring the key of another account.
         player.deadlineNs = clock.nanoTime() + settings.loginMaxNs;
         publisher.loginRefused(player, code, sentence);
+    }
+
+    @Override
+    public void onClosed(final Player player)
+    {
+        if (player.state() == LOGGING_OUT || player.state() == DELETED)
+        {
+            places.onLogout(player.network);
+        }
     }
 
     /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */

@@ -78,7 +78,6 @@ final class SessionFeatures
     final OutageNotices outages;
     final PublicFiles versions;
     final PlayerPublisher publisher;
-    private final HeldPlaces places;
     private final Feature[] inOrder;
 
     SessionFeatures(
@@ -106,13 +105,12 @@ final class SessionFeatures
             new SeatAdmission(rings.overload(), players::users, players::countSeated, counters.seatWaits);
         requests = new RequestForwarder(
             clock, players, publisher, commands, barrier, admission, new WrongCodes(settings.gateway.limits));
-        closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onDetaching, this::onClosed);
+        closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onLeaving, this::onClosed);
         logouts = new LogoutHandler(publisher, commands, closer, barrier, this::onLeaving);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
         mutes = new MutedPlayers(clock, players, publisher);
         world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
-        places = new HeldPlaces(settings, clock, players);
-        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world, places);
+        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
         balances = new BalanceNotices(clock, players, publisher);
         calls = new CallForwarder(clock, world, publisher, balances, counters.calls, counters.messagesUnknown);
@@ -141,7 +139,7 @@ final class SessionFeatures
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
             watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders, outages, balances, versions,
-            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes), places };
+            nearerNodes, new NodeListUpdates(players, publisher, sessionNodes) };
     }
 
     void onRegistered()
@@ -199,12 +197,6 @@ final class SessionFeatures
         {
             inOrder[i].sweep(player, nowNs);
         }
-    }
-
-    private void onDetaching(final Player player)
-    {
-        places.onDetaching(player);
-        onLeaving(player);
     }
 
     /** The requests that wait for the blocks go now, and the next connection of the user would not report the gap. */

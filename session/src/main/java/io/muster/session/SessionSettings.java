@@ -21,7 +21,6 @@ public final class SessionSettings
     final long enterMaxNs;
     final long attachRetryNs;
     final long drainSettleNs;
-    final long placeHoldNs;
     final int playerQueriesMax;
     final int chatRate;
     final boolean visitorChat;
@@ -47,8 +46,6 @@ public final class SessionSettings
             "interval at which AttachSeat and FlushSeat are repeated without a reply");
         drainSettleNs = settings.durationNs("session.drainSettle", "5s", "0s", "600s",
             "time between the start of a drain and the first moved player, in which load balancers notice it");
-        placeHoldNs = settings.durationNs("session.placeHold", "30s", "0s", "24h",
-            "how long a crowded node holds the place of a seated player that is disconnected");
         playerQueriesMax = settings.count(
             "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
         chatRate = settings.count("session.chatRate", 1, 1, 1_000,

@@ -58,7 +58,7 @@ final class OperationEncoder
         return userEnter.wrapAndApplyHeader(buffer, 0, header)
             .connectionId(operation.client)
             .clientId(operation.client)
-            .accountId(0).keyEpoch(0)
+            .accountId(0).keyEpoch(0).places(0)
             .userId(0)
             .eventSeq(0)
             .nameKeyHigh(0)

@@ -24,6 +24,7 @@ public final class TestPlayer implements PlayerListener
     private final Map<Integer, String> states = new HashMap<>();
     private boolean isWelcome;
     private int disconnections;
+    private int fullRefusals;
     private int outputs;
     private String shown = "";
     private SeatReason closed;
@@ -48,7 +49,7 @@ public final class TestPlayer implements PlayerListener
     }
 
     /** Creates a player whose login the caller chooses. */
-    TestPlayer(final Client client, final String name, final Consumer<Player> login)
+    public TestPlayer(final Client client, final String name, final Consumer<Player> login)
     {
         this.name = name;
         player = client.player(this);
@@ -81,6 +82,12 @@ public final class TestPlayer implements PlayerListener
     public int disconnections()
     {
         return disconnections;
+    }
+
+    /** Returns how often a full server has refused the player. */
+    public int fullRefusals()
+    {
+        return fullRefusals;
     }
 
     /** Returns the number of outputs received. */
@@ -164,6 +171,12 @@ public final class TestPlayer implements PlayerListener
         final Player ignored, final RefusalCode code, final String sentence)
     {
         disconnections++;
+    }
+
+    @Override
+    public void onServerFull(final Player ignored)
+    {
+        fullRefusals++;
     }
 
     @Override

@@ -148,7 +148,7 @@ class NextReleaseIT
     private int enter(final String name)
     {
         return batchOf(HEADER + new UserEnterEncoder().wrapAndApplyHeader(command, 0, header)
-            .accountId(0).keyEpoch(0)
+            .accountId(0).keyEpoch(0).places(0)
             .connectionId(commandSeq).clientId(7).userId(0).eventSeq(0).nameKeyHigh(0).nameKeyLow(0).clusterId(0)
             .keyGeneration(1).name(name).encodedLength());
     }

@@ -182,6 +182,13 @@ public final class BatchBuilder
         return this;
     }
 
+    /** Limits the places that the UserEnter added last may fill. */
+    public BatchBuilder within(final int places)
+    {
+        userEnter.places(places);
+        return this;
+    }
+
     /** Adds any UserEnter. */
     public BatchBuilder enter(
         final long connectionId, final long clientId, final long userId, final long eventSeq, final byte[] name)
@@ -189,7 +196,7 @@ public final class BatchBuilder
         userEnter.wrapAndApplyHeader(buffer, room(), header)
             .connectionId(connectionId)
             .clientId(clientId)
-            .accountId(0).keyEpoch(0)
+            .accountId(0).keyEpoch(0).places(0)
             .userId(userId)
             .eventSeq(eventSeq)
             .nameKeyHigh(nameKeyOfNext)

@@ -78,7 +78,7 @@ final class Workload
             for (int i = 0; i < count; i++)
             {
                 enter.wrapAndApplyHeader(command, 0, header)
-                    .accountId(0).keyEpoch(0)
+                    .accountId(0).keyEpoch(0).places(0)
                     .connectionId(user + i + 1).clientId(user + i + 1).userId(0).eventSeq(0)
                     .nameKeyHigh(0).nameKeyLow(0).clusterId(0).keyGeneration(0)
                     .name("player-" + (user + i));

@@ -84,7 +84,7 @@ class CaptureDumpTest
         assertEquals("            0  from-player connection 5  Login clientId=hidden-8-bytes name=Ada", lines.get(1));
         assertEquals(begin + "#11  UserEnter connectionId=5 clientId=hidden-8-bytes userId=0 eventSeq=0 " +
             "nameKeyHigh=0 nameKeyLow=0 clusterId=0 keyGeneration=0 accountId=0 keyEpoch=0 isReturn=FALSE " +
-            "isReattachment=FALSE name=Ada",
+            "isReattachment=FALSE places=0 name=Ada",
             lines.get(2));
         assertEquals(begin + "#12  SeatAccepted instanceId=44 userId=99 eventSeq=0", lines.get(3));
         assertTrue(lines.get(4).startsWith("          400  from-master #21  UserEntered connectionId=5 userId=17 "));

@@ -122,6 +122,7 @@ public final class CommandPublisher
             .keyEpoch(player.login.keyEpoch)
             .isReturn(player.login.returnsTo == 0 ? BooleanType.FALSE : BooleanType.TRUE)
             .isReattachment(player.state() == PlayerState.REATTACHING ? BooleanType.TRUE : BooleanType.FALSE)
+            .places(player.login.places)
             .name(name.text());
         send(userEnter.encodedLength());
     }

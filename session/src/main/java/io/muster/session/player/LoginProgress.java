@@ -11,6 +11,8 @@ public final class LoginProgress
     public int keyEpoch;
     /** The login that the client continues by itself; 0 if the player has asked for a login. */
     public long returnsTo;
+    /** The places of the node that this login may fill with a new user; 0 for a login with a key. */
+    public int places;
     /** True once the connection has sent a token. A reply does not name the kind of credential that it accepts. */
     public boolean hasSentToken;
     /** True if the connection has shown a credential of its account. */
@@ -39,6 +41,7 @@ public final class LoginProgress
         isExtended = false;
         keyEpoch = 0;
         returnsTo = 0;
+        places = 0;
         hasSentToken = false;
         isConfirmed = false;
         isNameUnchecked = false;

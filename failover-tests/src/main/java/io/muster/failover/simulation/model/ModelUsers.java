@@ -2,6 +2,7 @@ package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndInstanceEncoder;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
@@ -71,8 +72,13 @@ final class ModelUsers
 
     /** Returns true if this created a user. */
     boolean enterNamed(
-        final ModelNode from, final long connection, final long client, final long receivedSeq, final String name)
+        final ModelNode from,
+        final UserEnterDecoder command,
+        final long client,
+        final long receivedSeq,
+        final String name)
     {
+        final long connection = command.connectionId();
         final ModelUser existing = model.usersByName.get(name);
         if (name.isEmpty())
         {
@@ -87,11 +93,7 @@ final class ModelUsers
             attach(existing, from, connection, true);
             sendMissed(existing, receivedSeq);
         }
-        else if (model.users.size() == model.settings.usersMax())
-        {
-            refuse(from, connection, RefusalCode.USERS_FULL);
-        }
-        else
+        else if (!refuseWithoutPlace(from, command))
         {
             final ModelUser user = new ModelUser(model.nextUserId++, client, name, model);
             model.users.put(user.id, user);
@@ -100,6 +102,23 @@ final class ModelUsers
             return true;
         }
         return false;
+    }
+
+    /** Returns true if there is no place for a new user. Detached users keep their places. */
+    boolean refuseWithoutPlace(final ModelNode from, final UserEnterDecoder command)
+    {
+        final long places = model.featureLevel >= FeatureLevel.FAIR_PLAY ? command.places() : 0;
+        final long others = model.nodes.values().stream()
+            .filter((node) -> node != from && node.kind == NodeKind.SESSION && node.isUp && !node.isDraining())
+            .mapToLong((node) -> node.capacity).sum();
+        final boolean isAtLimit = model.users.size() == model.settings.usersMax();
+        final boolean isFull = isAtLimit || places > 0 &&
+            (from.load() >= places || model.users.size() >= places + places * others / Math.max(1, from.capacity));
+        if (isFull)
+        {
+            refuse(from, command.connectionId(), isAtLimit ? RefusalCode.USERS_FULL : RefusalCode.CONNECTIONS_FULL);
+        }
+        return isFull;
     }
 
     /** Gives a new user the rates that the player's last user has used. */

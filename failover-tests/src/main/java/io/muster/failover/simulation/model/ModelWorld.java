@@ -90,16 +90,15 @@ final class ModelWorld
     private void open(final ModelNode from, final UserEnterDecoder command)
     {
         final String name = command.name();
-        if (model.users.size() == model.settings.usersMax())
+        if (users.refuseWithoutPlace(from, command))
         {
-            users.refuse(from, command.connectionId(), RefusalCode.USERS_FULL);
             return;
         }
         if (model.usersByName.containsKey(name))
         {
             users.kick(model.usersByName.get(name), RefusalCode.NAME_TAKEN);
         }
-        if (!users.enterNamed(from, command.connectionId(), 0, 0, name))
+        if (!users.enterNamed(from, command, 0, 0, name))
         {
             return;
         }

@@ -70,7 +70,7 @@ public final class LoadNode extends SimulatedNode implements LinkListener
         userEnter.wrapAndApplyHeader(buffer, 0, header)
             .connectionId(++connections)
             .clientId(Long.MAX_VALUE)
-            .accountId(0).keyEpoch(0)
+            .accountId(0).keyEpoch(0).places(0)
             .userId(0)
             .eventSeq(0)
             .nameKeyHigh(0)

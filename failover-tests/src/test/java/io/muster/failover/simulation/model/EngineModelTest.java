@@ -25,7 +25,7 @@ class EngineModelTest
         "StopInstance, UserEntered FALSE, UserEntered TRUE, UserLeft, UserMoved, UserRefused KEY_EXPIRED, " +
         "UserRefused KEY_FORGED, UserRefused NAME_EMPTY, UserRefused NAME_TAKEN, UserRefused USERS_FULL, " +
         "UserRefused USER_UNKNOWN, UserSeated, UserUnseated, VacateSeat LEFT, VacateSeat USER_GONE, " +
-        "Refused TEMPLATE_UNKNOWN";
+        "Refused TEMPLATE_UNKNOWN, UserRefused CONNECTIONS_FULL";
 
     private final Set<String> receivedKinds = new TreeSet<>();
 

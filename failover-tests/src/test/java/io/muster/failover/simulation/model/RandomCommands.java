@@ -110,13 +110,19 @@ final class RandomCommands
         return random.nextInt(20) == 0 ? id + 1 : id;
     }
 
+    /** Most logins have no limit, so that the directory of users fills too. */
+    private int places()
+    {
+        return Math.max(0, random.nextInt(16) - 11);
+    }
+
     /** Accounts have the names of visitors. */
     private void ofAccount(final ScriptedNode from, final long userId, final long instanceId)
     {
         final int account = 1 + random.nextInt(ACCOUNTS);
         from.add((buffer, header) -> from.kind == NodeKind.SESSION ?
             new UserEnterEncoder().wrapAndApplyHeader(buffer, 0, header).connectionId(random.nextInt(30))
-                .accountId(account).keyEpoch(random.nextInt(3)).name(NAMES[account]).limit() :
+                .accountId(account).keyEpoch(random.nextInt(3)).places(places()).name(NAMES[account]).limit() :
             random.nextBoolean() ?
                 new SeatDeclinedEncoder().wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).userId(userId)
                     .code(RefusalCode.STORE_AWAY).eventSeq(offerSeq(userId)).text("").limit() :
@@ -131,7 +137,7 @@ final class RandomCommands
         {
             case 0 -> from.add((buffer, header) -> new UserEnterEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .accountId(0).keyEpoch(0)
-                .connectionId(random.nextInt(30)).clientId(random.nextInt(5) / 4)
+                .connectionId(random.nextInt(30)).clientId(random.nextInt(5) / 4).places(places())
                 .name(NAMES[random.nextInt(NAMES.length)]).limit());
             case 1 -> resume(from, connection + 1, userId, user == null ? 0 : user.keyGeneration);
             case 2 -> goAway(from, userId, connection, user == null ? 0 : user.attachment);

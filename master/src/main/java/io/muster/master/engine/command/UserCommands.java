@@ -37,6 +37,7 @@ public final class UserCommands
     private final ClusterSettings settings;
     private final SeatAssigner seats;
     private final Kicks kicks;
+    private final UserPlaces places;
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final LogClock clock;
@@ -58,6 +59,7 @@ public final class UserCommands
         settings = directories.settings();
         this.seats = seats;
         this.kicks = kicks;
+        places = new UserPlaces(directories);
         userEvents = events.users();
         this.clock = clock;
     }
@@ -178,9 +180,9 @@ public final class UserCommands
             users.setNameKey(user, keyHigh, keyLow);
             enter(user, from, connectionId, receivedEventSeq);
         }
-        else if (users.isFull())
+        else if (places.refusalOf(from, command) != RefusalCode.NONE)
         {
-            userEvents.userRefused(from, connectionId, RefusalCode.USERS_FULL);
+            userEvents.userRefused(from, connectionId, places.refusalOf(from, command));
         }
         else
         {

@@ -10,6 +10,7 @@ import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserRenamedEncoder;
 import io.muster.master.engine.command.UserCommands;
+import io.muster.master.engine.command.UserPlaces;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
@@ -33,6 +34,7 @@ final class AccountUsers
     private final UserDirectory users;
     private final FeatureLevel level;
     private final UserCommands userCommands;
+    private final UserPlaces places;
     private final Revocations revocations;
     private final Features features;
     private final UserEvents userEvents;
@@ -54,6 +56,7 @@ final class AccountUsers
         players = events.players();
         outboxes = events.outboxes();
         this.userCommands = userCommands;
+        places = new UserPlaces(directories);
         this.revocations = revocations;
         this.features = features;
         this.bans = bans;
@@ -67,7 +70,7 @@ final class AccountUsers
         }
         command.wrapName(name);
         final int known = users.byAccount(command.accountId());
-        final RefusalCode refusal = refusalOf(command, known);
+        final RefusalCode refusal = refusalOf(from, command, known);
         if (refusal != RefusalCode.NONE)
         {
             userEvents.userRefused(from, command.connectionId(), refusal);
@@ -94,14 +97,15 @@ final class AccountUsers
         }
     }
 
-    private RefusalCode refusalOf(final UserEnterDecoder command, final int known)
+    private RefusalCode refusalOf(final Node from, final UserEnterDecoder command, final int known)
     {
         final RefusalCode revocation = revocations.refusalOf(command.accountId(), command.keyEpoch());
         if (revocation != RefusalCode.NONE || known != UserDirectory.NONE)
         {
             return revocation;
         }
-        return users.isFull() ? RefusalCode.USERS_FULL : PlayerName.refusalOf(name);
+        final RefusalCode full = places.refusalOf(from, command);
+        return full != RefusalCode.NONE ? full : PlayerName.refusalOf(name);
     }
 
     private void open(final Node from, final UserEnterDecoder command)

@@ -1,0 +1,127 @@
+package io.muster.failover.operate;
+
+import io.muster.client.Client;
+import io.muster.client.ClientSettings;
+import io.muster.client.Player;
+import io.muster.client.PlayerState;
+import io.muster.client.SessionNode;
+import io.muster.client.account.Credential;
+import io.muster.console.local.PortBlock;
+import io.muster.failover.node.TestPlayer;
+import io.muster.node.Await;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+/** A server whose four places are taken. Players reconnect only while the test polls their client. */
+@Tag("operators")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class FullServerIT
+{
+    private static final int REFUSALS = 3;
+
+    private final PortBlock ports = PortBlock.claim();
+    private final String options = "--first-port " + ports.port(0) +
+        " --set session.connectionsMax=10 --set session.keyConnections=6 --set master.grace=600s";
+    private final Credential device = Credential.device(Credential.newDeviceSecret());
+    private final List<TestPlayer> players = new ArrayList<>();
+    private OperatedServer server;
+    private Client inside;
+    private Client outside;
+
+    /** An account and two visitors have seats, and the third visitor has none. */
+    @BeforeEach
+    void fill(@TempDir final Path folder) throws IOException
+    {
+        server = new OperatedServer(folder).start(options).awaitReady();
+        final ClientSettings settings = new ClientSettings();
+        settings.sessionNodes = server.operator.cluster().playerEndpoints().stream().map(SessionNode::of).toList();
+        inside = new Client(settings);
+        outside = new Client(settings);
+        players.add(new TestPlayer(inside, "Ada", (it) -> it.account().loginOrCreate(device, "Ada")));
+        Stream.of("Bob", "Cem", "Dan").forEach((name) -> players.add(new TestPlayer(inside, name)));
+        await(players, TestPlayer::isWelcome, inside);
+        players.subList(0, 3).forEach((it) -> it.player().create("connect-four", 2));
+        await(players.subList(0, 3), TestPlayer::isSeated, inside);
+    }
+
+    @AfterEach
+    void close()
+    {
+        inside.close();
+        outside.close();
+        server.close();
+        ports.close();
+    }
+
+    @Test
+    void shouldKeepThePlacesThroughADropAndARestartUntilALogout()
+    {
+        final List<String> before = usersAndInstances();
+        players.forEach((it) -> it.player().interrupt());
+        final TestPlayer newcomer = new TestPlayer(outside, "Eve");
+        expectRefused(newcomer);
+        await(players, (it) -> it.player().state() == PlayerState.ATTACHED, inside, outside);
+        assertEquals(before, usersAndInstances());
+
+        server.down();
+        await(players, (it) -> it.player().state() != PlayerState.ATTACHED, inside);
+        server.start(options).awaitReady();
+        expectRefused(newcomer);
+        await(players, (it) -> it.player().state() == PlayerState.ATTACHED, inside, outside);
+        assertEquals(before, usersAndInstances());
+
+        players.get(1).player().logout();
+        await(List.of(newcomer), TestPlayer::isWelcome, inside, outside);
+    }
+
+    @Test
+    void shouldGiveThePlaceOfAnAccountToItsSecondDevice()
+    {
+        final Player first = players.get(0).player();
+        final long instanceId = first.instanceId();
+        first.close();
+        expectRefused(new TestPlayer(outside, "Eve", (it) -> it.account().loginOrCreate(
+            Credential.device(Credential.newDeviceSecret()), "Eve")));
+
+        final TestPlayer second = new TestPlayer(inside, "Ada", (it) -> it.account().login(device));
+        await(List.of(second), TestPlayer::isWelcome, inside, outside);
+        assertEquals(instanceId, second.player().instanceId());
+    }
+
+    private void expectRefused(final TestPlayer newcomer)
+    {
+        final int before = newcomer.fullRefusals();
+        await(List.of(newcomer), (it) -> it.isWelcome() || it.fullRefusals() >= before + REFUSALS, outside);
+        assertFalse(newcomer.isWelcome());
+    }
+
+    private List<String> usersAndInstances()
+    {
+        return players.stream().map((it) -> it.player().userId() + " in " + it.player().instanceId()).toList();
+    }
+
+    private static void await(
+        final List<TestPlayer> awaited, final Predicate<TestPlayer> condition, final Client... clients)
+    {
+        Await.until(Operator.COMMAND_S, awaited::toString, () ->
+        {
+            Stream.of(clients).forEach((client) -> client.poll(System.nanoTime()));
+            return awaited.stream().allMatch(condition);
+        });
+    }
+}

@@ -1,0 +1,79 @@
+package io.muster.session;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.UserEnterDecoder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** A session node with 90 places for new users, and three connections for each address. */
+class NewcomerPlacesTest
+{
+    private static final int ADDRESS_CONNECTIONS = 3;
+
+    private final SessionFixture fixture =
+        new SessionFixture("session.connectionsMax", "100", "session.addressConnectionsMax", "" + ADDRESS_CONNECTIONS);
+
+    @AfterEach
+    void close()
+    {
+        fixture.close();
+    }
+
+    @Test
+    void shouldCloseALoginWithoutAPlaceAndNotCountIt()
+    {
+        for (int i = 0; i <= ADDRESS_CONNECTIONS; i++)
+        {
+            final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.login(7, "ada"));
+            final UserEnterDecoder enter = fixture.awaitUserEnter();
+            assertEquals(90, enter.places());
+
+            fixture.master.refusedUser(enter.connectionId(), RefusalCode.CONNECTIONS_FULL);
+            fixture.expectClosing(player, RefusalCode.CONNECTIONS_FULL);
+            drop(player);
+        }
+    }
+
+    @Test
+    void shouldGiveHalfOfThePlacesToAnAddressThatAbandonsItsUsers()
+    {
+        for (int i = 0; i < ADDRESS_CONNECTIONS; i++)
+        {
+            drop(fixture.loggedIn(500 + i));
+        }
+        assertEquals(45, placesOfNextLogin());
+
+        fixture.advance(20_000);
+        assertEquals(90, placesOfNextLogin());
+    }
+
+    @Test
+    void shouldNotCountALoginThatALogoutFollows()
+    {
+        for (int i = 0; i < ADDRESS_CONNECTIONS; i++)
+        {
+            final RawPlayer player = fixture.connect();
+            fixture.master.left(fixture.logIn(player, 500 + i), 500 + i);
+            fixture.expectClosing(player, RefusalCode.LOGGED_OUT);
+            drop(player);
+        }
+        assertEquals(90, placesOfNextLogin());
+    }
+
+    private int placesOfNextLogin()
+    {
+        final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.login(7, "ada"));
+        final int places = fixture.awaitUserEnter().places();
+        drop(player);
+        return places;
+    }
+
+    private void drop(final RawPlayer player)
+    {
+        player.close();
+        fixture.await(() -> fixture.count("connections") == 0 && fixture.agent.isVacant());
+        fixture.backend.commands.clear();
+    }
+}
