@@ -437,6 +437,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         failures = 0;
         isLogoutSent = false;
         isFirstEntry = false;
+        account.onWelcome();
         isBanned = false;
         become(PlayerState.ATTACHED);
         return true;

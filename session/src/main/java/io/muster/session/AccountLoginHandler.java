@@ -75,7 +75,7 @@ final class AccountLoginHandler
         {
             world.refuse(player, message.callId());
         }
-        else if (!logins.closeIfFull(player))
+        else if (!logins.closeIfFull(player, true))
         {
             extendDeadline(player);
             player.login.callId = message.callId();
@@ -121,7 +121,7 @@ final class AccountLoginHandler
             packet.wrapDetail(view);
             publisher.callRefused(player, packet.code(), packet.callId(), packet.untilMs(), view);
         }
-        else if (!logins.closeIfFull(player))
+        else if (!logins.closeIfFull(player, true))
         {
             publisher.accountAccepted(player, packet, name, view);
             player.login.keyEpoch = packet.keyEpoch();

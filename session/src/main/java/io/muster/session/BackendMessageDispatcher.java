@@ -125,6 +125,7 @@ final class BackendMessageDispatcher implements BackendListener
     @Override
     public void onRules(final ClusterRules rules)
     {
+        features.logins.onRules(rules);
         features.world.onRules(rules);
         features.friends.onRules(rules);
         features.accountGuard.onRules(rules);

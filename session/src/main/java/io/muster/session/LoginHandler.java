@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.world.LoginIds;
+import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.session.backend.CommandPublisher;
@@ -55,7 +56,8 @@ final class LoginHandler implements Feature
     private final CommandPublisher commands;
     private final ConnectionCloser closer;
     private final NameRules names;
-    private final NewcomerPlaces places;
+    private final NewcomerPlaces newcomers;
+    private boolean isMasterCounting;
 
     LoginHandler(
         final SessionSettings settings,
@@ -76,12 +78,17 @@ final class LoginHandler implements Feature
         this.commands = commands;
         this.closer = closer;
         names = new NameRules(settings.reservedNames);
-        places = new NewcomerPlaces(settings.gateway.limits);
+        newcomers = new NewcomerPlaces(settings.gateway.limits);
     }
 
     NameRules names()
     {
         return names;
+    }
+
+    void onRules(final ClusterRules rules)
+    {
+        isMasterCounting = rules.hasFairPlay();
     }
 
     /** A connection has opened and must log in before its deadline. */
@@ -120,16 +127,20 @@ final class LoginHandler implements Feature
             publisher.refused(player, name.refusal());
             return;
         }
-        if (!closeIfFull(player))
+        if (!closeIfFull(player, false))
         {
             enterByName(player, 0, clientId, name);
         }
     }
 
-    /** Closes a connection and returns true if only players with a key may log in. */
-    boolean closeIfFull(final Player player)
+    /**
+     * Closes a connection and returns true if only players with a key may log in. The master may keep a place for an
+     * account, so the logins of waiting newcomers do not count against an account while the master enforces the limit.
+     */
+    boolean closeIfFull(final Player player, final boolean isAccount)
     {
-        final boolean isFull = players.usersAndLogins() >= settings.gateway.limits.guestsMax;
+        final int taken = isAccount && isMasterCounting ? players.users() : players.usersAndLogins();
+        final boolean isFull = taken >= settings.gateway.limits.guestsMax;
         if (isFull)
         {
             closer.close(player, CONNECTIONS_FULL);
@@ -142,7 +153,7 @@ final class LoginHandler implements Feature
     {
         player.login.isNameUnchecked = accountId == 0;
         player.login.checks = 0;
-        player.login.places = places.onLogin(player.network, clock.nanoTime());
+        player.login.isWithinRate = newcomers.count(player.network, clock.nanoTime());
         player.accountId = accountId;
         player.name = name;
         player.clientId = clientId;
@@ -172,7 +183,7 @@ final class LoginHandler implements Feature
         final RefusalCode code = packet.code() == NONE ? player.name.refusal() : packet.code();
         if (code == NONE)
         {
-            commands.userEnterOnce(player);
+            commands.userEnterOnce(player, newcomers.places(player.login.isWithinRate));
         }
         else
         {
@@ -252,8 +263,11 @@ final class LoginHandler implements Feature
 
     private void refuseLogin(final Player player, final RefusalCode code, final DirectBuffer sentence)
     {
-        places.onRefused(player.network, player.login.places);
-        player.login.places = 0;
+        if (player.login.isWithinRate)
+        {
+            player.login.isWithinRate = false;
+            newcomers.forgive(player.network);
+        }
         if (code == CONNECTIONS_FULL)
         {
             closer.close(player, code); // As in closeIfFull: the client tries another node.
@@ -272,7 +286,7 @@ final class LoginHandler implements Feature
     {
         if (player.state() == LOGGING_OUT || player.state() == DELETED)
         {
-            places.onLogout(player.network);
+            newcomers.forgive(player.network);
         }
     }
 
@@ -310,7 +324,7 @@ final class LoginHandler implements Feature
             world.checkName(player);
             return;
         }
-        commands.userEnterOnce(player);
+        commands.userEnterOnce(player, newcomers.places(player.login.isWithinRate));
         player.login.isNameUnchecked &= !player.isEnterSent;
     }
 }

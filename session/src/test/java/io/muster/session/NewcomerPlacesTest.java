@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnterDecoder;
+import io.muster.node.link.ClusterRules;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,25 @@ class NewcomerPlacesTest
             drop(player);
         }
         assertEquals(90, placesOfNextLogin());
+    }
+
+    @Test
+    void shouldLetAnAccountReachTheMasterWhileNewcomersWaitForItsReply()
+    {
+        try (SessionFixture full = new SessionFixture(
+            "session.connectionsMax", "4", "session.addressConnectionsMax", "4", "session.keyConnections", "3"))
+        {
+            full.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, false)));
+            full.connect().sendMessage(PlayerFrameEncoder.login(7, "bob"));
+            full.awaitUserEnter();
+            final ScriptedWorld world = new ScriptedWorld(full);
+            world.slots(41);
+
+            full.connect().sendMessage(ScriptedWorld.loginAccount(1, 0, "Ada", "long enough"));
+            world.authenticated(world.awaitAuthenticate().connectionId(), 1, RefusalCode.NONE);
+
+            assertEquals(1, full.awaitUserEnter().places());
+        }
     }
 
     private int placesOfNextLogin()

@@ -28,6 +28,7 @@ public final class AccountLogin
     private long id;
     private String name = "";
     private boolean isCreated;
+    private boolean isWelcomed;
     private CallRefusedException refusal;
 
     /** True if the player logs in to an account, and not as a visitor. */
@@ -167,8 +168,17 @@ public final class AccountLogin
         final String accountName = message.name();
         final byte[] token = new byte[message.tokenLength()];
         message.getToken(token, 0, token.length);
+        // A full server may accept the account and refuse its user. The next attempt then uses the token.
+        final boolean isNew = message.isCreatedRaw() == BooleanType.TRUE.value() || isCreated && !isWelcomed;
         useToken(message.accountId(), accountName, token);
-        isCreated = message.isCreatedRaw() == BooleanType.TRUE.value();
+        isCreated = isNew;
+        isWelcomed = false;
+    }
+
+    /** The master has accepted the user of the account. */
+    public void onWelcome()
+    {
+        isWelcomed = true;
     }
 
     /** Stops the login. A password is forgotten in each case, and a token if it cannot work again. */

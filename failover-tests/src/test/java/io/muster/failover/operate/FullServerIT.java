@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A server whose four places are taken. Players reconnect only while the test polls their client. */
 @Tag("operators")
@@ -95,12 +96,17 @@ class FullServerIT
         final Player first = players.get(0).player();
         final long instanceId = first.instanceId();
         first.close();
-        expectRefused(new TestPlayer(outside, "Eve", (it) -> it.account().loginOrCreate(
-            Credential.device(Credential.newDeviceSecret()), "Eve")));
+        final TestPlayer newcomer = new TestPlayer(outside, "Eve",
+            (it) -> it.account().loginOrCreate(Credential.device(Credential.newDeviceSecret()), "Eve"));
+        expectRefused(newcomer);
 
         final TestPlayer second = new TestPlayer(inside, "Ada", (it) -> it.account().login(device));
         await(List.of(second), TestPlayer::isWelcome, inside, outside);
         assertEquals(instanceId, second.player().instanceId());
+
+        second.player().logout();
+        await(List.of(newcomer), TestPlayer::isWelcome, inside, outside);
+        assertTrue(newcomer.player().account().isCreated());
     }
 
     private void expectRefused(final TestPlayer newcomer)

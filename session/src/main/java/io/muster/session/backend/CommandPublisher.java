@@ -99,8 +99,10 @@ public final class CommandPublisher
 
     /**
      * Sends UserEnter for a player once. Does nothing while the master is not reachable; call it again in this case.
+     *
+     * @param places of this node that a new user may fill.
      */
-    public void userEnterOnce(final Player player)
+    public void userEnterOnce(final Player player, final int places)
     {
         if (player.isEnterSent || !backend.isRegistered() || !hasRoom())
         {
@@ -122,7 +124,7 @@ public final class CommandPublisher
             .keyEpoch(player.login.keyEpoch)
             .isReturn(player.login.returnsTo == 0 ? BooleanType.FALSE : BooleanType.TRUE)
             .isReattachment(player.state() == PlayerState.REATTACHING ? BooleanType.TRUE : BooleanType.FALSE)
-            .places(player.login.places)
+            .places(places)
             .name(name.text());
         send(userEnter.encodedLength());
     }

@@ -19,24 +19,21 @@ public final class NewcomerPlaces
         places = settings.guestsMax;
     }
 
-    /** Counts a login without a key, and returns the places for that login. */
-    public int onLogin(final long network, final long nowNs)
+    /** Counts a login without a key. Returns false if the network has reached its rate. */
+    public boolean count(final long network, final long nowNs)
     {
-        return rates.take(network, nowNs) ? places : (places + 1) / 2;
+        return rates.take(network, nowNs);
     }
 
-    /** Takes back a login that has created no user. @param granted the result of {@link #onLogin}, or 0. */
-    public void onRefused(final long network, final int granted)
-    {
-        if (granted == places)
-        {
-            rates.giveBack(network);
-        }
-    }
-
-    /** Takes back a login whose user has ended. */
-    public void onLogout(final long network)
+    /** Takes back a login that was refused, or whose user has logged out. */
+    public void forgive(final long network)
     {
         rates.giveBack(network);
+    }
+
+    /** Returns the places for a login. @param isWithinRate the result of {@link #count}. */
+    public int places(final boolean isWithinRate)
+    {
+        return isWithinRate ? places : (places + 1) / 2;
     }
 }

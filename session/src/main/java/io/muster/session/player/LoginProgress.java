@@ -11,8 +11,8 @@ public final class LoginProgress
     public int keyEpoch;
     /** The login that the client continues by itself; 0 if the player has asked for a login. */
     public long returnsTo;
-    /** The places of the node that this login may fill with a new user; 0 for a login with a key. */
-    public int places;
+    /** True if this login has no key, and is within its network's rate of new users. */
+    public boolean isWithinRate;
     /** True once the connection has sent a token. A reply does not name the kind of credential that it accepts. */
     public boolean hasSentToken;
     /** True if the connection has shown a credential of its account. */
@@ -22,7 +22,7 @@ public final class LoginProgress
     /** True while UserEnter must wait for the check of a visitor's name. */
     public boolean isNameUnchecked;
     /** The number of CheckName packets that were sent for the name. */
-    public int checks;
+    public char checks;
     /** The time of the last CheckName. */
     public long checkNs;
     /** The epoch of the slot table at the last CheckName. */
@@ -41,7 +41,7 @@ public final class LoginProgress
         isExtended = false;
         keyEpoch = 0;
         returnsTo = 0;
-        places = 0;
+        isWithinRate = false;
         hasSentToken = false;
         isConfirmed = false;
         isNameUnchecked = false;
