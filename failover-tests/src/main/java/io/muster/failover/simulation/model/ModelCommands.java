@@ -138,7 +138,8 @@ final class ModelCommands
         {
             model.world.on(from, command);
         }
-        else if (users.enterNamed(from, command, command.clientId(), command.eventSeq(), command.name()))
+        else if (users.enterNamed(
+            from, command.connectionId(), command.clientId(), command.eventSeq(), command.places(), command.name()))
         {
             model.users.get(model.nextUserId - 1).keyGeneration = command.keyGeneration();
             users.inheritRates(model.users.get(model.nextUserId - 1), command.nameKeyHigh());

@@ -73,12 +73,12 @@ final class ModelUsers
     /** Returns true if this created a user. */
     boolean enterNamed(
         final ModelNode from,
-        final UserEnterDecoder command,
+        final long connection,
         final long client,
         final long receivedSeq,
+        final int places,
         final String name)
     {
-        final long connection = command.connectionId();
         final ModelUser existing = model.usersByName.get(name);
         if (name.isEmpty())
         {
@@ -93,7 +93,7 @@ final class ModelUsers
             attach(existing, from, connection, true);
             sendMissed(existing, receivedSeq);
         }
-        else if (!refuseWithoutPlace(from, command))
+        else if (!refuseWithoutPlace(from, connection, places))
         {
             final ModelUser user = new ModelUser(model.nextUserId++, client, name, model);
             model.users.put(user.id, user);
@@ -105,18 +105,17 @@ final class ModelUsers
     }
 
     /** Returns true if there is no place for a new user. Detached users keep their places. */
-    boolean refuseWithoutPlace(final ModelNode from, final UserEnterDecoder command)
+    boolean refuseWithoutPlace(final ModelNode from, final long connection, final long places)
     {
-        final long places = model.featureLevel >= FeatureLevel.FAIR_PLAY ? command.places() : 0;
         final long others = model.nodes.values().stream()
             .filter((node) -> node != from && node.kind == NodeKind.SESSION && node.isUp && !node.isDraining())
             .mapToLong((node) -> node.capacity).sum();
         final boolean isAtLimit = model.users.size() == model.settings.usersMax();
-        final boolean isFull = isAtLimit || places > 0 &&
+        final boolean isFull = isAtLimit || model.featureLevel >= FeatureLevel.FAIR_PLAY && places > 0 &&
             (from.load() >= places || model.users.size() >= places + places * others / Math.max(1, from.capacity));
         if (isFull)
         {
-            refuse(from, command.connectionId(), isAtLimit ? RefusalCode.USERS_FULL : RefusalCode.CONNECTIONS_FULL);
+            refuse(from, connection, isAtLimit ? RefusalCode.USERS_FULL : RefusalCode.CONNECTIONS_FULL);
         }
         return isFull;
     }

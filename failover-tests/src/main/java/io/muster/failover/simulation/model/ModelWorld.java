@@ -72,6 +72,10 @@ final class ModelWorld
             users.refuse(from, command.connectionId(), revocation.code);
             return;
         }
+        if (user == null && users.refuseWithoutPlace(from, command.connectionId(), command.places()))
+        {
+            return;
+        }
         if (user != null && user.keyEpoch < command.keyEpoch())
         {
             users.kick(user, RefusalCode.ACCOUNT_LOGGED_OUT);
@@ -90,15 +94,11 @@ final class ModelWorld
     private void open(final ModelNode from, final UserEnterDecoder command)
     {
         final String name = command.name();
-        if (users.refuseWithoutPlace(from, command))
-        {
-            return;
-        }
         if (model.usersByName.containsKey(name))
         {
             users.kick(model.usersByName.get(name), RefusalCode.NAME_TAKEN);
         }
-        if (!users.enterNamed(from, command, 0, 0, name))
+        if (!users.enterNamed(from, command.connectionId(), 0, 0, 0, name))
         {
             return;
         }

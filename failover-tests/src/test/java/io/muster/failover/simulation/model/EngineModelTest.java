@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.ClusterSetting;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -25,7 +26,7 @@ class EngineModelTest
         "StopInstance, UserEntered FALSE, UserEntered TRUE, UserLeft, UserMoved, UserRefused KEY_EXPIRED, " +
         "UserRefused KEY_FORGED, UserRefused NAME_EMPTY, UserRefused NAME_TAKEN, UserRefused USERS_FULL, " +
         "UserRefused USER_UNKNOWN, UserSeated, UserUnseated, VacateSeat LEFT, VacateSeat USER_GONE, " +
-        "Refused TEMPLATE_UNKNOWN, UserRefused CONNECTIONS_FULL";
+        "Refused TEMPLATE_UNKNOWN";
 
     private final Set<String> receivedKinds = new TreeSet<>();
 
@@ -87,6 +88,21 @@ class EngineModelTest
 
         assertTrue(receivedKinds.containsAll(List.of("EndInstance", "Refused CODE_UNKNOWN", "Refused INSTANCE_LOCKED",
             "SeatClosed CLOSED_BY_OPERATOR", "SeatClosed GAME_FAILED", "UserRefused KICKED")), receivedKinds::toString);
+    }
+
+    @Test
+    void shouldFollowTheModelWhenSessionNodesAreFull()
+    {
+        for (long seed = 501; seed <= 500 + runs() / 4; seed++)
+        {
+            final RandomEngineRun randomRun =
+                new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
+            randomRun.addWorld();
+            randomRun.raiseLevel(FeatureLevel.FAIR_PLAY);
+            run(randomRun, seed, STEPS, STEPS / 2);
+        }
+
+        assertTrue(receivedKinds.contains("UserRefused CONNECTIONS_FULL"), receivedKinds::toString);
     }
 
     /** A session node is sent NodeSuspended, which the model does not predict, and then NodeDown. */

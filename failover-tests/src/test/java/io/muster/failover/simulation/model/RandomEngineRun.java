@@ -124,10 +124,7 @@ final class RandomEngineRun
         early.addRegistration("localhost");
         assertEquals(ApplyResult.REGISTRATION_MALFORMED, apply(early.batch(1, 1, 0)));
 
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
-        final int length = new RaiseFeatureLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-            .featureLevel(FeatureLevel.WORLD).limit();
-        assertEquals(ApplyResult.APPLIED, apply(new UnsafeBuffer(buffer, 0, length)));
+        raiseLevel(FeatureLevel.WORLD);
         nodes.addAll(List.of(early, new ScriptedNode(7, NodeKind.WORLD, 1)));
         commands.useAccounts();
     }
@@ -137,6 +134,14 @@ final class RandomEngineRun
     {
         usesRooms = true;
         commands.useRooms();
+    }
+
+    void raiseLevel(final int level)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final int length = new RaiseFeatureLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .featureLevel(level).limit();
+        assertEquals(ApplyResult.APPLIED, apply(new UnsafeBuffer(buffer, 0, length)));
     }
 
     private void remove(final OperationKind kind)
