@@ -59,6 +59,7 @@ final class SimulatedPlayer implements PlayerListener
     private long stepNs;
     private long restNs;
     private long outputNs;
+    private boolean hasUncountedSeat;
     private long patienceNs;
     private long leaveAtNs;
     private long lastEventSeq;
@@ -226,6 +227,7 @@ final class SimulatedPlayer implements PlayerListener
     @Override
     public void onUserReplaced(final Player player, final RefusalCode code, final String sentence)
     {
+        countCoinsOfSeat();
         lastEventSeq = 0;
         stateCheck.onResult();
         timers.cancelPending();
@@ -239,6 +241,7 @@ final class SimulatedPlayer implements PlayerListener
         {
             ledger.addProblem("was closed with " + cause.code() + ", " + cause.sentence());
         }
+        countCoinsOfSeat();
         timers.close(simulation.nowNs());
         become(PlayerStep.DONE);
     }
@@ -256,6 +259,7 @@ final class SimulatedPlayer implements PlayerListener
             social.onSeatGranted();
         }
         strategy.begin(player, simulation.nowNs());
+        hasUncountedSeat = true;
         isResultReported = false;
         isPatient = random.nextInt(LEAVES_EARLY_ONE_IN) != 0;
         patienceNs = PATIENCE_NS + (long)(random.nextDouble() * PATIENCE_NS);
@@ -274,10 +278,7 @@ final class SimulatedPlayer implements PlayerListener
             simulation.results().onLost(instanceId);
         }
         strategy.finish(ledger.ackedInputSeq());
-        if (account != null)
-        {
-            account.onSeatClosed(strategy);
-        }
+        countCoinsOfSeat();
         if (social != null)
         {
             social.onSeatClosed(strategy);
@@ -395,6 +396,16 @@ final class SimulatedPlayer implements PlayerListener
     public void onState(final Player player, final int key, final Output state)
     {
         strategy.onState(key, state);
+    }
+
+    /** A seat also ends with its user or its connection, and then no event closes the seat. */
+    private void countCoinsOfSeat()
+    {
+        if (account != null && hasUncountedSeat)
+        {
+            account.onSeatClosed(strategy);
+        }
+        hasUncountedSeat = false;
     }
 
     private void checkRefusal(
@@ -516,6 +527,7 @@ final class SimulatedPlayer implements PlayerListener
         if (nowNs - sinceNs >= (isAtEnd ? STOP_TIMEOUT_NS : simulation.timeoutNs()))
         {
             ledger.addProblem("timed out in step " + step + "; its connection is " + player.state());
+            countCoinsOfSeat();
             timers.close(nowNs);
             player.close();
             become(PlayerStep.DONE);

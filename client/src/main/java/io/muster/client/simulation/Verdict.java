@@ -90,6 +90,7 @@ final class Verdict
         require(!settings.hasAccounts || settings.gamesMin == 0 || coins.granted() > 0, "void: no coin was granted");
         report(coins.lost(), "%d coins were lost");
         report(coins.duplicated(), "%d coins were granted twice");
+        report(coins.unchecked(), "%d coins were not checked, since their players could not read a balance");
     }
 
     private void require(final boolean holds, final String otherwise)

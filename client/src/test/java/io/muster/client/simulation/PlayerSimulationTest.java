@@ -98,6 +98,35 @@ class PlayerSimulationTest
         assertEquals(isReported, finish().coins().duplicated() > 0);
     }
 
+    /** No event closes the seat, and the fake world node answers no read of a balance. */
+    @ParameterizedTest
+    @ValueSource(strings = { "user", "connection", "servers" })
+    void shouldReportTheCoinsOfAnOpenSeatAsUncheckedAfterTheLossOf(final String lost)
+    {
+        final PlayerSimulationSettings settings = settingsOf(2, "arena");
+        settings.hasAccounts = true;
+        servers.arenaTickNs = TimeUnit.MILLISECONDS.toNanos(200);
+        simulation = new PlayerSimulation(settings);
+        await(() -> inputsGiven() >= 70);
+        assertEquals(0, simulation.results().finished());
+
+        switch (lost)
+        {
+            case "user" ->
+            {
+                servers.users.clear();
+                servers.nodes.forEach(FakeSessionNode::cutAll);
+            }
+            case "connection" ->
+                List.copyOf(servers.users.values()).forEach((user) -> servers.close(user, RefusalCode.LOGGED_OUT));
+            default -> servers.nodes.forEach(FakeSessionNode::close);
+        }
+        final PlayerSimulationResult result = finish();
+
+        expectFault(result, "coins were not checked", (counts) -> counts.coins().unchecked());
+        assertEquals(0, result.coins().lost());
+    }
+
     @Test
     void shouldJoinOrCreateWithoutASearch()
     {

@@ -55,7 +55,8 @@ public record LedgerCheck(String summary, List<String> failures)
         {
             failures.add(mismatches + " balances differ from their ledger: " + audit.path("examples"));
         }
-        if (minted != coins.granted())
+        // A player without a balance cannot settle its coins in doubt. The players' verdict reports that player.
+        if (minted != coins.granted() && coins.unchecked() == 0)
         {
             failures.add("the ledger has granted " + minted + " coins, but the players have earned " + coins.granted());
         }

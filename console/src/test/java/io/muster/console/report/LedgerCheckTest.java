@@ -28,6 +28,12 @@ class LedgerCheckTest
     }
 
     @Test
+    void shouldNotCompareTheLedgerWithCoinsThatNoPlayerHasChecked()
+    {
+        assertEquals(List.of(), LedgerCheck.of(audit(13, 0), new CoinCounts(12, 5, 0, 0)).failures());
+    }
+
+    @Test
     void shouldReportBalancesThatTheLedgerDoesNotExplain()
     {
         assertTrue(LedgerCheck.of(audit(12, 2), EARNED).failures().get(0).startsWith("2 balances differ"));

@@ -24,6 +24,18 @@ public record CoinCounts(long granted, long held, long lost, long duplicated)
         return new CoinCounts(granted, balance, Math.max(0, granted - balance), Math.max(0, balance - granted));
     }
 
+    /** The counts of a player that has not read its balance since it earned more than {@code lastBalance}. */
+    static CoinCounts ofUnread(final long earned, final long lastBalance)
+    {
+        return new CoinCounts(earned, lastBalance, 0, 0);
+    }
+
+    /** Returns the coins that are owed to players who could not read their balances. */
+    public long unchecked()
+    {
+        return granted - held - lost + duplicated;
+    }
+
     public CoinCounts plus(final CoinCounts other)
     {
         return new CoinCounts(

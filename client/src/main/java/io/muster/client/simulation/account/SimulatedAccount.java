@@ -93,6 +93,7 @@ public final class SimulatedAccount
 
     public CoinCounts counts()
     {
-        return CoinCounts.of(earned, inDoubt, balance);
+        return isRead || balance >= earned ? CoinCounts.of(earned, inDoubt, balance) :
+            CoinCounts.ofUnread(earned, balance);
     }
 }
