@@ -4,6 +4,7 @@ import io.muster.game.guard.GameThread;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * The number of a worker's duty cycles, and the instance that it is calling. The worker's thread writes them, and the
@@ -15,9 +16,21 @@ public final class WorkerProgress
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong instanceId = new AtomicLong();
     private final AtomicLong nextTickNs = new AtomicLong();
+    private final LongSupplier loadedClasses;
     /** Null for a worker without a thread of its own. */
     private volatile Thread thread;
     private long processorNs;
+    private long classCount;
+
+    public WorkerProgress()
+    {
+        this(() -> ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
+    }
+
+    WorkerProgress(final LongSupplier loadedClasses)
+    {
+        this.loadedClasses = loadedClasses;
+    }
 
     /** Returns the number of duty cycles so far. */
     public long cycles()
@@ -49,19 +62,24 @@ public final class WorkerProgress
     }
 
     /**
-     * Returns an interval without the time in which the worker has waited for a processor, as while a whole server
-     * loads its classes. A worker that is blocked in a system call is runnable too, but has not run at all.
+     * Returns an interval without the time in which the worker has waited for a processor, or for the classes that
+     * other threads load while a whole server starts. A worker that is blocked in a system call is runnable too, but
+     * has not run at all.
      */
     public long withoutWaitForProcessor(final long intervalNs)
     {
         final Thread worker = thread;
-        if (worker == null || worker.getState() != Thread.State.RUNNABLE)
+        final Thread.State state = worker == null ? Thread.State.NEW : worker.getState();
+        if (state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED)
         {
             return intervalNs;
         }
         final long beforeNs = processorNs;
+        final long classesBefore = classCount;
         processorNs = ManagementFactory.getThreadMXBean().getThreadCpuTime(worker.getId());
-        return processorNs > beforeNs ? Math.min(intervalNs, processorNs - beforeNs) : intervalNs;
+        classCount = loadedClasses.getAsLong();
+        final long ranNs = Math.max(0, Math.min(intervalNs, processorNs - beforeNs));
+        return classCount > classesBefore || state == Thread.State.RUNNABLE && ranNs > 0 ? ranNs : intervalNs;
     }
 
     public void startCycle()

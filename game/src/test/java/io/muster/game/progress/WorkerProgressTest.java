@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +14,8 @@ class WorkerProgressTest
 {
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    private final WorkerProgress progress = new WorkerProgress();
+    private final AtomicLong loadedClasses = new AtomicLong();
+    private final WorkerProgress progress = new WorkerProgress(loadedClasses::get);
 
     @Test
     void shouldCountOnlyTheProcessorTimeWhileTheWorkerIsRunnable() throws Exception
@@ -29,5 +31,33 @@ class WorkerProgressTest
 
         assertTrue(counted.get() > 0 && counted.get() < DAY_NS);
         assertEquals(DAY_NS, progress.withoutWaitForProcessor(DAY_NS));
+    }
+
+    @Test
+    void shouldCountTheWaitForAMonitorUnlessOtherThreadsLoadClasses() throws Exception
+    {
+        final Object loader = new Object();
+        final Thread worker = new GameThread(() ->
+        {
+            progress.startCycle();
+            synchronized (loader)
+            {
+                progress.endCycle();
+            }
+        }, null);
+        synchronized (loader)
+        {
+            worker.start();
+            while (worker.getState() != Thread.State.BLOCKED || progress.cycles() == 0)
+            {
+                Thread.yield();
+            }
+
+            assertEquals(DAY_NS, progress.withoutWaitForProcessor(DAY_NS));
+            loadedClasses.incrementAndGet();
+            assertTrue(progress.withoutWaitForProcessor(DAY_NS) < DAY_NS);
+            assertEquals(DAY_NS, progress.withoutWaitForProcessor(DAY_NS));
+        }
+        worker.join();
     }
 }
