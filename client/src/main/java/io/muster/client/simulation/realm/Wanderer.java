@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
+import io.muster.client.PlayerState;
 import io.muster.client.Refusal;
 import io.muster.client.account.Credential;
 import io.muster.codecs.RefusalCode;
@@ -170,6 +171,11 @@ final class Wanderer implements PlayerListener
         direction = random.nextBoolean() ? -1 : 1;
         steps = 0;
         gateNs = 0;
+    }
+
+    boolean isConnected()
+    {
+        return player.state() == PlayerState.ATTACHED;
     }
 
     boolean isSeated()

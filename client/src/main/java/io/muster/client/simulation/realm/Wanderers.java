@@ -21,7 +21,6 @@ public final class Wanderers
 
     private static final int VIOLATIONS_MAX = 10;
     private static final long LOGIN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(90);
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final double NS_PER_MS = 1e6;
 
@@ -57,8 +56,8 @@ public final class Wanderers
     private void wander(final int count, final IntPredicate goesOn)
     {
         final long startNs = nowNs;
-        long progressNs = nowNs;
-        while (goesOn.test(transfers) && violations.size() < VIOLATIONS_MAX && nowNs - progressNs < STALL_NS)
+        final StallWatch stall = new StallWatch();
+        while (goesOn.test(transfers) && violations.size() < VIOLATIONS_MAX && !stall.isStalled())
         {
             if (bots.size() < count && nowNs - startNs >= bots.size() * LOGIN_INTERVAL_NS)
             {
@@ -66,28 +65,33 @@ public final class Wanderers
             }
 
             final int before = transfers;
+            final long beforeNs = nowNs;
             poll();
             bots.forEach(Wanderer::step);
-            progressNs = transfers > before ? nowNs : progressNs;
+            stall.pass(nowNs - beforeNs, bots.stream().anyMatch(Wanderer::isConnected), transfers > before);
         }
 
-        check(nowNs - progressNs < STALL_NS, "no transfer for " + TimeUnit.NANOSECONDS.toSeconds(STALL_NS) + " s");
+        check(!stall.isStalled(), stall.sentence());
     }
 
-    /** Lets the last transfers end. Then each bot must have a seat, and each gem at most one owner. */
+    /**
+     * Lets the last transfers end. Then each bot must have a seat, and each gem at most one owner. A run that has
+     * already failed does not wait for the seats, and so does not check them.
+     */
     private void settle()
     {
         final long startNs = nowNs;
-        while (nowNs - startNs < SETTLE_NS ||
-            nowNs - startNs < STALL_NS && violations.isEmpty() && !bots.stream().allMatch(Wanderer::isSeated))
+        while (nowNs - startNs < SETTLE_NS || nowNs - startNs < StallWatch.STALL_NS && violations.isEmpty() &&
+            !bots.stream().allMatch(Wanderer::isSeated))
         {
             poll();
         }
 
+        final boolean hasFailed = !violations.isEmpty();
         final Set<String> gems = new HashSet<>();
         for (final Wanderer bot : bots)
         {
-            check(bot.isSeated(), bot + " has no seat");
+            check(hasFailed || bot.isSeated(), bot + " has no seat");
             bot.bag().forEach((gem) -> check(gems.add(gem), "the gem " + gem + " is in two bags"));
             bot.logOut();
         }
