@@ -1,5 +1,6 @@
 package io.muster.master;
 
+import io.muster.codecs.Capability;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -63,7 +64,7 @@ final class MemoryWatch
         }
         catch (final CodedException shortage)
         {
-            if (isStarting && settings.level().hasFairPlay())
+            if (isStarting && settings.level().has(Capability.CHECKED_MEMORY))
             {
                 throw shortage;
             }

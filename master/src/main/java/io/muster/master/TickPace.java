@@ -1,10 +1,10 @@
 package io.muster.master;
 
+import io.muster.codecs.Capability;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.NodeView;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.master.engine.settings.FeatureLevel;
 
 /**
  * Decides when the next tick is due. Each tick is an entry of the log, which all replicas sync and apply, so a cluster
@@ -57,7 +57,7 @@ final class TickPace
     {
         final EngineSettings settings = engine.settings().inForce();
         final NodeView nodes = engine.nodes();
-        boolean mayRest = nodes.featureLevel() >= FeatureLevel.FAIR_PLAY && engine.users() == 0 &&
+        boolean mayRest = nodes.featureLevel() >= Capability.RESTING_TICKS.level() && engine.users() == 0 &&
             engine.instances() == 0 && settings.silenceMaxMs() >= 2 * RESTING_MS;
         for (int slot = 0; mayRest && slot < nodes.slotsUsed(); slot++)
         {

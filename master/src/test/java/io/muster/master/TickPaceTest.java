@@ -1,5 +1,6 @@
 package io.muster.master;
 
+import io.muster.codecs.Capability;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.log.LogClock;
@@ -18,7 +19,7 @@ class TickPaceTest
     @Test
     void shouldRestOnlySomeSecondsAfterTheLastRequest()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.RESTING_TICKS.level());
         assertEquals(LogClock.TICK_MS, intervalAfter(TickPace.EMPTY_TICKS_MAX));
         assertEquals(TickPace.RESTING_MS, intervalAfter(2));
 
@@ -38,7 +39,7 @@ class TickPaceTest
     @Test
     void shouldNotRestWithAUser()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.RESTING_TICKS.level());
         session.send((it) -> it.enter(1, 1, "ada"));
 
         assertEquals(LogClock.TICK_MS, intervalAfter(100));
@@ -47,7 +48,7 @@ class TickPaceTest
     @Test
     void shouldExpireALeaseWithinOneShortTick()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.RESTING_TICKS.level());
         long intervalMs = intervalAfter(100);
         long silentMs = 0;
         while (session.isUp())

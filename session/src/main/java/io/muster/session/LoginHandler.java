@@ -1,6 +1,7 @@
 package io.muster.session;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.RefusalCode;
@@ -88,7 +89,7 @@ final class LoginHandler implements Feature
 
     void onRules(final ClusterRules rules)
     {
-        isMasterCounting = rules.hasFairPlay();
+        isMasterCounting = rules.has(Capability.KEPT_PLACES);
     }
 
     /** A connection has opened and must log in before its deadline. */

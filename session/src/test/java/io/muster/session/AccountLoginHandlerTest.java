@@ -4,6 +4,7 @@ import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DeleteAccountEncoder;
@@ -75,7 +76,7 @@ class AccountLoginHandlerTest
     @Test
     void shouldLetAStrictDeletionPassOnlyShortlyAfterACredential()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, true)));
+        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.STRICT_RULES.level(), true)));
         world.slots(41);
         world.logIn(player, 500);
         player.sendMessage(deleteAccount());
@@ -90,7 +91,7 @@ class AccountLoginHandlerTest
     @Test
     void shouldNotTakeTheReplyToATokenForThatToAPassword()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, true)));
+        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.STRICT_RULES.level(), true)));
         world.slots(41);
         final byte[] token = loginAccount(1, 0, "", "");
         token[MessageHeaderEncoder.ENCODED_LENGTH + LoginAccountEncoder.kindEncodingOffset()] =

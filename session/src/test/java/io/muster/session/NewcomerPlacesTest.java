@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.node.link.ClusterRules;
@@ -69,7 +70,7 @@ class NewcomerPlacesTest
         try (SessionFixture full = new SessionFixture(
             "session.connectionsMax", "4", "session.addressConnectionsMax", "4", "session.keyConnections", "3"))
         {
-            full.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, false)));
+            full.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.KEPT_PLACES.level(), false)));
             full.connect().sendMessage(PlayerFrameEncoder.login(7, "bob"));
             full.awaitUserEnter();
             final ScriptedWorld world = new ScriptedWorld(full);

@@ -1,6 +1,7 @@
 package io.muster.world;
 
 import io.aeron.Aeron;
+import io.muster.codecs.Capability;
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
@@ -136,7 +137,7 @@ public final class WorldNode implements Node
         new AccountPages(accounts.operations(), accounts.messages().profiles(), new ReportingStore(store, outbox),
             events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
-            () -> outbox.rules().hasFairPlay()).addTo(commands);
+            () -> outbox.rules().has(Capability.ASSETS)).addTo(commands);
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
             features.leaderboards().reader(), features.leaderboards().seasons().parked(), features.reports(),
             features.debts(), store).addTo(commands);

@@ -2,6 +2,7 @@ package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeVersionEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -22,7 +23,6 @@ import io.muster.console.operate.Operations;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.version.VersionFile;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -62,7 +62,7 @@ final class VersionChanges
     /** Returns the versions with the names of their games, newest first. */
     List<ObjectNode> list()
     {
-        if (level() < ClusterRules.FAIR_PLAY)
+        if (level() < Capability.VERSIONS.level())
         {
             return List.of();
         }
@@ -85,10 +85,10 @@ final class VersionChanges
     /** @throws CodedException VERSION_REFUSED if the feature level has no versions. */
     void requireLevel()
     {
-        if (level() < ClusterRules.FAIR_PLAY)
+        if (level() < Capability.VERSIONS.level())
         {
             throw ErrorCode.VERSION_REFUSED.exception(
-                "versions need feature level " + ClusterRules.FAIR_PLAY + "; see ./muster upgrade finalize");
+                "versions need feature level " + Capability.VERSIONS.level() + "; see ./muster upgrade finalize");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
+import io.muster.codecs.Capability;
 import io.muster.console.local.NodeStatus;
-import io.muster.node.link.ClusterRules;
 
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public final class StrictNotice
     public static Optional<String> of(final long featureLevel, final long strict)
     {
         return featureLevel <= 0 || strict == 1 ? Optional.empty() : Optional.of(OPEN +
-            (featureLevel < ClusterRules.FAIR_PLAY ? "Finalize the upgrade, then run " : "Turn it on with ") +
+            (featureLevel < Capability.STRICT_RULES.level() ? "Finalize the upgrade, then run " : "Turn it on with ") +
             "./muster settings set master.strict true");
     }
 

@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.InstanceBlockedEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
@@ -160,7 +161,7 @@ final class AgentCommands
     /** Queues the command that keeps a standby from taking over, or lets it again. */
     void setBlocked(final long instanceId, final boolean isBlocked)
     {
-        if (isLinkUp && level >= ClusterRules.FAIR_PLAY)
+        if (isLinkUp && level >= Capability.GUARDED_TAKEOVERS.level())
         {
             blocked.addLong(isBlocked ? instanceId : -instanceId);
         }

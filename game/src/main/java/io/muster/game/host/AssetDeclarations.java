@@ -1,5 +1,6 @@
 package io.muster.game.host;
 
+import io.muster.codecs.Capability;
 import io.muster.game.GameType;
 import io.muster.game.version.Declarations;
 import io.muster.node.link.ClusterRules;
@@ -26,7 +27,7 @@ final class AssetDeclarations
 
     void onRules(final ClusterRules rules)
     {
-        isKnown = rules.hasFairPlay();
+        isKnown = rules.has(Capability.ASSETS);
     }
 
     /** Sends unsent declarations. Returns false when the link's window is full; the caller retries later. */

@@ -1,11 +1,11 @@
 package io.muster.game.host;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.leaderboard.SeasonRewards;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
 import io.muster.game.version.Declarations;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.link.ClusterRules;
 
 import java.util.List;
 
@@ -15,7 +15,7 @@ final class LeaderboardDeclarations
     private List<Leaderboard> boards;
     private int next;
     private boolean hasStore;
-    private boolean hasFairPlay;
+    private boolean allowsAnyAsset;
     private boolean areRewardsWithheld;
 
     LeaderboardDeclarations(final List<Leaderboard> boards)
@@ -33,8 +33,8 @@ final class LeaderboardDeclarations
     /** Declares the leaderboards again when all world nodes can read their rewards. */
     void onLevel(final int level)
     {
-        hasFairPlay = level >= ClusterRules.FAIR_PLAY;
-        if (hasFairPlay && areRewardsWithheld)
+        allowsAnyAsset = level >= Capability.ASSETS.level();
+        if (allowsAnyAsset && areRewardsWithheld)
         {
             areRewardsWithheld = false;
             next = 0;
@@ -69,7 +69,7 @@ final class LeaderboardDeclarations
     private SeasonRewards rewardsOf(final Leaderboard board)
     {
         final SeasonRewards all = Declarations.rewardsOf(board);
-        final SeasonRewards readable = hasFairPlay ? all : all.withPlainAssets();
+        final SeasonRewards readable = allowsAnyAsset ? all : all.withPlainAssets();
         if (!readable.equals(all))
         {
             areRewardsWithheld = true;

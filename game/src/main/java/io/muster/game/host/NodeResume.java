@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceMissingEncoder;
 import io.muster.codecs.InstancesKeptDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -69,7 +70,7 @@ final class NodeResume
 
     void onRules(final ClusterRules rules)
     {
-        hasSavedGames = rules.hasFairPlay();
+        hasSavedGames = rules.has(Capability.SAVED_GAMES);
     }
 
     /** True if the master keeps the instances of a node that has saved them. */

@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DeclareSamplesEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
@@ -96,7 +97,7 @@ final class SampleSwitch
     /** Declares the samples once in each incarnation. Returns false when the link's window is full. */
     boolean sendPending(final MasterPort master)
     {
-        if (isSent || !rules.hasFairPlay())
+        if (isSent || !rules.has(Capability.STRICT_RULES))
         {
             return true;
         }

@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceMissingEncoder;
@@ -26,7 +27,6 @@ import io.muster.game.InstanceDescription;
 import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.GameRoom;
 import io.muster.game.runner.GameRunner;
-import io.muster.node.link.ClusterRules;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -109,19 +109,19 @@ public final class MasterPublisher
     /** True if every node that may continue an instance knows the keys of random numbers. */
     public boolean knowsRandomKeys()
     {
-        return level >= ClusterRules.FAIR_PLAY;
+        return level >= Capability.SECRET_RANDOM.level();
     }
 
     /** True if the master keeps the instances of a node that has saved them. */
     public boolean knowsSavedGames()
     {
-        return level >= ClusterRules.FAIR_PLAY;
+        return level >= Capability.SAVED_GAMES.level();
     }
 
     /** True if every standby lets a transfer wait for a player that is away and lacks events. */
     boolean awaitsTravellers()
     {
-        return level >= ClusterRules.FAIR_PLAY;
+        return level >= Capability.AWAITED_TRANSFERS.level();
     }
 
     /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */

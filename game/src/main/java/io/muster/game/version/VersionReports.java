@@ -1,6 +1,7 @@
 package io.muster.game.version;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeVersionEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -122,7 +123,7 @@ public final class VersionReports
 
     public void onRules(final ClusterRules rules)
     {
-        hasVersions = rules.hasFairPlay();
+        hasVersions = rules.has(Capability.VERSIONS);
         isServingDue = hasVersions;
     }
 

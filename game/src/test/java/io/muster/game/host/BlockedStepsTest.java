@@ -1,12 +1,12 @@
 package io.muster.game.host;
 
+import io.muster.codecs.Capability;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.progress.WorkerProgress;
 import io.muster.game.version.VersionLibrary;
 import io.muster.game.version.VersionReports;
 import io.muster.game.version.VersionSource;
 import io.muster.game.worker.WorkerChannel;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.settings.Settings;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class BlockedStepsTest
     @Test
     void shouldNameALongStepBeforeHalfTheTimeoutOfStandbysAndThenItsEnd()
     {
-        register(ClusterRules.FAIR_PLAY);
+        register(Capability.GUARDED_TAKEOVERS.level());
         worker.startCall(7);
         assertEquals(List.of(), advance(3, 50));
         assertEquals(List.of("blocked 7 TRUE"), advance(2, 50));
@@ -45,7 +45,7 @@ class BlockedStepsTest
     @Test
     void shouldNotBlameAStepForAPauseOfTheProcess()
     {
-        register(ClusterRules.FAIR_PLAY);
+        register(Capability.GUARDED_TAKEOVERS.level());
         worker.startCall(7);
         advance(1, 50);
 
@@ -55,7 +55,7 @@ class BlockedStepsTest
     @Test
     void shouldSendNothingToAMasterThatDoesNotKnowTheCommand()
     {
-        register(ClusterRules.FAIR_PLAY - 1);
+        register(Capability.GUARDED_TAKEOVERS.level() - 1);
         worker.startCall(7);
 
         assertEquals(List.of(), advance(100, 50));

@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SamplesListedDecoder;
@@ -27,7 +28,7 @@ class SampleSwitchTest
     {
     }
 
-    private static final ClusterRules STRICT = new ClusterRules(ClusterRules.FAIR_PLAY, true);
+    private static final ClusterRules STRICT = new ClusterRules(Capability.STRICT_RULES.level(), true);
     private static final DocumentCollection NOTES = DocumentCollection.of("hall.notes", 8);
 
     private final GameType sample = new HeroHall.Type();

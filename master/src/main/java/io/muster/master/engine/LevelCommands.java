@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.directory.Directories;
@@ -52,7 +53,7 @@ final class LevelCommands
     /** Sends the level and {@code master.strict} to all nodes that are up. */
     void sendRules(final NodeEvents events)
     {
-        if (settings.level().hasFairPlay())
+        if (settings.level().has(Capability.STRICT_RULES))
         {
             for (Node node = nodes.first(); node != null; node = nodes.next(node))
             {

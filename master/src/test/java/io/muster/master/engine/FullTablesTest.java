@@ -3,6 +3,7 @@ package io.muster.master.engine;
 import io.muster.codecs.BanWantedDecoder;
 import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
@@ -26,7 +27,6 @@ import io.muster.codecs.ScoreOrder;
 import io.muster.codecs.ScoreRefusalNotedDecoder;
 import io.muster.codecs.SetStatusEncoder;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class FullTablesTest
     @BeforeEach
     void logIn()
     {
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.LOSSLESS_TABLES.level());
         session = TestNode.session(log, 1).up();
         game = TestNode.game(log, 2, 3, "arena").up();
         world = TestNode.world(log, 3).up();

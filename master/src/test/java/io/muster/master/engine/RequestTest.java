@@ -1,7 +1,7 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -29,7 +29,7 @@ class RequestTest
     void shouldNotLetAnOldConnectionTakeAUserBackAfterALostLink()
     {
         final TestNode other = TestNode.session(log, 3).up();
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.SANCTIONS.level());
         session.send((it) -> it.resume(50, 1, 0));
         other.send((it) -> it.resume(51, 1, 0));
         Stream.of(session, other).forEach((node) -> node.receive(0, (buffer, offset) -> null));

@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.Capability;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class UserPlacesTest
     private static final int PLACES = 2;
     private static final List<String> REFUSED = List.of("UserRefused 9 CONNECTIONS_FULL");
 
-    private final TestLog log = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+    private final TestLog log = TestLog.atLevel(Capability.KEPT_PLACES.level());
     private final TestNode session = TestNode.session(log, 1).up();
 
     @Test

@@ -1,5 +1,7 @@
 package io.muster.node.link;
 
+import io.muster.codecs.Capability;
+
 /**
  * The values of the master's log that nodes obey.
  *
@@ -8,15 +10,12 @@ package io.muster.node.link;
  */
 public record ClusterRules(int featureLevel, boolean isStrict)
 {
-    /** The first feature level at which the master sends rules. */
-    public static final int FAIR_PLAY = 6;
-
-    /** The rules of a cluster below {@link #FAIR_PLAY}, and of a node that has not registered yet. */
+    /** The rules of a cluster without {@link Capability#STRICT_RULES}, and of a node that has not registered yet. */
     public static final ClusterRules NONE = new ClusterRules(0, false);
 
-    /** True if the level in force is at least {@link #FAIR_PLAY}, so that no node can return to 25af58f2. */
-    public boolean hasFairPlay()
+    /** True if the level in force has a capability, so that no node can return to a release without the capability. */
+    public boolean has(final Capability capability)
     {
-        return featureLevel >= FAIR_PLAY;
+        return featureLevel >= capability.level();
     }
 }

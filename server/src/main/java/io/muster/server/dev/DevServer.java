@@ -1,6 +1,7 @@
 package io.muster.server.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.create.ClientLanguage;
@@ -11,7 +12,6 @@ import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.settings.Settings;
 import io.muster.node.version.VersionFile;
 import io.muster.server.Server;
@@ -192,9 +192,9 @@ final class DevServer implements Node
     private void applySettings()
     {
         final Optional<NodeStatus> master = server.cluster().status(server.node(ProcessKind.MASTER));
-        if (master.filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < ClusterRules.FAIR_PLAY).isPresent())
+        if (master.filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < Capability.VERSIONS.level()).isPresent())
         {
-            change("/settings/feature-level?level=" + ClusterRules.FAIR_PLAY);
+            change("/settings/feature-level?level=" + Capability.VERSIONS.level());
         }
         if (master.filter((it) -> it.number(NodeStatus.STRICT) == (isStrict ? 1 : 0)).isEmpty())
         {

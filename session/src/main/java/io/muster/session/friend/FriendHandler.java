@@ -2,6 +2,7 @@ package io.muster.session.friend;
 
 import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsChangedDecoder;
 import io.muster.codecs.FriendsListedEncoder;
@@ -54,7 +55,7 @@ public final class FriendHandler implements Feature
     private final ListState[] statesBySlot;
 
     private long lastLoadId;
-    private boolean hasFairPlay;
+    private boolean hasSanctions;
 
     /** @param onBlocksChanged receives a player whose blocks have changed, have loaded, or have failed to load. */
     public FriendHandler(
@@ -78,7 +79,7 @@ public final class FriendHandler implements Feature
 
     public void onRules(final ClusterRules rules)
     {
-        hasFairPlay = rules.hasFairPlay();
+        hasSanctions = rules.has(Capability.SANCTIONS);
     }
 
     @Override
@@ -88,9 +89,9 @@ public final class FriendHandler implements Feature
         {
             final ListState state = stateOf(player);
             state.isMirrored = event.resumed() != BooleanType.TRUE;
-            player.awaitsBlocks = hasFairPlay ?
+            player.awaitsBlocks = hasSanctions ?
                 player.awaitsBlocks || state.wantedLoadId == 0 : state.wantedLoadId == 0 && !world.isEmpty();
-            player.relations().hasUnconfirmedBlocks |= hasFairPlay && state.isMirrored;
+            player.relations().hasUnconfirmedBlocks |= hasSanctions && state.isMirrored;
             reload(player, 0, 0);
         }
     }
@@ -186,7 +187,7 @@ public final class FriendHandler implements Feature
             state.isMirrored = false;
             onBlocksChanged.accept(player);
         }
-        state.isMirrored = state.isMirrored || !hasFairPlay && packet.version() == StoreLimits.ABSENT ||
+        state.isMirrored = state.isMirrored || !hasSanctions && packet.version() == StoreLimits.ABSENT ||
             mirror.send(player);
 
         if (state.isSubscribed && (packet.callId() != 0 || hash != state.sentHash))
@@ -248,7 +249,7 @@ public final class FriendHandler implements Feature
     /** Tickets and live chat wait for the blocks. Below feature level 6 they wait only for the first attempts. */
     private void onLoadFailed(final Player player)
     {
-        if (!hasFairPlay)
+        if (!hasSanctions)
         {
             stopAwaiting(player);
         }

@@ -1,5 +1,6 @@
 package io.muster.session.front;
 
+import io.muster.codecs.Capability;
 import io.muster.node.link.ClusterRules;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -24,7 +25,7 @@ public final class NearerNodes implements Feature
     private final AtomicCounter named;
     private final boolean isOn;
 
-    private boolean hasFairPlay;
+    private boolean hasOrderedLogins;
 
     public NearerNodes(
         final PlayerPublisher publisher,
@@ -41,14 +42,14 @@ public final class NearerNodes implements Feature
     /** Below feature level 6, a node that loses its link during a move takes the user back from the nearer node. */
     public void onRules(final ClusterRules rules)
     {
-        hasFairPlay = rules.hasFairPlay();
+        hasOrderedLogins = rules.has(Capability.ORDERED_LOGINS);
     }
 
     @Override
     public void sweep(final Player player, final long nowNs)
     {
         final Seat seat = player.seat;
-        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && hasFairPlay && seat.isTaken() &&
+        if (seat.frontNodeId > 0 && seat.packets >= RELAYED_MIN && isOn && hasOrderedLogins && seat.isTaken() &&
             player.schemaVersion >= SINCE_VERSION && player.state() == PlayerState.LOGGED_IN &&
             sessionNodes.hasOtherAddress(seat.frontNodeId))
         {

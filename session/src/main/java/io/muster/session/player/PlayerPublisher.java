@@ -4,6 +4,7 @@ import io.muster.codecs.AccountAcceptedEncoder;
 import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -86,7 +87,7 @@ public final class PlayerPublisher
 
     public void onRules(final ClusterRules rules)
     {
-        checksTypes = rules.hasFairPlay();
+        checksTypes = rules.has(Capability.VERSIONS);
     }
 
     /** True if the feature level has typed games as Welcome announces them. */

@@ -2,6 +2,7 @@ package io.muster.session.world;
 
 import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.CheckNameEncoder;
 import io.muster.codecs.CredentialKind;
@@ -66,7 +67,7 @@ public final class WorldNodes implements Feature
     private SlotTable slots = new SlotTable();
     private boolean isUnconfirmed;
     private long confirmNs;
-    private boolean hasFairPlay;
+    private boolean hasSanctions;
 
     public WorldNodes(
         final CycleClock clock,
@@ -93,7 +94,7 @@ public final class WorldNodes implements Feature
 
     public void onRules(final ClusterRules rules)
     {
-        hasFairPlay = rules.hasFairPlay();
+        hasSanctions = rules.has(Capability.SANCTIONS);
     }
 
     @Override
@@ -162,7 +163,7 @@ public final class WorldNodes implements Feature
     /** Sends a packet of feature level 6 to each world node but that of an owner and an attempt. */
     public void sendToOthers(final long owner, final int attempt, final DirectBuffer packet)
     {
-        for (int i = 1; i < slots.size() && hasFairPlay; i++)
+        for (int i = 1; i < slots.size() && hasSanctions; i++)
         {
             send(owner, attempt + i, packet, packet.capacity());
         }

@@ -1,5 +1,6 @@
 package io.muster.session.friend;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsLoadedEncoder;
 import io.muster.codecs.Keyword;
@@ -52,7 +53,7 @@ class AwaitedBlocksTest
     @BeforeEach
     void logIn()
     {
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, false)));
+        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.SANCTIONS.level(), false)));
         final QueueChangedEncoder queue = new QueueChangedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .queue(QUEUE).version(1).timeoutMs(600_000).state(QueueState.OPEN);
         queue.rangesCount(1).next().low(Long.MIN_VALUE).nodeId(9);

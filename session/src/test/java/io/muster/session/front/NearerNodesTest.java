@@ -1,5 +1,6 @@
 package io.muster.session.front;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.NearerNodeDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.SessionNodesDecoder;
@@ -73,7 +74,7 @@ class NearerNodesTest
     private RawPlayer seated(final String... settings)
     {
         fixture = new SessionFixture(settings);
-        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, false)));
+        fixture.backend.enqueue((it) -> it.onRules(new ClusterRules(Capability.ORDERED_LOGINS.level(), false)));
         fixture.master.frontNodeId = FRONT;
         fixture.master.nodeUp(FRONT, NodeKind.SESSION);
         return fixture.seated(500, 70);

@@ -50,9 +50,9 @@ final class AccountDocuments implements AccountRows
     }
 
     @Override
-    public boolean hasFairPlay()
+    public boolean hasRenamesAndMail()
     {
-        return accounts.hasFairPlay();
+        return accounts.hasRenamesAndMail();
     }
 
     @Override

@@ -60,7 +60,7 @@ interface AccountRows
     }
 
     /** True if the database has the tables of feature level 6: those of renames and of mail. */
-    boolean hasFairPlay();
+    boolean hasRenamesAndMail();
 
     /** Returns an account, or null. */
     AccountRow find(long id);
@@ -244,7 +244,8 @@ interface AccountRows
             deletingSinceMs(id) != 0 ? AccountState.DELETING : AccountState.DELETED;
         final List<Credential> credentials = credentials(id);
         final boolean isVerified = credentials.stream()
-            .anyMatch((it) -> it.kind() == CredentialKind.EMAIL && hasFairPlay() && it.id() == verifiedCredential(id));
+            .anyMatch((it) -> it.kind() == CredentialKind.EMAIL && hasRenamesAndMail() &&
+                it.id() == verifiedCredential(id));
         return new Account(id, row.name(), state, row.createdMs(), row.lastLoginMs(), isBanned ? row.banReason() : "",
             isBanned ? row.banEndMs() : 0, credentials, isVerified);
     }

@@ -1,9 +1,9 @@
 package io.muster.world.account;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record AccountTables(Sql sql) implements AccountRows
 {
-    static final Schema.Step FAIR_PLAY = Schema.Step.from(ClusterRules.FAIR_PLAY, Schema.Step.of(
+    static final Schema.Step RENAMES_AND_MAIL = Schema.Step.from(Capability.RENAMES_AND_MAIL.level(), Schema.Step.of(
         "CREATE TABLE account_renames (account_id bigint PRIMARY KEY, renamed_ms bigint NOT NULL)",
         """
         CREATE TABLE account_codes (account_id bigint NOT NULL, asking_call bigint NOT NULL, hash bytea NOT NULL,
@@ -52,7 +52,7 @@ record AccountTables(Sql sql) implements AccountRows
         """
         CREATE TABLE account_revocations (account_id bigint PRIMARY KEY, key_epoch integer NOT NULL,
         code text NOT NULL)""",
-        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), FAIR_PLAY));
+        "CREATE TABLE account_deletions (account_id bigint PRIMARY KEY)"), RENAMES_AND_MAIL));
 
     /** Accounts that one search for bans reads. No index has the bans, so this number bounds a statement's time. */
     private static final int SCANNED_MAX = 50_000;
@@ -77,9 +77,9 @@ record AccountTables(Sql sql) implements AccountRows
     }
 
     @Override
-    public boolean hasFairPlay()
+    public boolean hasRenamesAndMail()
     {
-        return call(() -> sql.has(FAIR_PLAY));
+        return call(() -> sql.has(RENAMES_AND_MAIL));
     }
 
     @Override
@@ -197,7 +197,7 @@ record AccountTables(Sql sql) implements AccountRows
     public void beginDeletion(final long accountId)
     {
         Stream.concat(Stream.of("credentials", "tokens", "guesses"),
-            hasFairPlay() ? Stream.of("codes", "addresses") : Stream.empty())
+            hasRenamesAndMail() ? Stream.of("codes", "addresses") : Stream.empty())
             .forEach((table) -> update("DELETE FROM account_" + table + " WHERE account_id = ?", accountId));
         update("INSERT INTO account_deletions VALUES (?)", accountId);
     }

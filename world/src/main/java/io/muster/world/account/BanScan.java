@@ -1,5 +1,6 @@
 package io.muster.world.account;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RestateBanEncoder;
 import io.muster.world.link.Outbox;
 import org.agrona.concurrent.EpochClock;
@@ -45,7 +46,7 @@ final class BanScan
     /** Sends the bans of the next accounts, unless earlier commands wait for the link. Only the sweep calls this. */
     CompletableFuture<Void> advance()
     {
-        if (running.isDone() && unsentId == 0 && outbox.rules().hasFairPlay())
+        if (running.isDone() && unsentId == 0 && outbox.rules().has(Capability.SANCTIONS))
         {
             if (isWanted.getAndSet(false))
             {

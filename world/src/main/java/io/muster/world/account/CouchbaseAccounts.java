@@ -2,7 +2,7 @@ package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.muster.node.link.ClusterRules;
+import io.muster.codecs.Capability;
 import io.muster.world.couchbase.CouchbaseBucket;
 import io.muster.world.couchbase.CouchbaseDue;
 import io.muster.world.couchbase.CouchbaseIdentity;
@@ -69,9 +69,9 @@ final class CouchbaseAccounts implements AccountBackend
         return ids.from(partOf(id)).filter((it) -> it > id).limit(idsMax).toList();
     }
 
-    boolean hasFairPlay()
+    boolean hasRenamesAndMail()
     {
-        return level.getAsInt() >= ClusterRules.FAIR_PLAY;
+        return level.getAsInt() >= Capability.RENAMES_AND_MAIL.level();
     }
 
     @Override

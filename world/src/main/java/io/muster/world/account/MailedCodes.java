@@ -1,8 +1,8 @@
 package io.muster.world.account;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.link.Caller;
 import io.muster.world.mail.MailText;
 import io.muster.world.mail.Mailer;
@@ -104,7 +104,7 @@ final class MailedCodes implements AutoCloseable
     void requireOn()
     {
         AccountRefusal.require(
-            mailer.isOn() && database.level() >= ClusterRules.FAIR_PLAY, RefusalCode.MAIL_UNAVAILABLE);
+            mailer.isOn() && database.level() >= Capability.RENAMES_AND_MAIL.level(), RefusalCode.MAIL_UNAVAILABLE);
     }
 
     /** Returns no mail for the repeat of a call. */

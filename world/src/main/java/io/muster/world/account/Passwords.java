@@ -1,7 +1,7 @@
 package io.muster.world.account;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Caller;
 import org.agrona.concurrent.EpochClock;
@@ -119,7 +119,8 @@ final class Passwords implements AutoCloseable
     /** Devices compose accents differently. A node of release 0.3 verifies only the bytes that it is given. */
     private byte[] stored(final byte[] password)
     {
-        return database.level() >= ClusterRules.FAIR_PLAY ? inForm(Normalizer.Form.NFC, password) : password;
+        return database.level() >= Capability.NORMALIZED_PASSWORDS.level() ?
+            inForm(Normalizer.Form.NFC, password) : password;
     }
 
     /** Returns the hash of the form of a password that matches, or else that of its composed form. */

@@ -2,6 +2,7 @@ package io.muster.world.asset;
 
 import io.muster.codecs.AssetDefinedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAssetEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.AssetIds;
@@ -37,7 +38,7 @@ public final class Assets
     /** True if the feature level has the table. */
     public boolean isAvailable()
     {
-        return outbox.rules().hasFairPlay();
+        return outbox.rules().has(Capability.ASSETS);
     }
 
     /** True if the cluster obeys the table. */

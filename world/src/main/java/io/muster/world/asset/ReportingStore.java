@@ -1,5 +1,6 @@
 package io.muster.world.asset;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportBalancesEncoder;
 import io.muster.codecs.world.Owners;
@@ -34,7 +35,7 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     {
         return store.write(write).thenApply((outcome) ->
         {
-            if (outbox.rules().hasFairPlay() && Owners.isAccount(write.owner()) && isNews(write, outcome))
+            if (outbox.rules().has(Capability.ASSETS) && Owners.isAccount(write.owner()) && isNews(write, outcome))
             {
                 report(outbox, write.owner(), outcome.entry());
             }

@@ -1,6 +1,7 @@
 package io.muster.world.document;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.OwnerReadEncoder;
 import io.muster.codecs.OwnerWrittenEncoder;
@@ -106,7 +107,7 @@ public final class NodeRequests
         final int nodeId = packet.nodeId();
         final Set<Long> collections = new TreeSet<>();
         packet.collections().forEach((entry) -> collections.add(entry.collection()));
-        if (packet.fence() != 0 && outbox.rules().hasFairPlay())
+        if (packet.fence() != 0 && outbox.rules().has(Capability.SERVICES))
         {
             collections.add(StoreLimits.SERVICES);
         }

@@ -1,6 +1,7 @@
 package io.muster.world.guild;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.EndGuildTransferEncoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedDecoder;
@@ -46,7 +47,7 @@ public final class GuildFeed
     {
         this.store = store;
         this.outbox = outbox;
-        transfers = new Transfers(store, debts, () -> outbox.rules().hasFairPlay(), warnings);
+        transfers = new Transfers(store, debts, () -> outbox.rules().has(Capability.ASSETS), warnings);
         refunds = new Refunds(store, transfers, new Assets(outbox));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.FindGuildRosterEncoder;
 import io.muster.codecs.FindGuildsEncoder;
 import io.muster.codecs.GuildAction;
@@ -163,7 +164,7 @@ public final class GuildOperations
     public CompletableFuture<RefusalCode> rename(final long guildId, final String given, final boolean clearsTexts)
     {
         final Optional<CheckedName> name = Optional.ofNullable(given).map(new NameRules(List.of())::check);
-        final RefusalCode code = outbox.rules().hasFairPlay() ?
+        final RefusalCode code = outbox.rules().has(Capability.RENAMES_AND_MAIL) ?
             name.map(CheckedName::refusal).orElse(RefusalCode.NONE) : RefusalCode.TEMPLATE_UNKNOWN;
         if (code != RefusalCode.NONE)
         {

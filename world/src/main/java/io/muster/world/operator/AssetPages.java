@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.asset.Assets;
 
 /** The commands that list and define tradable assets. */
@@ -50,7 +50,7 @@ public record AssetPages(Assets assets)
         if (!assets.isAvailable())
         {
             throw ErrorCode.ASSET_REFUSED.exception(
-                "tradable assets need feature level " + ClusterRules.FAIR_PLAY + "; see ./muster upgrade finalize");
+                "tradable assets need feature level " + Capability.ASSETS.level() + "; see ./muster upgrade finalize");
         }
     }
 }

@@ -40,7 +40,7 @@ import static io.muster.node.text.PlainJson.JSON;
 
 /** The commands that read and change leaderboards. The master recognizes a repeated change by its {@code keyHash}. */
 public record LeaderboardPages(
-    LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts, BooleanSupplier hasFairPlay)
+    LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts, BooleanSupplier allowsAnyAsset)
 {
     /** Below the time for which callers wait, so that they learn the cause. */
     private static final int WAIT_S = 10;
@@ -132,7 +132,7 @@ public record LeaderboardPages(
     private String rewardsOf(final String text)
     {
         final SeasonRewards rewards = SeasonRewards.of(text, UnitParser::wholeNumber);
-        if (!hasFairPlay.getAsBoolean() && !rewards.equals(rewards.withPlainAssets()))
+        if (!allowsAnyAsset.getAsBoolean() && !rewards.equals(rewards.withPlainAssets()))
         {
             throw new IllegalArgumentException(
                 "below feature level 6 the asset of a reward has only A-Z a-z 0-9 _ . -; finalize the upgrade first");

@@ -1,6 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServicesOfferedDecoder;
@@ -78,7 +79,7 @@ final class Catalog
     /** Below feature level 6 there are no services. A node has the level before its store is accepted. */
     boolean isKnown()
     {
-        return methods != null || isAccepted && !outbox.rules().hasFairPlay();
+        return methods != null || isAccepted && !outbox.rules().has(Capability.SERVICES);
     }
 
     List<Method> methods()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.CallServiceDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.ReadNoticesDecoder;
 import io.muster.codecs.RefusalCode;
@@ -87,7 +88,7 @@ public final class Services
     {
         final int ended = parts.pauses.poll(nowNs);
         parts.runners.poll(nowNs);
-        if (isAccepted && parts.outbox.rules().hasFairPlay())
+        if (isAccepted && parts.outbox.rules().has(Capability.SERVICES))
         {
             parts.catalog.poll(nowNs);
             if (isSearcher)
@@ -135,7 +136,7 @@ public final class Services
 
     private boolean admits(final Caller caller)
     {
-        final RefusalCode code = !parts.outbox.rules().hasFairPlay() ? RefusalCode.TEMPLATE_UNKNOWN :
+        final RefusalCode code = !parts.outbox.rules().has(Capability.SERVICES) ? RefusalCode.TEMPLATE_UNKNOWN :
             caller.accountId() <= 0 ? RefusalCode.ACCOUNT_REQUIRED : RefusalCode.NONE;
         if (code != RefusalCode.NONE)
         {
@@ -176,14 +177,14 @@ public final class Services
     {
         final Request request =
             new Request(Books.ownerOf(accountId), Trigger.BACKEND, method, arguments, Request.KEYS, keyHash, null);
-        return parts.outbox.rules().hasFairPlay() ?
+        return parts.outbox.rules().has(Capability.SERVICES) ?
             parts.lanes.submit(request) : Futures.of(Reply.of(RefusalCode.METHOD_UNKNOWN));
     }
 
     /** Returns the write of a game as the store shall get it. */
     public Write withWork(final Write write)
     {
-        return parts.outbox.rules().hasFairPlay() ? GameTrades.withWork(write) : write;
+        return parts.outbox.rules().has(Capability.SERVICES) ? GameTrades.withWork(write) : write;
     }
 
     /** Does the work of a write from {@link #withWork} that has just been stored. */

@@ -1,7 +1,7 @@
 package io.muster.world.store;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.world.SlotTable;
-import io.muster.node.link.ClusterRules;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
 
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 final class StoreSchema
 {
     /** Finds the documents of {@link DueNames} by their time. */
-    static final Schema.Step DUE = Schema.Step.from(ClusterRules.FAIR_PLAY,
+    static final Schema.Step DUE = Schema.Step.from(Capability.SERVICES.level(),
         Schema.Step.of("CREATE INDEX store_due ON store_documents (name, owner) WHERE collection = '.muster'"));
 
     static final Schema SCHEMA = new Schema(

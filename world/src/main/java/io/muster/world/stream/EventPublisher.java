@@ -1,6 +1,6 @@
 package io.muster.world.stream;
 
-import io.muster.node.link.ClusterRules;
+import io.muster.codecs.Capability;
 import io.muster.world.feed.FeedEntry;
 import org.agrona.concurrent.EpochClock;
 
@@ -75,7 +75,7 @@ public final class EventPublisher
     /** A node of release 0.3 may repeat an event, and gives it an id without a time. */
     private boolean hasTimedIds()
     {
-        return level.getAsInt() >= ClusterRules.FAIR_PLAY;
+        return level.getAsInt() >= Capability.TIMED_EVENT_IDS.level();
     }
 
     /** True if the node has a sink. */

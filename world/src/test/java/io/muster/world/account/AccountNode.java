@@ -7,6 +7,7 @@ import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CheckNameEncoder;
 import io.muster.codecs.CredentialConfirmedDecoder;
 import io.muster.codecs.CredentialKind;
@@ -136,14 +137,14 @@ final class AccountNode implements WorldBackend, EventIntake
 
     AccountNode finalizeUpgrade()
     {
-        accounts.followLevel(() -> ClusterRules.FAIR_PLAY);
-        agent.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, false));
+        accounts.followLevel(() -> Capability.RENAMES_AND_MAIL.level());
+        agent.onRules(new ClusterRules(Capability.RENAMES_AND_MAIL.level(), false));
         return sweep();
     }
 
     void becomeStrict()
     {
-        agent.onRules(new ClusterRules(ClusterRules.FAIR_PLAY, true));
+        agent.onRules(new ClusterRules(Capability.STRICT_RULES.level(), true));
     }
 
     /** Confirms the next RenameUser, and returns its name and whether it is final. */

@@ -1,6 +1,7 @@
 package io.muster.world.guild;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedEncoder;
@@ -77,7 +78,7 @@ class GuildFeedTest
     {
         give(ADA, 100);
         finish(entry(1, GuildAction.DEPOSIT, 10));
-        outbox.rules(new ClusterRules(ClusterRules.FAIR_PLAY, false));
+        outbox.rules(new ClusterRules(Capability.ASSETS.level(), false));
         finish(entry(2, GuildAction.DEPOSIT, 10));
 
         assertEquals(List.of("escrow", "sink"),

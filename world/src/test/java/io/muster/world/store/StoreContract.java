@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -7,7 +8,6 @@ import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.ServiceCalls;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
-import io.muster.node.link.ClusterRules;
 import io.muster.node.status.Counters;
 import io.muster.world.sql.DatabaseUrl;
 import org.agrona.CloseHelper;
@@ -637,7 +637,7 @@ abstract class StoreContract
     void shouldFindAnOwnerFromTheTimeOfItsWorkUntilItIsDone()
     {
         Stream.of(store, otherNode).filter(DatabaseStore.class::isInstance)
-            .forEach((node) -> ((DatabaseStore)node).followLevel(() -> ClusterRules.FAIR_PLAY));
+            .forEach((node) -> ((DatabaseStore)node).followLevel(() -> Capability.SERVICES.level()));
         final long dueMs = nowMs.get() + 5_000;
         final String name = DueNames.of(dueMs, "timer");
         assertEquals(RefusalCode.NONE, store.commit(

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.asset;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -108,7 +109,8 @@ public final class AssetFeature implements SimulatedFeature
         {
             return;
         }
-        if (world.cluster().leader() != null && world.checker().model().engine().settings().level().hasFairPlay())
+        if (world.cluster().leader() != null &&
+            world.checker().model().engine().settings().level().has(Capability.ASSETS))
         {
             final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
             final ChangeSettingsEncoder change = new ChangeSettingsEncoder()

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.device;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -14,7 +15,6 @@ import io.muster.failover.simulation.node.SimulatedConnection;
 import io.muster.failover.simulation.node.SimulatedSessionNode;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.world.SimulatedWorld;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.session.ring.InboundRing;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -85,7 +85,7 @@ final class SimulatedDevice implements ConnectionListener
     {
         sleep();
         ending = RefusalCode.NONE;
-        isNewer = loginId == 0 && world.checker().model().featureLevel() >= FeatureLevel.FAIR_PLAY;
+        isNewer = loginId == 0 && world.checker().model().featureLevel() >= Capability.ORDERED_LOGINS.level();
         forbiddenUserId = loginId == 0 ? 0 : lostUserId;
         connection = node.connect(this);
         if (connection != null)

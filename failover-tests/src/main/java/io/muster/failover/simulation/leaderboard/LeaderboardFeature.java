@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.leaderboard;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaderboardChange;
@@ -15,7 +16,6 @@ import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Stage;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.ClosedSeason;
 import io.muster.world.leaderboard.LeaderboardReader;
@@ -134,7 +134,7 @@ public final class LeaderboardFeature implements SimulatedFeature
     @Override
     public void settle()
     {
-        if (world.checker().model().featureLevel() < FeatureLevel.FAIR_PLAY)
+        if (world.checker().model().featureLevel() < Capability.LOSSLESS_TABLES.level())
         {
             return; // Like the release, the master then drops the scores that its table cannot take.
         }

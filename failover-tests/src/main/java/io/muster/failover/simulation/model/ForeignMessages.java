@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.CommandsHeldDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -207,7 +208,7 @@ final class ForeignMessages implements EventObserver
             (command) -> Set.copyOf(blocks.rows("account", "blocked")));
         filtersByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
             (command) -> blockFilters.rows("id", "filter"));
-        if (engine.settings().level().hasFairPlay())
+        if (engine.settings().level().has(Capability.SANCTIONS))
         {
             lackingByCommand.computeIfAbsent(engine.commandsApplied() - commandsBefore,
                 (command) -> users.rows("id", UserFields.REPLY_SEAT.name()).stream()

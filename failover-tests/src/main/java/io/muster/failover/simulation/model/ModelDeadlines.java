@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -41,7 +42,7 @@ final class ModelDeadlines
         for (final ModelUser user : new ArrayList<>(model.detached))
         {
             if (model.nowMs - user.detachedMs >= model.settings.graceMs() &&
-                (model.featureLevel < FeatureLevel.FAIR_PLAY || nodes.sessionNodesUp() > 0))
+                (model.featureLevel < Capability.KEPT_PLACES.level() || nodes.sessionNodesUp() > 0))
             {
                 users.remove(user);
             }

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.NodeDownEncoder;
 import io.muster.codecs.NodeGoneEncoder;
@@ -32,7 +33,7 @@ final class ModelNodes
     ModelNode register(final int nodeId, final long incarnation, final RegisterNodeDecoder command)
     {
         final ModelNode node = model.nodes.computeIfAbsent(nodeId, ModelNode::new);
-        final long saved = model.featureLevel >= FeatureLevel.FAIR_PLAY ? command.savedIncarnation() : 0;
+        final long saved = model.featureLevel >= Capability.SAVED_GAMES.level() ? command.savedIncarnation() : 0;
         final boolean isResuming = saved > 0 && (saved == node.incarnation || saved == node.savedIncarnation);
         if (node.isUp)
         {
@@ -70,7 +71,8 @@ final class ModelNodes
             }
         }
         drains.onRegistered(node, model.timestampMs);
-        if (node.kind == NodeKind.SESSION && model.featureLevel >= FeatureLevel.FAIR_PLAY && sessionNodesUp() == 1)
+        if (node.kind == NodeKind.SESSION && model.featureLevel >= Capability.KEPT_PLACES.level() &&
+            sessionNodesUp() == 1)
         {
             model.detached.forEach((user) -> user.detachedMs = model.nowMs);
         }

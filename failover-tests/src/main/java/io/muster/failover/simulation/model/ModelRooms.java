@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.GameTypes;
@@ -12,7 +13,6 @@ import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.failover.simulation.runtime.InvariantViolation;
-import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -213,7 +213,7 @@ final class ModelRooms
 
     private RefusalCode refusalOfBlocks(final ModelUser user, final ModelInstance instance, final boolean isMutual)
     {
-        final List<ModelUser> players = model.featureLevel < FeatureLevel.FAIR_PLAY || user.accountId == 0 ?
+        final List<ModelUser> players = model.featureLevel < Capability.SANCTIONS.level() || user.accountId == 0 ?
             List.of() : instance.users.stream().filter((it) -> !it.isSpectator()).toList();
         if (players.stream().filter((it) -> !model.foreign.lacksBlocks(it))
             .anyMatch((it) -> model.foreign.hasBlocked(it, user) || isMutual && model.foreign.hasBlocked(user, it)))

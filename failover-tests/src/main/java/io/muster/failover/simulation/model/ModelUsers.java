@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
@@ -16,7 +17,6 @@ import io.muster.codecs.VacateSeatEncoder;
 import io.muster.codecs.seat.Causes;
 import io.muster.codecs.world.LoginIds;
 import io.muster.failover.simulation.event.EventFields;
-import io.muster.master.engine.settings.FeatureLevel;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -41,10 +41,10 @@ final class ModelUsers
             refuse(from, connection, RefusalCode.USER_UNKNOWN);
             return;
         }
-        final boolean hasLogins = user.accountId != 0 && model.featureLevel >= FeatureLevel.FAIR_PLAY;
+        final boolean hasLogins = user.accountId != 0 && model.featureLevel >= Capability.ORDERED_LOGINS.level();
         final boolean hasKey = command.userId() != 0;
         final long loginId = LoginIds.of(command.keyGeneration());
-        final boolean hasMovedOn = hasKey && model.featureLevel >= FeatureLevel.FAIR_PLAY &&
+        final boolean hasMovedOn = hasKey && model.featureLevel >= Capability.ORDERED_LOGINS.level() &&
             command.isReattachment() == BooleanType.TRUE && user.session != null &&
             (user.session != from || user.connectionId != connection);
         if (hasMovedOn ||
@@ -111,7 +111,7 @@ final class ModelUsers
             .filter((node) -> node != from && node.kind == NodeKind.SESSION && node.isUp && !node.isDraining())
             .mapToLong((node) -> node.capacity).sum();
         final boolean isAtLimit = model.users.size() == model.settings.usersMax();
-        final boolean isFull = isAtLimit || model.featureLevel >= FeatureLevel.FAIR_PLAY && places > 0 &&
+        final boolean isFull = isAtLimit || model.featureLevel >= Capability.KEPT_PLACES.level() && places > 0 &&
             (from.load() >= places || model.users.size() >= places + places * others / Math.max(1, from.capacity));
         if (isFull)
         {
@@ -251,7 +251,7 @@ final class ModelUsers
         removeFromNode(user);
         model.users.remove(user.id);
         model.usersByName.remove(user.name);
-        if (model.featureLevel >= FeatureLevel.FAIR_PLAY && user.playerKey != 0)
+        if (model.featureLevel >= Capability.SANCTIONS.level() && user.playerKey != 0)
         {
             removedByPlayerKey.put(user.playerKey, user);
         }

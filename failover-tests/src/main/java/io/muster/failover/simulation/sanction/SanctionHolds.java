@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.sanction;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -58,9 +59,9 @@ final class SanctionHolds implements Invariant, EventObserver
         return timestampMs;
     }
 
-    boolean hasFairPlay()
+    boolean hasSanctions()
     {
-        return engine.settings().level().hasFairPlay();
+        return engine.settings().level().has(Capability.SANCTIONS);
     }
 
     @Override
@@ -73,7 +74,7 @@ final class SanctionHolds implements Invariant, EventObserver
     @Override
     public void onEvent(final int nodeId, final DirectBuffer event, final int length)
     {
-        if (FrameSchema.templateId(event, 0) != GuildChangedDecoder.TEMPLATE_ID || !hasFairPlay())
+        if (FrameSchema.templateId(event, 0) != GuildChangedDecoder.TEMPLATE_ID || !hasSanctions())
         {
             return;
         }
@@ -108,7 +109,7 @@ final class SanctionHolds implements Invariant, EventObserver
         timestampMs = Math.max(timestampMs, entry.timestampMs());
         tickMs = entry.kind() == LogEntry.LogEntryKind.TICK ? entry.timestampMs() : 0;
         wasCrowded |= table("guild-offers").room() < ROOM_MIN || table("feed").room() < ROOM_MIN;
-        if (!hasFairPlay())
+        if (!hasSanctions())
         {
             return;
         }

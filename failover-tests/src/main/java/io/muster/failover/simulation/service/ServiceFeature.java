@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.service;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.world.Owners;
 import io.muster.failover.simulation.node.SimulatedGameNode;
@@ -86,7 +87,7 @@ public final class ServiceFeature implements SimulatedFeature
 
     boolean hasServices()
     {
-        return world.checker().model().engine().settings().level().hasFairPlay();
+        return world.checker().model().engine().settings().level().has(Capability.SERVICES);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -98,7 +98,7 @@ class EngineModelTest
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
             randomRun.addWorld();
-            randomRun.raiseLevel(FeatureLevel.FAIR_PLAY);
+            randomRun.raiseLevel(Capability.SANCTIONS.level());
             run(randomRun, seed, STEPS, STEPS / 2);
         }
 

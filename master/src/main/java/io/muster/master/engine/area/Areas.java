@@ -1,6 +1,7 @@
 package io.muster.master.engine.area;
 
 import io.muster.codecs.ArrivalKind;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAreaDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
@@ -76,7 +77,7 @@ public final class Areas implements SeatFeature
     /** Returns the refusal of a definition, or APPLIED: then {@link #apply} must follow. */
     public ApplyResult refusalOf(final DefineAreaDecoder command)
     {
-        if (level.hasFairPlay() && areas.isStale(command))
+        if (level.has(Capability.CHECKED_AREA_CHANGES) && areas.isStale(command))
         {
             return ApplyResult.AREA_STALE;
         }

@@ -4,6 +4,7 @@ import io.muster.codecs.AssetDefinedEncoder;
 import io.muster.codecs.AssetRecordDecoder;
 import io.muster.codecs.BalancesReportedEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DefineAssetDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
@@ -17,7 +18,6 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.log.RefusalCounts;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.slab.TextKey;
@@ -36,7 +36,7 @@ public final class Assets
         new TableDefinition("assets", AssetRecordDecoder.TEMPLATE_ID, AssetRecordDecoder.BLOCK_LENGTH)
         .limit(ASSETS_MAX)
         .recordBytes(128)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.ASSETS.level());
     private static final Field ID = ASSETS.id("id", AssetRecordDecoder.assetIdEncodingOffset(), Long.BYTES);
     private static final Field NAME =
         ASSETS.text("name", AssetRecordDecoder.nameEncodingOffset(), AssetRecordDecoder.nameEncodingLength());

@@ -1,5 +1,6 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -65,7 +66,7 @@ public final class Deadlines implements Feature
         final long nowMs = clock.nowMs();
         final EngineSettings times = settings.inForce();
         expireLeases(nowMs - times.leaseMs());
-        if (!settings.level().hasFairPlay() || hasSessionNodeBeside(null))
+        if (!settings.level().has(Capability.KEPT_PLACES) || hasSessionNodeBeside(null))
         {
             directories.users().visitDetachedSince(nowMs - times.graceMs(), removeUser);
         }
@@ -77,7 +78,8 @@ public final class Deadlines implements Feature
     @Override
     public void onNodeRegistered(final Node node)
     {
-        if (node.kind() == NodeKind.SESSION && settings.level().hasFairPlay() && !hasSessionNodeBeside(node))
+        if (node.kind() == NodeKind.SESSION && settings.level().has(Capability.KEPT_PLACES) &&
+            !hasSessionNodeBeside(node))
         {
             directories.users().restartGrace(clock.nowMs() + crowdMs());
         }
@@ -86,7 +88,7 @@ public final class Deadlines implements Feature
     @Override
     public void onNodeLost(final Node node)
     {
-        if (node.kind() == NodeKind.SESSION && settings.level().hasFairPlay() && crowdMs() > 0)
+        if (node.kind() == NodeKind.SESSION && settings.level().has(Capability.KEPT_PLACES) && crowdMs() > 0)
         {
             directories.users().restartGrace(clock.nowMs() + crowdMs());
         }

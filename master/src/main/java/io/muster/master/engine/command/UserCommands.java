@@ -1,6 +1,7 @@
 package io.muster.master.engine.command;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserAckDecoder;
@@ -111,7 +112,8 @@ public final class UserCommands
     /** True if a node that has lost its link missed the UserMoved. Its old connection must not take the user back. */
     private boolean hasMovedOn(final int user, final Node from, final UserEnterDecoder command)
     {
-        return settings.level().hasFairPlay() && command.isReattachmentRaw() == BooleanType.TRUE.value() &&
+        return settings.level().has(Capability.ORDERED_LOGINS) &&
+            command.isReattachmentRaw() == BooleanType.TRUE.value() &&
             !users.isDetached(user) && !users.isAttachedBy(user, from, command.connectionId());
     }
 
@@ -141,7 +143,7 @@ public final class UserCommands
 
     private boolean hasLogins(final int user)
     {
-        return settings.level().hasFairPlay() && users.accountId(user) != 0;
+        return settings.level().has(Capability.ORDERED_LOGINS) && users.accountId(user) != 0;
     }
 
     private long keyGeneration(final int user)

@@ -1,5 +1,6 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnterDecoder;
@@ -35,7 +36,7 @@ public final class UserPlaces
             return RefusalCode.USERS_FULL;
         }
         final int places = command.places();
-        if (!level.hasFairPlay() || places <= 0 || users.count() < places)
+        if (!level.has(Capability.KEPT_PLACES) || places <= 0 || users.count() < places)
         {
             return RefusalCode.NONE;
         }

@@ -1,5 +1,6 @@
 package io.muster.master.engine.crash;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.CrashRecordDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.ReportCrashDecoder;
@@ -93,7 +94,8 @@ public final class Crashes
     public void on(final Node from, final ReportCrashDecoder command)
     {
         final long instanceId = command.instanceId();
-        final boolean isOfCall = directories.settings().level().hasFairPlay() && ServiceCalls.isId(instanceId);
+        final boolean isOfCall = directories.settings().level().has(Capability.SERVICES) &&
+            ServiceCalls.isId(instanceId);
         if (instanceId <= 0 || !isOfCall && !directories.instances().hasExisted(instanceId))
         {
             return;

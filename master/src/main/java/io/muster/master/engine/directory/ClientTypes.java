@@ -1,9 +1,9 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.FitRecordDecoder;
 import io.muster.codecs.UserTypesRecordDecoder;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.slab.Slab;
@@ -33,7 +33,7 @@ public final class ClientTypes
         new TableDefinition("user-types", UserTypesRecordDecoder.TEMPLATE_ID, UserTypesRecordDecoder.BLOCK_LENGTH)
         .limit(ClusterSetting.USERS_MAX)
         .recordBytes(64)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.VERSIONS.level());
 
     private static final Field USER = USERS.id("id", UserTypesRecordDecoder.userIdEncodingOffset(), Long.BYTES);
     private static final List<Field> ANNOUNCED = IntStream.range(0, 4).mapToObj((i) ->
@@ -45,7 +45,7 @@ public final class ClientTypes
         .limit(FITS_MAX)
         .neverWarns()
         .recordBytes(32)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.VERSIONS.level());
 
     private static final Field PAIR = FITS.id("id", FitRecordDecoder.pairEncodingOffset(), Long.BYTES);
 

@@ -1,8 +1,8 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.InstanceRecordDecoder;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.TableDefinition;
 
@@ -23,7 +23,7 @@ public final class InstanceFields
             .limit(ClusterSetting.INSTANCES_MAX)
             .recordBytes(708)
             // Measured with all attributes in random order: 467 bytes. The earlier bound stays for the released levels.
-            .recordBytes(596, FeatureLevel.FAIR_PLAY)
+            .recordBytes(596, Capability.CHECKED_MEMORY.level())
             .firstLevel(4);
 
     /** The id, which is never reused. */

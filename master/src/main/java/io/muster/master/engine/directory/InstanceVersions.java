@@ -1,9 +1,9 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.InstanceVersionRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -23,7 +23,7 @@ public final class InstanceVersions
         "pins", InstanceVersionRecordDecoder.TEMPLATE_ID, InstanceVersionRecordDecoder.BLOCK_LENGTH)
         .limit(ClusterSetting.INSTANCES_MAX)
         .recordBytes(56)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.VERSIONS.level());
 
     private static final Field ID = PINS.id("id", InstanceVersionRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);
     private static final Field GAME =

@@ -1,12 +1,12 @@
 package io.muster.master.engine.directory;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeVersionsRecordDecoder;
 import io.muster.codecs.VersionLoadedDecoder;
 import io.muster.codecs.VersionState;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -24,7 +24,7 @@ public final class NodeVersions
         new TableDefinition("loads", NodeVersionsRecordDecoder.TEMPLATE_ID, NodeVersionsRecordDecoder.BLOCK_LENGTH)
         .limit(EngineSettings.NODES_MAX)
         .recordBytes(96)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.VERSIONS.level());
 
     private static final Field ID = NODES.id("node", NodeVersionsRecordDecoder.nodeIdEncodingOffset(), Long.BYTES);
     private static final List<Field> LOADED = bits("loaded", NodeVersionsRecordDecoder.loaded0EncodingOffset());

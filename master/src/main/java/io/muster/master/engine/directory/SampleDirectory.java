@@ -1,10 +1,10 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.SampleRecordDecoder;
 import io.muster.master.engine.settings.ClusterSettings;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -24,7 +24,7 @@ public final class SampleDirectory
         new TableDefinition("samples", SampleRecordDecoder.TEMPLATE_ID, SampleRecordDecoder.BLOCK_LENGTH)
             .limit(SAMPLES_MAX + 1)
             .recordBytes(64)
-            .firstLevel(FeatureLevel.FAIR_PLAY);
+            .firstLevel(Capability.STRICT_RULES.level());
     private static final Field ID = SAMPLES.id("id", SampleRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field TYPE =
         SAMPLES.text("game", SampleRecordDecoder.gameTypeEncodingOffset(), GameTypes.LENGTH);

@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.DescribeGameDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.VersionGameRecordDecoder;
@@ -8,7 +9,6 @@ import io.muster.codecs.VersionState;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.UniqueIndex;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -35,7 +35,7 @@ public final class VersionDirectory
         new TableDefinition(TABLE, VersionRecordDecoder.TEMPLATE_ID, VersionRecordDecoder.BLOCK_LENGTH)
         .limit(VERSIONS_MAX)
         .recordBytes(512)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.VERSIONS.level());
 
     private static final Field NUMBER = VERSIONS.id("number", VersionRecordDecoder.numberEncodingOffset(), Long.BYTES);
     public static final Field NAME = VERSIONS.keyword("version", VersionRecordDecoder.versionEncodingOffset(), UNIQUE);
@@ -62,7 +62,7 @@ public final class VersionDirectory
         new TableDefinition("games", VersionGameRecordDecoder.TEMPLATE_ID, VersionGameRecordDecoder.BLOCK_LENGTH)
         .limit(VERSIONS_MAX * Registration.GAMES_MAX)
         .recordBytes(128)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.VERSIONS.level());
 
     private static final Field ID = GAMES.id("id", VersionGameRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     public static final Field VERSION = GAMES.keyword("version", VersionGameRecordDecoder.versionEncodingOffset());

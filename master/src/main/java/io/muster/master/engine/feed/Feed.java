@@ -2,6 +2,7 @@ package io.muster.master.engine.feed;
 
 import io.muster.codecs.AcknowledgeFeedDecoder;
 import io.muster.codecs.AcknowledgeFeedEntryDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.FeedReaderRecordDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -113,14 +114,15 @@ public final class Feed implements Feature
     /** False if the feed is backed up, and might not hold the results of so many instances. */
     public boolean hasRoomForResults(final int instances)
     {
-        return !level.hasFairPlay() || entries.records() <= entries.recordsMax() * BACKLOG_PERCENT / 100 ||
+        return !level.has(Capability.LOSSLESS_TABLES) ||
+            entries.records() <= entries.recordsMax() * BACKLOG_PERCENT / 100 ||
             (long)instances * FeedEntries.recordsOf(MESSAGE_BYTES_MAX) <= roomForGames();
     }
 
     /** Returns the records that results and scores may still take. Below feature level 6 nothing holds them back. */
     public long roomForGames()
     {
-        return !level.hasFairPlay() ? Long.MAX_VALUE :
+        return !level.has(Capability.LOSSLESS_TABLES) ? Long.MAX_VALUE :
             entries.recordsMax() - Math.max(entries.recordsMax() / 10, RESERVE_RECORDS_MIN) - entries.records();
     }
 
@@ -187,7 +189,7 @@ public final class Feed implements Feature
     @Override
     public void onLevelRaised(final int levelBefore)
     {
-        if (levelBefore < FeatureLevel.FAIR_PLAY && level.hasFairPlay())
+        if (levelBefore < Capability.LOSSLESS_TABLES.level() && level.has(Capability.LOSSLESS_TABLES))
         {
             entries.listAll();
         }
@@ -219,7 +221,7 @@ public final class Feed implements Feature
 
         final int reader = readers.find(READER_ID);
         long id = Math.max(readers.slab().get(reader, NEXT_ID), entries.firstId());
-        final long windowEnd = level.hasFairPlay() ? Long.MAX_VALUE : entries.firstId() + WINDOW_MAX;
+        final long windowEnd = level.has(Capability.LOSSLESS_TABLES) ? Long.MAX_VALUE : entries.firstId() + WINDOW_MAX;
         for (; id < Math.min(entries.endId(), windowEnd) && node.isResponsive(); id = entries.idAfter(id))
         {
             outboxes.send(node, entries.encode(id, outboxes));

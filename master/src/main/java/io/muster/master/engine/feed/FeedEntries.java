@@ -1,5 +1,6 @@
 package io.muster.master.engine.feed;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.FeedAppendedEncoder;
 import io.muster.codecs.FeedRecordDecoder;
@@ -26,7 +27,7 @@ final class FeedEntries
             .limit(ClusterSetting.FEED_MAX)
             .refusesAtPercent(50)
             .recordBytes(128)
-            .recordBytes(168, FeatureLevel.FAIR_PLAY)
+            .recordBytes(168, Capability.LOSSLESS_TABLES.level())
             .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = FEED.id("id", FeedRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NUMBER = FEED.number("number", FeedRecordDecoder.numberEncodingOffset(), Long.BYTES);
@@ -37,8 +38,8 @@ final class FeedEntries
         FEED.internal("part", FeedRecordDecoder.partEncodingOffset(), FeedRecordDecoder.partLength());
     private static final Field OWNER = FEED.number("owner", FeedRecordDecoder.ownerEncodingOffset(), Long.BYTES);
     private static final Field LISTED = FEED.internal("listed", FeedRecordDecoder.isListedEncodingOffset(), Byte.BYTES);
-    private static final IndexDefinition BY_OWNER = FEED.group(OWNER, FeatureLevel.FAIR_PLAY);
-    private static final IndexDefinition IN_ORDER = FEED.group(LISTED, FeatureLevel.FAIR_PLAY);
+    private static final IndexDefinition BY_OWNER = FEED.group(OWNER, Capability.LOSSLESS_TABLES.level());
+    private static final IndexDefinition IN_ORDER = FEED.group(LISTED, Capability.LOSSLESS_TABLES.level());
 
     private final FeedAppendedEncoder appended = new FeedAppendedEncoder();
     private final UnsafeBuffer joined = new UnsafeBuffer(new byte[Feed.MESSAGE_BYTES_MAX]);
@@ -102,7 +103,7 @@ final class FeedEntries
     long idAfter(final long id)
     {
         final long after = id + recordsOf((int)slab.get(table.find(id), LENGTH));
-        if (!level.hasFairPlay())
+        if (!level.has(Capability.LOSSLESS_TABLES))
         {
             return after;
         }
@@ -121,7 +122,7 @@ final class FeedEntries
             slab.put(slot, TIME_MS, timeMs);
             slab.put(slot, LENGTH, length);
             slab.putText(slot, PART, message, at, Math.min(PART.bytes(), length - at));
-            if (level.hasFairPlay())
+            if (level.has(Capability.LOSSLESS_TABLES))
             {
                 slab.put(slot, OWNER, owner);
                 slab.put(slot, LISTED, 1);

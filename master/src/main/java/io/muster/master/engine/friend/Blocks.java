@@ -2,6 +2,7 @@ package io.muster.master.engine.friend;
 
 import io.muster.codecs.BlockRecordDecoder;
 import io.muster.codecs.BlocksWantedEncoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.RefusalCode;
@@ -186,7 +187,7 @@ public final class Blocks implements Feature
         if (slab.isFull())
         {
             refusals.count(RefusalCode.BLOCKS_FULL);
-            if (settings.level().hasFairPlay())
+            if (settings.level().has(Capability.SANCTIONS))
             {
                 missing.add(user, blockedId);
             }
@@ -215,7 +216,7 @@ public final class Blocks implements Feature
     /** The blocks of offline accounts leave half of the table to the others. */
     private boolean isKept(final long accountId)
     {
-        return settings.level().hasFairPlay() && byAccount.count(accountId) > 0 &&
+        return settings.level().has(Capability.SANCTIONS) && byAccount.count(accountId) > 0 &&
             slab.count() <= slab.recordsMax() / 2 && features.needsBlocksOf(accountId);
     }
 

@@ -1,10 +1,10 @@
 package io.muster.master.engine.friend;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.MissingBlocksRecordDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -24,7 +24,7 @@ public final class MissingBlocks
         "block-gaps", MissingBlocksRecordDecoder.TEMPLATE_ID, MissingBlocksRecordDecoder.BLOCK_LENGTH)
         .limit(FILTERS_MAX)
         .recordBytes(40)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.SANCTIONS.level());
     private static final Field ACCOUNT =
         FILTERS.id("id", MissingBlocksRecordDecoder.accountIdEncodingOffset(), Long.BYTES);
     private static final Field FILTER =

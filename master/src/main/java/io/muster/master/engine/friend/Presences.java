@@ -1,5 +1,6 @@
 package io.muster.master.engine.friend;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.PresenceState;
 import io.muster.codecs.RefusalCode;
@@ -124,7 +125,7 @@ public final class Presences implements Feature
             return RefusalCode.ACCOUNT_REQUIRED;
         }
         final boolean needsRecord = status != PresenceState.ONLINE && table.find(accountId) == Slab.NONE;
-        return needsRecord && slab.isFull() && (level.hasFairPlay() || !evict()) ?
+        return needsRecord && slab.isFull() && (level.has(Capability.LOSSLESS_TABLES) || !evict()) ?
             RefusalCode.STATUSES_FULL : RefusalCode.NONE;
     }
 

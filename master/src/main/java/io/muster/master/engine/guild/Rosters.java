@@ -1,6 +1,7 @@
 package io.muster.master.engine.guild;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildPermission;
@@ -133,7 +134,7 @@ final class Rosters
     /** True if an account needs an invitation: it was kicked lately, or a member that may kick has blocked it. */
     boolean isUnwelcome(final int guild, final long accountId)
     {
-        if (!settings.level().hasFairPlay() || isMember(guild, accountId))
+        if (!settings.level().has(Capability.SANCTIONS) || isMember(guild, accountId))
         {
             return false;
         }
@@ -206,7 +207,7 @@ final class Rosters
         final RefusalCode code = refusalOf(guild, actorId, GuildPermission.KICK, accountId);
         if (code == RefusalCode.NONE)
         {
-            if (settings.level().hasFairPlay())
+            if (settings.level().has(Capability.SANCTIONS))
             {
                 offers.addKick(guilds.id(guild), accountId, actorId, clock.nowMs());
             }
@@ -230,7 +231,7 @@ final class Rosters
         }
         events.begin(guild, action, actorId, accountId);
         events.publish(guild, reason);
-        if (settings.level().hasFairPlay() && actorId != accountId)
+        if (settings.level().has(Capability.SANCTIONS) && actorId != accountId)
         {
             offers.removeSent(offers.byGuild, guilds.id(guild), accountId);
         }

@@ -1,6 +1,7 @@
 package io.muster.master.engine.leaderboard;
 
 import io.muster.codecs.CallKeyRecordDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.LeaderboardKeyRecordDecoder;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
@@ -25,7 +26,7 @@ final class AppliedKeys
         .firstLevel(FeatureLevel.WORLD).recordBytes(48), KEYS_MAX);
     static final KeyTable OF_SERVICES = new KeyTable(new TableDefinition(
         "call-keys", CallKeyRecordDecoder.TEMPLATE_ID, CallKeyRecordDecoder.BLOCK_LENGTH)
-        .firstLevel(FeatureLevel.FAIR_PLAY).recordBytes(72), CALL_KEYS_MAX);
+        .firstLevel(Capability.SERVICES.level()).recordBytes(72), CALL_KEYS_MAX);
 
     private final KeyTable fields;
     private final Table table;

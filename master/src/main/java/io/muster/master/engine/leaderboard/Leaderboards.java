@@ -2,6 +2,7 @@ package io.muster.master.engine.leaderboard;
 
 import io.muster.codecs.BanWantedEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeLeaderboardDecoder;
 import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.Keyword;
@@ -250,14 +251,14 @@ public final class Leaderboards implements Feature
     /** True for a score of a game or a service, and false for that of an operator. */
     private boolean isOfPlay(final ReportScoreDecoder command)
     {
-        return command.key() == 0 || level.hasFairPlay() && command.isOfService() == BooleanType.TRUE;
+        return command.key() == 0 || level.has(Capability.SERVICES) && command.isOfService() == BooleanType.TRUE;
     }
 
     /** A game gets no reply, so a world node tells the studio. Nothing is owed to a deleted account. */
     private boolean isAnnounced(final RefusalCode code)
     {
         return code != RefusalCode.NONE && code != RefusalCode.ACCOUNT_UNKNOWN &&
-            level.hasFairPlay() && feed.hasSpareRoom();
+            level.has(Capability.LOSSLESS_TABLES) && feed.hasSpareRoom();
     }
 
     private RefusalCode score(final ReportScoreDecoder command)
@@ -275,7 +276,7 @@ public final class Leaderboards implements Feature
         final boolean isFirst = scores.find(season, command.accountId()) == Slab.NONE;
         RefusalCode code =
             scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
-        if (code == RefusalCode.SCORES_FULL && isOfPlay(command) && level.hasFairPlay())
+        if (code == RefusalCode.SCORES_FULL && isOfPlay(command) && level.has(Capability.LOSSLESS_TABLES))
         {
             code = parked.park(season, command);
         }

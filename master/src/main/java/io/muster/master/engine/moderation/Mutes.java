@@ -2,6 +2,7 @@ package io.muster.master.engine.moderation;
 
 import io.muster.codecs.AccountMuteChangedEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.MuteAccountDecoder;
@@ -100,7 +101,8 @@ public final class Mutes implements Feature
     /** True if an account may write no texts for the readers of a channel. Below level 6 a mute holds only in chat. */
     public boolean silences(final long accountId, final long channelId)
     {
-        return level.hasFairPlay() && (isInForce(find(accountId, 0)) || isInForce(find(accountId, channelId)));
+        return level.has(Capability.SANCTIONS) &&
+            (isInForce(find(accountId, 0)) || isInForce(find(accountId, channelId)));
     }
 
     private boolean isInForce(final int mute)

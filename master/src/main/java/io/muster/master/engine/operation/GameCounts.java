@@ -1,5 +1,6 @@
 package io.muster.master.engine.operation;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.GameCountRecordDecoder;
 import io.muster.codecs.OperationState;
 import io.muster.codecs.SeatReason;
@@ -7,7 +8,6 @@ import io.muster.codecs.TargetKind;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.ResultColumn;
@@ -32,7 +32,7 @@ public final class GameCounts
             .limit(OperationDirectory.OPERATIONS_MAX)
             .neverWarns()
             .recordBytes(128)
-            .firstLevel(FeatureLevel.FAIR_PLAY);
+            .firstLevel(Capability.SAVED_GAMES.level());
     private static final Field ID = COUNTS.id("id", GameCountRecordDecoder.operationIdEncodingOffset(), Long.BYTES);
     private static final Field NODE = COUNTS.number(
         "node", GameCountRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES, IndexDefinition.Kind.GROUP);

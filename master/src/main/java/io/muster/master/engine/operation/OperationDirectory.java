@@ -1,5 +1,6 @@
 package io.muster.master.engine.operation;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.Cells;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.OperationRecordDecoder;
@@ -262,7 +263,7 @@ public final class OperationDirectory
     {
         if (slab.isFull())
         {
-            final int removed = level.hasFairPlay() ? oldGrantOrOldest() : oldestOfLatest();
+            final int removed = level.has(Capability.LOSSLESS_TABLES) ? oldGrantOrOldest() : oldestOfLatest();
             games.remove(removed);
             table.remove(removed);
         }

@@ -2,6 +2,7 @@ package io.muster.master.engine.party;
 
 import io.muster.codecs.AnswerPartyInvitationDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.InviteToPartyDecoder;
 import io.muster.codecs.PartyChange;
 import io.muster.codecs.RefusalCode;
@@ -116,7 +117,7 @@ final class Invitations
     {
         for (int it = parties.firstMember(party); it != Slab.NONE; it = parties.members.next(it))
         {
-            if ((level.hasFairPlay() || parties.members.userId(it) == parties.leaderId(party)) &&
+            if ((level.has(Capability.SANCTIONS) || parties.members.userId(it) == parties.leaderId(party)) &&
                 blocks.isBetween(users.accountId(user), users.accountId(parties.members.user(it))))
             {
                 return true;

@@ -1,5 +1,6 @@
 package io.muster.master.engine.seat;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.KeptRatesRecordDecoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
@@ -9,7 +10,6 @@ import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -32,7 +32,7 @@ public final class KeptRates implements Feature
         new TableDefinition("kept-rates", KeptRatesRecordDecoder.TEMPLATE_ID, KeptRatesRecordDecoder.BLOCK_LENGTH)
             .limit(RECORDS_MAX)
             .recordBytes(104)
-            .firstLevel(FeatureLevel.FAIR_PLAY);
+            .firstLevel(Capability.SANCTIONS.level());
     private static final Field PLAYER = RATES.id("id", KeptRatesRecordDecoder.playerKeyEncodingOffset(), Long.BYTES);
     private static final Field CREATES_UNTIL_MS =
         RATES.number("creates-ms", KeptRatesRecordDecoder.createsUntilMsEncodingOffset(), Long.BYTES);

@@ -1,5 +1,6 @@
 package io.muster.master.engine.seat;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.GuessRecordDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.seat.RoomLimits;
@@ -78,11 +79,12 @@ public final class RoomCodes
     public long draw(final int creator, final long salt, final LongPredicate isTaken)
     {
         final long secret = users.table().slab().get(creator, UserFields.KEY_GENERATION);
-        long random = level.hasFairPlay() ? clock.timestampMs() : Hash64.of(secret, clock.timestampMs());
+        long random = level.has(Capability.SECRET_RANDOM) ?
+            clock.timestampMs() : Hash64.of(secret, clock.timestampMs());
         long code;
         do
         {
-            random = level.hasFairPlay() ?
+            random = level.has(Capability.SECRET_RANDOM) ?
                 keyed.of(secret, users.clientId(creator), random, salt) : Hash64.of(random, salt);
             code = codeOf(random >>> 1);
         }

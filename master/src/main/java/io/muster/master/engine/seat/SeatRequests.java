@@ -1,6 +1,7 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.JoinDecoder;
@@ -367,7 +368,7 @@ public final class SeatRequests
     private RefusalCode refusalOfBlocks(final int user, final int instance, final boolean isMutual)
     {
         RefusalCode refusal = RefusalCode.NONE;
-        for (int i = 0; level.hasFairPlay() && i <= companions.count(); i++)
+        for (int i = 0; level.has(Capability.SANCTIONS) && i <= companions.count(); i++)
         {
             final long accountId = users.accountId(i == 0 ? user : companions.get(i - 1));
             int seated = accountId == 0 ? UserDirectory.NONE : users.firstIn(instances.id(instance));

@@ -1,5 +1,6 @@
 package io.muster.master.engine.settings;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.SettingRecordDecoder;
 import io.muster.master.engine.slab.Field;
@@ -153,7 +154,7 @@ public final class ClusterSettings
     /** Returns the number after that of the last {@link ClusterSetting} that exists at a feature level. */
     public static int endAt(final long featureLevel)
     {
-        if (featureLevel >= FeatureLevel.FAIR_PLAY)
+        if (featureLevel >= Capability.STRICT_RULES.level())
         {
             return ClusterSetting.FEED_MAX.value() + 1;
         }

@@ -1,5 +1,6 @@
 package io.muster.master.engine.settings;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.OperationKind;
@@ -31,13 +32,18 @@ public final class FeatureLevel
     public static final int ROOMS = 5;
     /** The first level at which instances survive the silence or the loss of their node. */
     public static final int SURVIVAL = 5;
-    /** The first level with {@code master.strict}, secret random numbers, and sanctions in every feature. */
-    public static final int FAIR_PLAY = 6;
 
     /** The highest level that this build supports. */
     public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
 
-    private static final int FIRST_CODE_OF_FAIR_PLAY = 400;
+    // The last value of an enum at each released level, from the first level on. A later level has all values.
+    private static final int[] LAST_NODE_KINDS =
+        { NodeKind.MATCH.value(), NodeKind.WORLD.value(), NodeKind.WORLD.value() };
+    private static final int[] LAST_OPERATION_KINDS =
+        { OperationKind.DRILL.value(), OperationKind.MOVE.value(), OperationKind.ROLLBACK.value() };
+    private static final int[] LAST_TARGET_KINDS =
+        { TargetKind.INSTANCE.value(), TargetKind.GUILD.value(), TargetKind.GUILD.value() };
+    private static final int[] LAST_CODES = { RefusalCode.USER_DETACHED.value(), 399, RefusalCode.OVERLOADED.value() };
 
     private final ExpandableArrayBuffer entry = new ExpandableArrayBuffer();
     private final int supported;
@@ -89,36 +95,40 @@ public final class FeatureLevel
         return inForce >= ROOMS;
     }
 
-    /** True if the level in force is at least {@link #FAIR_PLAY}. */
-    public boolean hasFairPlay()
+    /** True if the level in force has a capability. */
+    public boolean has(final Capability capability)
     {
-        return inForce >= FAIR_PLAY;
+        return inForce >= capability.level();
     }
 
     /** True if the level in force has a kind of node. Converting a message keeps the values of its enums. */
     public boolean has(final NodeKind kind)
     {
-        return inForce >= WORLD || kind.value() <= NodeKind.MATCH.value();
+        return hasValue(kind.value(), LAST_NODE_KINDS);
     }
 
     /** True if the level in force has a kind of operation. */
     public boolean has(final OperationKind kind)
     {
-        return inForce >= FAIR_PLAY || inForce >= WORLD && kind.value() <= OperationKind.MOVE.value() ||
-            kind.value() <= OperationKind.DRILL.value();
+        return hasValue(kind.value(), LAST_OPERATION_KINDS);
     }
 
     /** True if the level in force has a kind of target. */
     public boolean has(final TargetKind kind)
     {
-        return inForce >= WORLD || kind.value() <= TargetKind.INSTANCE.value();
+        return hasValue(kind.value(), LAST_TARGET_KINDS);
     }
 
     /** True if the level in force has a code. */
     public boolean has(final RefusalCode code)
     {
-        return inForce >= FAIR_PLAY || inForce >= WORLD && code.value() < FIRST_CODE_OF_FAIR_PLAY ||
-            code.value() <= RefusalCode.USER_DETACHED.value();
+        return hasValue(code.value(), LAST_CODES);
+    }
+
+    private boolean hasValue(final int value, final int[] lastValues)
+    {
+        final int index = Math.max(0, inForce - FIRST);
+        return index >= lastValues.length || value <= lastValues[index];
     }
 
     /** Returns the code that a node has sent, or the default if that is NONE or unknown at the level in force. */

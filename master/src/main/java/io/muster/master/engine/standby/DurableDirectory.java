@@ -1,8 +1,8 @@
 package io.muster.master.engine.standby;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.DurableRecordDecoder;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -16,7 +16,7 @@ final class DurableDirectory
         new TableDefinition("durables", DurableRecordDecoder.TEMPLATE_ID, DurableRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.INSTANCES_MAX)
             .recordBytes(64)
-            .firstLevel(FeatureLevel.FAIR_PLAY);
+            .firstLevel(Capability.SAVED_GAMES.level());
     private static final Field ID = DURABLES.id("id", DurableRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);
     private static final Field COMMANDS =
         DURABLES.internal("commands", DurableRecordDecoder.commandCountEncodingOffset(), Long.BYTES);

@@ -1,5 +1,6 @@
 package io.muster.master.engine.standby;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceMissingDecoder;
 import io.muster.codecs.MakeDurableDecoder;
 import io.muster.codecs.NodeKind;
@@ -144,7 +145,8 @@ public final class SavedGames
     /** Refuses all games that were saved before a restore. */
     public void onRestore()
     {
-        for (Node node = nodes.first(); node != null && settings.level().hasFairPlay(); node = nodes.next(node))
+        final boolean hasSavedGames = settings.level().has(Capability.SAVED_GAMES);
+        for (Node node = nodes.first(); node != null && hasSavedGames; node = nodes.next(node))
         {
             if (node.kind() == NodeKind.GAME)
             {

@@ -1,6 +1,7 @@
 package io.muster.master.engine.standby;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceBlockedDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.Keyword;
@@ -165,7 +166,7 @@ public final class Standbys implements Feature
         {
             final Node silent = pairs.primaryOf(record);
             pairs.takeOver(record);
-            if (!silent.isSuspended() && level.inForce() >= FeatureLevel.FAIR_PLAY)
+            if (!silent.isSuspended() && level.has(Capability.GUARDED_TAKEOVERS))
             {
                 instances.visitOnNode(silent, takeOverWithOffers);
             }

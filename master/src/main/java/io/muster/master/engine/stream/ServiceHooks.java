@@ -1,6 +1,7 @@
 package io.muster.master.engine.stream;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.HooksRecordDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.SwitchHooksDecoder;
@@ -9,7 +10,6 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.OutboxWriter;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
@@ -23,7 +23,7 @@ public final class ServiceHooks
         new TableDefinition("hooks", HooksRecordDecoder.TEMPLATE_ID, HooksRecordDecoder.BLOCK_LENGTH)
         .limit(1)
         .recordBytes(64)
-        .firstLevel(FeatureLevel.FAIR_PLAY);
+        .firstLevel(Capability.SERVICES.level());
     private static final Field ID = HOOKS.id("id", HooksRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field LOGINS =
         HOOKS.number("logins", HooksRecordDecoder.hasLoginsEncodingOffset(), Byte.BYTES);

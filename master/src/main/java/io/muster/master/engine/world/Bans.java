@@ -1,6 +1,7 @@
 package io.muster.master.engine.world;
 
 import io.muster.codecs.BanRecordDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
@@ -10,7 +11,6 @@ import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -36,7 +36,7 @@ public final class Bans implements Feature
             .limit(ClusterSetting.MUTES_MAX)
             .times(2)
             .recordBytes(96)
-            .firstLevel(FeatureLevel.FAIR_PLAY);
+            .firstLevel(Capability.SANCTIONS.level());
     private static final Field ACCOUNT = BANS.id("id", BanRecordDecoder.accountIdEncodingOffset(), Long.BYTES);
     private static final Field UNTIL_MS = BANS.number("until-ms", BanRecordDecoder.untilMsEncodingOffset(), Long.BYTES);
     private static final Field DUE_MS =

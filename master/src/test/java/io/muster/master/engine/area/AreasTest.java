@@ -3,6 +3,7 @@ package io.muster.master.engine.area;
 import io.muster.codecs.AnswerPartyInvitationEncoder;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CreatePartyEncoder;
 import io.muster.codecs.DefineAreaEncoder;
 import io.muster.codecs.InviteToPartyEncoder;
@@ -80,7 +81,7 @@ class AreasTest
     void shouldRefuseADefinitionThatIsBasedOnAnEarlierOneFromLevel6()
     {
         assertEquals(ApplyResult.APPLIED, replace("town", -1));
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.CHECKED_AREA_CHANGES.level());
 
         assertEquals(ApplyResult.AREA_STALE, replace("town", -1));
         assertEquals(ApplyResult.APPLIED, replace("town", 3));

@@ -1,5 +1,6 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.DeclareSamplesEncoder;
@@ -11,7 +12,6 @@ import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class SamplesTest
     private static final List<String> REFUSED = List.of("Refused 1 request 1 event 1 GAME_TYPE_UNKNOWN");
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final TestLog log = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+    private final TestLog log = TestLog.atLevel(Capability.STRICT_RULES.level());
     private final TestNode session = TestNode.session(log, 1).up();
     private final TestNode plain = declare(TestNode.game(log, 2, 6, "arena").up(), "arena");
 

@@ -3,6 +3,7 @@ package io.muster.master.engine.feed;
 import io.muster.codecs.AcknowledgeFeedEncoder;
 import io.muster.codecs.AcknowledgeFeedEntryEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.LossNotedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -113,7 +114,7 @@ class FeedTest
     {
         offerStore(BooleanType.TRUE);
         session.send((it) -> it.enterAccount(11, 77, 0, "ann").enterAccount(12, 78, 0, "bob"));
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.LOSSLESS_TABLES.level());
         session.send((it) -> it.enterAccount(13, 79, 0, "cid"));
         final List<Long> numbers = entriesOf(first);
 
@@ -128,7 +129,7 @@ class FeedTest
     @Test
     void shouldPassMoreEntriesThanAWindowWhileTheOldestWaits()
     {
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.LOSSLESS_TABLES.level());
         offerStore(BooleanType.TRUE);
         entriesOf(session);
         for (int i = 1; i <= 1_100; i++)

@@ -1,6 +1,7 @@
 package io.muster.master.engine.leaderboard;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeGuildEncoder;
 import io.muster.codecs.ChangeLeaderboardEncoder;
 import io.muster.codecs.DefineLeaderboardEncoder;
@@ -214,7 +215,7 @@ class LeaderboardsTest
         put(1, "0 0 * * 1", "1:coins=1", BooleanType.TRUE, BooleanType.TRUE);
         put(2, "0 0 * * 2", "1:coins=2", BooleanType.TRUE, BooleanType.FALSE);
         assertDefined("0 0 * * 2", "1:coins=2");
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.LOSSLESS_TABLES.level());
 
         put(3, "0 0 * * 3", "1:coins=2", BooleanType.FALSE, BooleanType.TRUE);
         put(4, "0 0 * * 2", "1:coins=4", BooleanType.TRUE, BooleanType.FALSE);
@@ -226,7 +227,7 @@ class LeaderboardsTest
     @Test
     void shouldTakeAllPartsOfANewLeaderboard()
     {
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.LOSSLESS_TABLES.level());
 
         put(1, "0 0 * * 1", "1:coins=1", BooleanType.TRUE, BooleanType.TRUE);
 

@@ -1,6 +1,7 @@
 package io.muster.master.engine.moderation;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.LeaderboardChange;
@@ -21,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** The cells of docs/reference/sanctions.md about bans and deletions that the master decides. */
 class BansTest
 {
-    private final Community community = new Community(FeatureLevel.FAIR_PLAY);
+    private final Community community = new Community(Capability.SANCTIONS.level());
 
     @Test
     void shouldTakeABannedAccountOutOfEveryViewUntilTheBanIsLifted()
@@ -100,7 +101,7 @@ class BansTest
         old.ban(1, Community.FOR_EVER);
         assertEquals(List.of(1L, 2L), old.ranked(LeaderboardView.TOP));
 
-        old.log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        old.log.raiseFeatureLevel(Capability.SANCTIONS.level());
         old.restate(1, 1);
         old.restate(99, 1);
         assertEquals(List.of(2L), old.ranked(LeaderboardView.TOP));

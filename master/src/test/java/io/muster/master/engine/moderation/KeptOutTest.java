@@ -2,6 +2,7 @@ package io.muster.master.engine.moderation;
 
 import io.muster.codecs.BlocksWantedDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildPermission;
 import io.muster.codecs.LeaderboardView;
@@ -20,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** The cells of docs/reference/sanctions.md about blocks and kicks that the master decides. */
 class KeptOutTest
 {
-    private final Community community = new Community(FeatureLevel.FAIR_PLAY);
+    private final Community community = new Community(Capability.SANCTIONS.level());
 
     @Test
     void shouldKeepAKickedMemberOutUntilAnInvitationOrFor30Days()

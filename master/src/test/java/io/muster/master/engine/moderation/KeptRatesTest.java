@@ -1,5 +1,6 @@
 package io.muster.master.engine.moderation;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.TestLog;
@@ -19,7 +20,7 @@ class KeptRatesTest
     /** Of both rates. */
     private static final long INTERVAL_MS = 10_000;
 
-    private Community community = communityAt(FeatureLevel.FAIR_PLAY);
+    private Community community = communityAt(Capability.SANCTIONS.level());
 
     @ParameterizedTest
     @ValueSource(longs = { 1, Community.VISITOR })

@@ -1,6 +1,7 @@
 package io.muster.master.engine.moderation;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
@@ -21,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  */
 class MutedTextsTest
 {
-    private final Community community = new Community(FeatureLevel.FAIR_PLAY);
+    private final Community community = new Community(Capability.SANCTIONS.level());
 
     @Test
     void shouldRefuseEveryTextForAGuildUntilTheMuteEnds()

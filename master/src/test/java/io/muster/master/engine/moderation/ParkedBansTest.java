@@ -1,5 +1,6 @@
 package io.muster.master.engine.moderation;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.LeaderboardChange;
@@ -9,7 +10,6 @@ import io.muster.codecs.ParkedScoresStruckDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.world.Bans;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ParkedBansTest
 {
     private final Community community =
-        new Community(FeatureLevel.FAIR_PLAY, TestLog.SETTINGS.with(ClusterSetting.SCORES_MAX, 2));
+        new Community(Capability.SANCTIONS.level(), TestLog.SETTINGS.with(ClusterSetting.SCORES_MAX, 2));
 
     @BeforeEach
     void offerAStoreForTheFeed()

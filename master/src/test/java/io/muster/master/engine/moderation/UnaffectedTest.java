@@ -1,12 +1,12 @@
 package io.muster.master.engine.moderation;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.LeaderboardChange;
 import io.muster.codecs.LeaderboardView;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** The cells of docs/reference/sanctions.md in which a sanction leaves something in the master as it is. */
 class UnaffectedTest
 {
-    private final Community community = new Community(FeatureLevel.FAIR_PLAY);
+    private final Community community = new Community(Capability.SANCTIONS.level());
 
     @ParameterizedTest
     @ValueSource(strings = { "ban", "mute", "block", "kick", "deletion" })

@@ -2,6 +2,7 @@ package io.muster.master.engine.operation;
 
 import io.muster.codecs.BeginOperationEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.InstanceMissingEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -44,7 +45,7 @@ class GameCountsTest
     @Test
     void shouldCountForARollWhatItsStopEndsButNoGameThatResumes()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.SAVED_GAMES.level());
         begin(OperationKind.ROLL, 0, DeadlineAction.KEEP);
         begin(OperationKind.DRAIN, 1, DeadlineAction.KEEP);
         game.send((it) -> it.ended(1));
@@ -63,12 +64,12 @@ class GameCountsTest
     @Test
     void shouldCountForARollWithoutADrainButNotACrashBesideIt()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.SAVED_GAMES.level());
         begin(OperationKind.ROLL, 0, DeadlineAction.KEEP);
         game.send((it) -> it.over(1, SeatReason.INSTANCE_ENDED).deregister());
         assertEquals(List.of("roll 2 1"), counts());
 
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.SAVED_GAMES.level());
         begin(OperationKind.ROLL, 0, DeadlineAction.KEEP);
         game.restart();
         assertEquals(List.of("roll 0 0"), counts());
@@ -77,7 +78,7 @@ class GameCountsTest
     @Test
     void shouldCountSavedGamesThatEndAfterTheirStopHasEnded()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.SAVED_GAMES.level());
         begin(OperationKind.STOP, 0, DeadlineAction.KEEP);
         suspend();
         log.advance(2_000);
@@ -90,7 +91,7 @@ class GameCountsTest
     @Test
     void shouldCountTheGamesThatTheDeadlineOfADrainEnds()
     {
-        start(FeatureLevel.FAIR_PLAY);
+        start(Capability.SAVED_GAMES.level());
         begin(OperationKind.DRAIN, 0, DeadlineAction.STOP);
         game.send((it) -> it.ended(1));
         log.advance(1_100);

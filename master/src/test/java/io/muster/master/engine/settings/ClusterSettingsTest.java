@@ -1,5 +1,6 @@
 package io.muster.master.engine.settings;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -104,7 +105,7 @@ class ClusterSettingsTest
         final TestNode session = TestNode.session(log, 1).up();
         assertEquals(ApplyResult.MALFORMED, change(1, ClusterSetting.STRICT, 1));
 
-        log.raiseFeatureLevel(FeatureLevel.FAIR_PLAY);
+        log.raiseFeatureLevel(Capability.STRICT_RULES.level());
         assertEquals(ApplyResult.MALFORMED, change(2, ClusterSetting.STRICT, 2));
         change(2, ClusterSetting.STRICT, 1);
         change(3, ClusterSetting.USERS_MAX, 7);

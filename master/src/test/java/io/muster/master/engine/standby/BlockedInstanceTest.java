@@ -1,6 +1,7 @@
 package io.muster.master.engine.standby;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceBlockedEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -10,7 +11,6 @@ import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class BlockedInstanceTest
 {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final TestLog log = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+    private final TestLog log = TestLog.atLevel(Capability.GUARDED_TAKEOVERS.level());
     private final TestNode primary = TestNode.game(log, 2, 3, "arena").up();
     private TestNode standby;
 

@@ -1,5 +1,6 @@
 package io.muster.master.engine.standby;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.InstanceMissingEncoder;
 import io.muster.codecs.MakeDurableEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -9,7 +10,6 @@ import io.muster.codecs.SuspendNodeEncoder;
 import io.muster.codecs.TakeOverDecoder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SavedGamesTest
 {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final TestLog log = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+    private final TestLog log = TestLog.atLevel(Capability.SAVED_GAMES.level());
     private final TestNode game = TestNode.game(log, 2, 3, "arena").up();
     private final TestNode session = TestNode.session(log, 1).up();
 

@@ -2,6 +2,7 @@ package io.muster.master.engine.version;
 
 import io.muster.codecs.AnnounceTypesEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeVersionEncoder;
 import io.muster.codecs.DefineAreaEncoder;
 import io.muster.codecs.DescribeGameEncoder;
@@ -23,7 +24,6 @@ import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
-import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ class VersionsTest
     private static final String GAME = "duel";
     private static final int USERS = 6;
 
-    private final TestLog log = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+    private final TestLog log = TestLog.atLevel(Capability.VERSIONS.level());
     private final TestNode session = TestNode.session(log, 1).up();
     private final TestNode game = TestNode.game(log, 2, 6, "arena").up();
     private final TestNode other = TestNode.game(log, 3, 6, "arena").up();

@@ -1,6 +1,7 @@
 package io.muster.master.engine.world;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Capability;
 import io.muster.codecs.CommandBatchEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -83,7 +84,7 @@ class AccountUsersTest
     @Test
     void shouldRenameAUserAndTakeTheNameFromAnotherAccountOnlyFinally()
     {
-        final TestLog fair = TestLog.atLevel(FeatureLevel.FAIR_PLAY);
+        final TestLog fair = TestLog.atLevel(Capability.ORDERED_LOGINS.level());
         final TestNode accounts = TestNode.world(fair, 3).up();
         final TestNode gateway = TestNode.session(fair, 1).up();
         gateway.exchange((it) -> it.enterAccount(11, ANN, 0, "ann").enterAccount(12, 7, 0, "bob").enter(13, 9, "eve"));

@@ -1,0 +1,59 @@
+package io.muster.codecs;
+
+/**
+ * A behaviour that begins at a feature level, from level 6 on. Code asks for the capability that it needs, so that a
+ * reader sees why the level matters there. A new behaviour gets a new constant, with the version of the schema as its
+ * level. The level of a released capability never changes.
+ */
+public enum Capability
+{
+    /** The setting {@code master.strict}, which nodes receive with the level, and the switch of the sample games. */
+    STRICT_RULES(6),
+    /** Random numbers of games, and codes of rooms, that players cannot predict. */
+    SECRET_RANDOM(6),
+    /** Bans, mutes, blocks, kicks and rate limits that hold in every feature. */
+    SANCTIONS(6),
+    /** Full tables that refuse or park new records, and keep their old records. The feed has lanes. */
+    LOSSLESS_TABLES(6),
+    /** Tighter sizes of records, and a replica that does not start without the memory for its tables. */
+    CHECKED_MEMORY(6),
+    /** Rare ticks in a cluster without users and instances. */
+    RESTING_TICKS(6),
+    /** The latest login or connection of a user wins against a reconnect of an earlier login or connection. */
+    ORDERED_LOGINS(6),
+    /** Detached users keep their places on full session nodes, and their grace time while no node is up. */
+    KEPT_PLACES(6),
+    /** The refusal of a change that was made from an outdated definition of an area. */
+    CHECKED_AREA_CHANGES(6),
+    /** Transfers that wait for a player that is away. */
+    AWAITED_TRANSFERS(6),
+    /** No takeover during a long step, and a takeover of the instances in which seats are offered. */
+    GUARDED_TAKEOVERS(6),
+    /** Saved and durable games, and their counts in the results of operations. */
+    SAVED_GAMES(6),
+    /** Versions of the games, and the check of the types of clients. */
+    VERSIONS(6),
+    /** Services, with their hooks, timers and trades. */
+    SERVICES(6),
+    /** Tradable assets, escrow, reports of changed balances, and any asset as a reward. */
+    ASSETS(6),
+    /** Renames of accounts and guilds, and mail to players. One step of the database adds the tables of both. */
+    RENAMES_AND_MAIL(6),
+    /** Passwords that are hashed in one normal form of Unicode. */
+    NORMALIZED_PASSWORDS(6),
+    /** Ids of the event stream that end with the time of the event. */
+    TIMED_EVENT_IDS(6);
+
+    private final int level;
+
+    Capability(final int level)
+    {
+        this.level = level;
+    }
+
+    /** Returns the first feature level that has the capability. */
+    public int level()
+    {
+        return level;
+    }
+}
