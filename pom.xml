@@ -6,7 +6,7 @@
 
     <groupId>io.muster</groupId>
     <artifactId>muster</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Muster</name>
     <description>The backend of instance-based online games: a replicated master, session nodes and game nodes.</description>

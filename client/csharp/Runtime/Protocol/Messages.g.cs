@@ -5135,7 +5135,7 @@ namespace Muster.Protocol
     internal static class Schema
     {
         internal const int Id = 901;
-        internal const int Version = 6;
+        internal const int Version = 7;
 
         internal static Message? Create(int templateId) => templateId switch
         {

@@ -3,7 +3,7 @@
 import type { Layout } from '../layout.js';
 
 export const SCHEMA_ID = 901;
-export const SCHEMA_VERSION = 6;
+export const SCHEMA_VERSION = 7;
 
 const AttributeKind = { 1: 'KEYWORD', 2: 'INTEGER' } as const;
 export type AttributeKind = (typeof AttributeKind)[keyof typeof AttributeKind] | 'UNKNOWN';

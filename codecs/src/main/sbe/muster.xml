@@ -23,7 +23,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.muster.codecs"
                    id="901"
-                   version="6"
+                   version="7"
                    semanticVersion="0.1"
                    description="Players, session nodes, game nodes and the master"
                    byteOrder="littleEndian">
