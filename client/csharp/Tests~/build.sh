@@ -22,6 +22,7 @@ then
     dotnet build "$out-sdk/Tests~" --disable-build-servers --output "$out/mono" -p:ForMono=true
 fi
 
+dotnet "$out/Muster.Driver.dll" --storage "$source/../releases"
 dotnet "$out/Muster.Driver.dll" --api > "$out/api.txt"
 if grep -vxFf "$out/api.txt" "$source"/../releases/*/csharp.txt
 then

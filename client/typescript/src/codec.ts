@@ -38,7 +38,7 @@ export function concat(parts: Uint8Array[]): Uint8Array {
 /** Throws a RangeError that names a value beyond its limit. */
 export function encode<N extends Name>(name: N, values: Values<N>): Uint8Array {
     const [templateId, layout] = LAYOUTS[name];
-    const parts = [shorts(layout[0], templateId, SCHEMA_ID, SCHEMA_VERSION)];
+    const parts = [shorts(lengthOf(layout), templateId, SCHEMA_ID, SCHEMA_VERSION)];
     write(layout, values, parts);
     return concat(parts);
 }
@@ -47,8 +47,12 @@ function shorts(...values: number[]): Uint8Array {
     return Uint8Array.from(values.flatMap(value => [value & 0xFF, value >> 8]));
 }
 
-function write([length, fields, groups, data]: Layout, values: Fields, parts: Uint8Array[]): void {
-    const block = new Uint8Array(length);
+function lengthOf([fields]: Layout): number {
+    return fields.reduce((length, [, bytes]) => length + bytes, 0);
+}
+
+function write([fields, groups = [], data = []]: Layout, values: Fields, parts: Uint8Array[]): void {
+    const block = new Uint8Array(lengthOf([fields]));
     let offset = 0;
     for (const [name, bytes, kind] of fields) {
         if (values[name] !== undefined) {
@@ -59,7 +63,7 @@ function write([length, fields, groups, data]: Layout, values: Fields, parts: Ui
     parts.push(block);
     for (const [name, entriesMax, entry] of groups) {
         const entries = (values[name] ?? []) as Fields[];
-        parts.push(shorts(entry[0], within(entries.length, entriesMax, name)));
+        parts.push(shorts(lengthOf(entry), within(entries.length, entriesMax, name)));
         entries.forEach(it => write(entry, it, parts));
     }
     for (const [name, bytesMax] of data) {
@@ -102,7 +106,7 @@ export function decode(frame: Uint8Array): Message | undefined {
     let at = 0;
     const take = (length: number): Uint8Array => frame.subarray(at, at += length);
     const short = (): number => unsigned(take(2));
-    const read = ([, fields, groups, data]: Layout, length: number): Fields => {
+    const read = ([fields, groups = [], data = []]: Layout, length: number): Fields => {
         const block = take(length);
         const values: Fields = {};
         let offset = 0;

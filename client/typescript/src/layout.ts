@@ -1,9 +1,8 @@
 /** How a field is stored: by a kind, or as an enum with its names by value. */
 export type Kind = 'bool' | 'chars' | 'double' | 'id' | 'int' | 'uint' | 'word' | Readonly<Record<number, string>>;
 
-/** A block of SBE: its length, its fixed fields without gaps, its groups, and its data. */
+/** A block of SBE: its fixed fields without gaps, its groups, and its data. */
 export type Layout = [
-    length: number,
     fields: [name: string, bytes: number, kind: Kind][],
-    groups: [name: string, entriesMax: number, entry: Layout][],
-    data: [name: string, bytesMax: number, isText: number][]];
+    groups?: [name: string, entriesMax: number, entry: Layout][],
+    data?: [name: string, bytesMax: number, isText: number][]];

@@ -14,9 +14,10 @@ export type Credential =
  * cluster choose one. With `create`, the first login with a credential creates its account under that name. A given
  * credential is always checked. `stored` continues the last login with a credential, unless a logout has ended it.
  * With the `code` that `requestPasswordReset` has mailed, the password becomes the new one of the account.
+ * The `hint` is the address or the name of a login that the SDK of release 0.3 has stored.
  */
-export type Auth = { visitor: string } | { guest: string } | { stored: true } | Credential & { create?: string } |
-    { email: string, password: string, code: string };
+export type Auth = { visitor: string } | { guest: string } | { stored: true, hint?: string } |
+    Credential & { create?: string } | { email: string, password: string, code: string };
 
 type AnyAuth = Auth | { forgotten: string };
 
@@ -94,6 +95,23 @@ function load(storage: Storage | undefined, item: string): Identity | undefined 
     }
 }
 
+/**
+ * Moves a login of release 0.3 to the item of the last login. That release has an item for each address and each name,
+ * and does not note the last one. So only a hint chooses between several accounts. Its logout removes the key
+ * and leaves the token, so an item without a key does not count.
+ */
+function migrate(storage: Storage, item: string, hint: string | undefined): void {
+    const keys = hint ? [`${item} email ${hint}`, `${item} name ${hint}`] : Object.keys(storage);
+    const logins = keys.flatMap(key => {
+        const stored = load(storage, key);
+        return stored?.key && key === `${item} ${stored.who}` && /^(email|name) /.test(stored.who) ? [stored] : [];
+    });
+    if (new Set(logins.map(it => it.accountId)).size === 1) {
+        storage.setItem(`${item} account`, JSON.stringify({ ...logins[0], who: 'account' }));
+        logins.forEach(it => storage.setItem(`${item} ${it.who}`, ''));
+    }
+}
+
 export class Login {
     /** The LoginAccount that has no reply yet. */
     call?: Values<'LoginAccount'>;
@@ -107,6 +125,10 @@ export class Login {
     constructor(auth: AnyAuth, storage: Storage | undefined, item: string) {
         const who = 'visitor' in auth ? `visitor ${auth.visitor}` : 'guest' in auth ? 'guest' : 'account';
         const hasCredential = who === 'account' && !('stored' in auth);
+        // A logout leaves the item, so that the next start does not continue the older login of another player.
+        if ('stored' in auth && storage && !storage.getItem(`${item} account`)) {
+            migrate(storage, item, auth.hint);
+        }
         const stored = hasCredential ? undefined : load(storage, `${item} ${who}`);
         this.#auth = auth;
         this.#identity = stored?.who === who ? stored :

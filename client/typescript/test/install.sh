@@ -15,6 +15,8 @@ PATH="$PWD/node_modules/.bin:$PATH"
 eslint src test
 node --no-warnings test/versions.mjs
 node --no-warnings test/connection.mjs
+node --no-warnings test/values.mjs
+node --no-warnings test/storage.mjs "$source/../releases"
 
 node test/api.mjs > api.txt
 if grep -vxFf api.txt "$source"/../releases/*/typescript.txt

@@ -69,6 +69,8 @@ namespace Muster
 
         internal string Code { get; private set; } = "";
 
+        internal string Hint { get; private set; } = "";
+
         /// <summary>A player without an account.</summary>
         public static Auth Visitor(string name) => new("visitor " + name, name, true, null);
 
@@ -94,6 +96,10 @@ namespace Muster
             };
 
         /// <summary>The last login with a credential in the storage, unless a logout has ended that login.</summary>
-        public static Auth Stored() => new(AccountItem, null, false, null);
+        public static Auth Stored() => Stored("");
+
+        /// <summary>Also finds a login with a password that the SDK of release 0.3 has stored.</summary>
+        /// <param name="hint">The address or the name of that login, since a storage cannot list its keys.</param>
+        public static Auth Stored(string hint) => new(AccountItem, null, false, null) { Hint = hint };
     }
 }

@@ -30,9 +30,15 @@ namespace Muster
         {
             (_auth, _storage, _item) = (options.Auth, options.Storage, $"{options.StorageKey} {options.Auth.Who}");
             string earlier = $"{options.StorageKey} {_auth.Credential?.Who}";
+            // A logout leaves the item, so that the next start does not continue the older login of another player.
+            if (_auth.IsStored && string.IsNullOrEmpty(_storage?.Load(_item)))
+            {
+                Migrate(options.StorageKey);
+                return;
+            }
             if (_auth.Credential == null)
             {
-                Restore((_storage?.Load(_item) ?? "").Split(' '));
+                Restore(Read(_item));
             }
             else if (_storage?.Load(earlier)?.Length > 0)
             {
@@ -165,22 +171,54 @@ namespace Muster
             return bytes;
         }
 
-        private void Restore(string[] words)
+        /// <summary>
+        /// Moves a login of release 0.3 to the item of the last login. That release has an item for each credential,
+        /// and does not note the last one. So only a hint chooses between several accounts. Its logout removes
+        /// the key and leaves the token, so an item without a key does not count.
+        /// </summary>
+        private void Migrate(string storageKey)
+        {
+            var logins = new[] { $"Email {_auth.Hint}", $"Name {_auth.Hint}", "Device ", "Jwt ", "Steam " }
+                .Select(who => $"{storageKey} {who}").Select(item => (Item: item, Parts: Read(item)))
+                .Where(it => it.Parts?[1].Length > 0).ToList();
+            var ofFirst = logins.FindAll(it => it.Parts![3].SequenceEqual(logins[0].Parts![3]));
+            // Only an item that the hint names has a subject at its end.
+            if (logins.Count > 0 && (ofFirst.Count == logins.Count || !logins[0].Item.EndsWith(' ')))
+            {
+                Restore(logins[0].Parts);
+                Save();
+                ofFirst.ForEach(it => _storage!.Save(it.Item, ""));
+            }
+            else
+            {
+                // The refused client must leave no item, so that an attempt with a hint can follow.
+                _storage = null;
+            }
+        }
+
+        /// <summary>Returns the parts that <see cref="Save"/> writes, or null for a missing or damaged item.</summary>
+        private byte[][]? Read(string item)
         {
             try
             {
-                byte[][] parts = words.Select(Convert.FromBase64String).ToArray();
-                if (parts.Length >= 5 && parts[0].Length == SecretBytes && parts[3].Length == sizeof(long))
-                {
-                    (_secret, _key, _token) = (parts[0], parts[1], parts[2]);
-                    (AccountId, _name) = (BitConverter.ToInt64(parts[3]), Encoding.UTF8.GetString(parts[4]));
-                    bool hasExpiry = parts.Length > 5 && parts[5].Length == sizeof(long);
-                    _tokenExpiresMs = hasExpiry ? BitConverter.ToInt64(parts[5]) : 0;
-                }
+                byte[][] parts = (_storage?.Load(item) ?? "").Split(' ').Select(Convert.FromBase64String).ToArray();
+                bool isWhole = parts.Length >= 5 && parts[0].Length == SecretBytes && parts[3].Length == sizeof(long);
+                return isWhole ? parts : null;
             }
             catch (FormatException)
             {
-                // A damaged login is like none.
+                return null;
+            }
+        }
+
+        private void Restore(byte[][]? parts)
+        {
+            if (parts != null)
+            {
+                (_secret, _key, _token) = (parts[0], parts[1], parts[2]);
+                (AccountId, _name) = (BitConverter.ToInt64(parts[3]), Encoding.UTF8.GetString(parts[4]));
+                bool hasExpiry = parts.Length > 5 && parts[5].Length == sizeof(long);
+                _tokenExpiresMs = hasExpiry ? BitConverter.ToInt64(parts[5]) : 0;
             }
         }
 

@@ -129,7 +129,10 @@ function readScalar({ kind, names }: Shape, slots: Int32Array, at: number): unkn
     }
 }
 
-/** Writes an argument into slots that are zero. One that is missing gets the valid value nearest to zero. */
+/**
+ * Writes an argument into slots that are zero. One that is missing gets the valid value nearest to zero. Another type
+ * is converted only if its meaning is certain: a number for a text, digits for a float or a long, 0 or 1 for a boolean.
+ */
 export function write(shape: Shape, value: unknown, slots: Int32Array, at: number, path: string): void {
     const { kind, element, min, max } = shape;
     const require = (isValid: boolean, expected: string): void => {
@@ -151,15 +154,19 @@ export function write(shape: Shape, value: unknown, slots: Int32Array, at: numbe
         list.forEach((it, i) => write(element, it, slots, slotOf(shape, at, i), path));
     } else if (kind === 'text') {
         const bytes = bytesOf(String(value ?? ''));
-        require(typeof (value ?? '') === 'string' && bytes.length <= max, `a string of at most ${max} bytes`);
+        require((Number.isFinite(value) || /string|bigint/.test(typeof (value ?? ''))) && bytes.length <= max,
+            `a string of at most ${max} bytes`);
         slots[at] = bytes.length;
         bytes.forEach((byte, i) => slots[at + 1 + (i >> 2)] |= byte << 8 * i);
     } else if (kind === 'enum' || kind === 'bool') {
         const choices: unknown[] = kind === 'bool' ? [false, true] : shape.names;
-        slots[at] = choices.indexOf(value === undefined ? choices[0] : value);
+        slots[at] = kind === 'bool' && (!value || value === 1) ? Number(value === 1) :
+            choices.indexOf(value === undefined ? choices[0] : value);
         require(slots[at] >= 0, choices.join(' or '));
     } else {
-        const number = (value ?? Math.max(min, Math.min(0, max))) as number;
+        const text = typeof value === 'string' ? value : '';
+        const number = (kind === 'long' && /^-?\d+$/.test(text) ? BigInt(text) :
+            kind === 'float' && /\d/.test(text) ? Number(text) : value ?? Math.max(min, Math.min(0, max))) as number;
         require(kind === 'long' ? isLong(number) : Number.isFinite(number) && (kind === 'double' ||
             number >= min && number <= max && (kind === 'float' || Number.isInteger(number))),
             kind === 'long' || kind === 'double' ? `a ${kind}` : `${kind} ${min} to ${max}`);

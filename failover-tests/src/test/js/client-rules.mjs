@@ -222,3 +222,26 @@ test('refuses arguments above their limits without sending them', async () =>
     assert.throws(() => tickets.submit([...'abcde']), /queues may have 4 entries/);
     assert.deepEqual(node.sent.map(sent => sent.message), ['CheckIn', 'Login']);
 });
+
+for (const release of ['25af58f2', '93ca4c75'])
+{
+    test(`continues the identities that ${release} has stored`, () =>
+    {
+        const file = new URL(`../../../../client/releases/${release}/storage-javascript.json`, import.meta.url);
+        const { visitor, device } = JSON.parse(readFileSync(file, 'utf8'));
+        const shown = [];
+        const connection = {
+            enter: (name, { key, secret, clientId }) =>
+                shown.push(name === 'Login' ? String(clientId) : Buffer.from(key ?? secret).toString('base64'))
+        };
+
+        for (const login of [new Login(visitor), new Login(device)])
+        {
+            login.enter(connection, 0n, 1n);
+            login.onLoss('USER_UNKNOWN');
+            login.enter(connection, 0n, 2n);
+        }
+
+        assert.deepEqual(shown, [visitor.key, visitor.clientId, device.key, device.token]);
+    });
+}

@@ -95,7 +95,7 @@ final class TypeScriptSource
 
     private static String layoutOf(final SchemaModel.Block block, final int version)
     {
-        // Offsets would be a fortieth of the bundle, so the SDK adds up the lengths.
+        // Offsets and the lengths of blocks would enlarge the bundle, so the SDK adds up the lengths of the fields.
         int offset = 0;
         for (final SchemaModel.Field field : block.fields())
         {
@@ -105,13 +105,18 @@ final class TypeScriptSource
             }
             offset += field.type().encodedLength();
         }
-        return "[%d, [%s], [%s], [%s]]".formatted(block.lengthIn(version),
+        if (offset != block.lengthIn(version))
+        {
+            throw new IllegalArgumentException("a block does not end with its last field: " + typeOf(block));
+        }
+        return "[[%s], [%s], [%s]]".formatted(
             join(block.fields().stream().map((it) ->
             "['%s', %d, %s]".formatted(it.name(), it.type().encodedLength(), kindOf(it)))),
             join(block.groups().stream().map((it) ->
             "['%s', %d, %s]".formatted(it.name(), it.entriesMax(), layoutOf(it.block(), version)))),
             join(block.data().stream().map(PlayerProtocol::checked).map((it) ->
-            "['%s', %d, %d]".formatted(it.name(), it.bytesMax(), isText(it) ? 1 : 0))));
+            "['%s', %d, %d]".formatted(it.name(), it.bytesMax(), isText(it) ? 1 : 0))))
+            .replaceFirst("(, \\[])+]$", "]");
     }
 
     private static boolean isText(final SchemaModel.Data data)

@@ -1,0 +1,86 @@
+// Continues the logins that the SDK of each release has stored: node storage.mjs FOLDER_OF_RELEASES
+
+import { deepEqual, equal, rejects } from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { decode, encode } from '../dist/codec.js';
+import { connect } from '../dist/index.js';
+
+const STORED = { stored: true };
+const NO_LOGIN = { code: 'TOKEN_EXPIRED' };
+const recorded = release => JSON.parse(readFileSync(`${process.argv[2]}/${release}/storage-typescript.json`, 'utf8'));
+const loginOf = items => JSON.parse(Object.values(items)[0]);
+
+/** Like `localStorage`, whose items are its properties. */
+const storageOf = (...items) => Object.assign(Object.create({
+    getItem(key) { return this[key] ?? null; },
+    setItem(key, value) { this[key] = value; }
+}), ...items);
+
+/** Connects to a node that knows no key, and returns the secrets that the client has shown, in Base64. */
+async function proofs(auth, storage, end = 'close') {
+    const shown = [];
+    function WebSocket() {
+        const reply = (name, values) => setImmediate(() => socket.onmessage?.({ data: encode(name, values).buffer }));
+        const socket = {
+            close() {},
+            send(frame) {
+                const { message, key, secret = '', attempt } = decode(frame);
+                if (message === 'Resume') {
+                    shown.push(Buffer.from(key).toString('base64'));
+                    reply('Refused', { code: 'USER_UNKNOWN' });
+                } else if (message.startsWith('Login') && !attempt) {
+                    shown.push(Buffer.from(secret).toString('base64'));
+                    reply('Welcome', { userId: '1', heartbeatMs: 60_000, key: 'new' });
+                } else if (message === 'Logout') {
+                    reply('Closing', { code: 'LOGGED_OUT' });
+                }
+            }
+        };
+        setImmediate(() => socket.onopen?.());
+        return socket;
+    }
+    await (await connect('ws://play/', { auth, storage, WebSocket }))[end]();
+    return shown;
+}
+
+for (const release of ['25af58f2', '93ca4c75']) {
+    const { loggedOut, ...logins } = recorded(release);
+    for (const [kind, items] of Object.entries(logins)) {
+        test(`a login of ${release} continues, also at the second start: ${kind}`, async () => {
+            const { who, key, token = '' } = loginOf(items);
+            const auth = { visitor: { visitor: who.split(' ')[1] }, guest: { guest: '' } }[kind] ?? STORED;
+            const storage = storageOf(items);
+
+            deepEqual(await proofs(auth, storage), [key, token]);
+            deepEqual(await proofs(auth, storage), [btoa('new'), token]);
+        });
+    }
+
+    test(`a logout of ${release} holds`, () => rejects(proofs(STORED, storageOf(loggedOut)), NO_LOGIN));
+
+    test(`a login of ${release} does not replace a given password`, async () => {
+        const auth = { name: loginOf(logins.name).name, password: 'wrong' };
+
+        deepEqual(await proofs(auth, storageOf(logins.name)), [btoa('wrong')]);
+    });
+}
+
+const { email, name, guest, loggedOut } = recorded('25af58f2');
+
+test('guests, logouts and foreign items do not hide a login of 0.3', async () => {
+    const foreign = { theme: 'dark', count: '7', [`other ${loginOf(name).who}`]: Object.values(name)[0] };
+
+    equal((await proofs(STORED, storageOf(foreign, guest, loggedOut, email)))[1], loginOf(email).token);
+});
+
+test('a hint chooses between two players of 0.3, and after a logout neither continues', async () => {
+    const storage = storageOf(email, name);
+    const { who, token } = loginOf(email);
+    await rejects(proofs(STORED, storage), NO_LOGIN);
+
+    equal((await proofs({ stored: true, hint: who.split(' ')[1] }, storage, 'logout'))[1], token);
+
+    equal(JSON.stringify(storage).includes(token), false);
+    await rejects(proofs(STORED, storage), NO_LOGIN);
+});
