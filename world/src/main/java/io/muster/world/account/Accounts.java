@@ -59,7 +59,7 @@ public final class Accounts implements AutoCloseable
     {
         final NetworkLimit failures =
             new NetworkLimit(settings.networkFailuresMax, RefusalCode.GUESSES_TOO_MANY, clock);
-        providers = new IdentityProviders(settings, failures, clock, warnings);
+        providers = new IdentityProviders(settings, failures, () -> outbox.rules().isStrict(), clock, warnings);
         database = new AccountDatabase(settings, counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
         revocations = new Revocations(database, outbox, counters, new BanScan(database, outbox, clock));

@@ -50,7 +50,10 @@ final class IssuerKeys
             return published(issuer, requests);
         }
         final List<Key> key = issuer.secretFile.isEmpty() ? List.of(publicKey(issuer)) : secrets(issuer, warnings);
-        warnOfUnfitKey(issuer, key.get(key.size() - 1), warnings);
+        if (!key.isEmpty())
+        {
+            warnOfUnfitKey(issuer, key.get(key.size() - 1), warnings);
+        }
 
         return (header, context) -> issuer.algorithms.contains(header.getAlgorithm()) ? key : List.of();
     }
@@ -84,7 +87,8 @@ final class IssuerKeys
 
     /**
      * Returns the first line as text, and also as the bytes of the file where those differ. An issuer that reads the
-     * same file may take a byte order mark for a part of the secret, as earlier releases did.
+     * same file may take a byte order mark for a part of the secret, as earlier releases did. A file that begins
+     * with a comment has no key, since others could guess that line. The node still starts, for the other logins.
      */
     private static List<Key> secrets(final IssuerSettings issuer, final Consumer<String> warnings)
     {
@@ -112,8 +116,9 @@ final class IssuerKeys
         }
         if (SecretFile.hasHeading(text))
         {
-            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(setting + ": the first line of " + file +
-                " is a comment or a header, and would be the key; the file must contain only the secret");
+            warnings.accept(ErrorCode.ISSUER_KEY_UNUSABLE.code() + " " + setting + ": the first line of " + file +
+                " is a comment or a header, so all tokens are refused; the file must contain only the secret");
+            return List.of();
         }
         SecretFile.doubtOf(setting, file, text).ifPresent(warnings);
         final List<Key> keys = lines.stream().map((line) -> line.getBytes(StandardCharsets.UTF_8))

@@ -36,18 +36,23 @@ final class PostgresServer
     /** The names of the driver by their letters, so that {@code sslMode} and libpq's {@code connect_timeout} work. */
     private static final Map<String, String> NAMES = Stream.of(PGProperty.values()).map(PGProperty::getName)
         .collect(Collectors.toMap(PostgresServer::lettersOf, (name) -> name, (first, second) -> first));
+    private static final String ABOUT_TLS = ".*(ssl|tls|cert|verify).*|sl+mode";
+    /** Parameters of other drivers, without which the connection is as secure as was meant. */
+    private static final String ASKS_FOR_NO_PROTECTION =
+        "(use|require)?(ssl|tls)=(false|0|no|off|disabled?)|ssl(compression|sni)=.*";
 
     private final Map<String, String> parameters = new LinkedHashMap<>();
     private final List<String> unknown = new ArrayList<>();
     private final DatabaseUrl url;
     private final String address;
 
-    /** @throws io.muster.node.error.CodedException DATABASE_URL_INVALID for a misspelt parameter of TLS. */
+    /** @throws io.muster.node.error.CodedException DATABASE_URL_INVALID if a misspelt parameter leaves TLS in doubt. */
     PostgresServer(final DatabaseUrl url)
     {
         this.url = url;
         final String[] parts = url.toString().split("\\?", 2);
         address = parts[0];
+        String misspelt = null;
         for (final String parameter : (DEFAULTS + (parts.length > 1 ? "&" + parts[1] : "")).split("&+"))
         {
             final String[] pair = parameter.split("=", 2);
@@ -56,17 +61,21 @@ final class PostgresServer
             {
                 parameters.put(name, pair.length > 1 ? pair[1] : "");
             }
-            else if (lettersOf(pair[0]).matches(".*(ssl|tls|cert|verify).*|sl+mode"))
-            {
-                throw ErrorCode.DATABASE_URL_INVALID.exception(url + ": the driver has no parameter " + pair[0] +
-                    ", so the connection would not be secured; use sslmode and sslrootcert");
-            }
             else
             {
                 unknown.add(pair[0]);
+                if (lettersOf(pair[0]).matches(ABOUT_TLS) && !lettersOf(parameter).matches(ASKS_FOR_NO_PROTECTION))
+                {
+                    misspelt = pair[0];
+                }
             }
         }
         chooseAuthorities();
+        if (misspelt != null && !"verify-full".equals(parameters.get("sslmode")))
+        {
+            throw ErrorCode.DATABASE_URL_INVALID.exception(url + ": the driver has no parameter " + misspelt +
+                ", so the connection would not be secured; use sslmode and sslrootcert");
+        }
     }
 
     private static String lettersOf(final String name)

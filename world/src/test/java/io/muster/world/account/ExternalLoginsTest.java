@@ -167,21 +167,42 @@ class ExternalLoginsTest
     }
 
     @Test
-    void shouldNeverUseACommentAsASecret() throws IOException
+    void shouldServeOtherLoginsButNeverUseACommentAsASecret() throws Exception
     {
-        final String commented = file("# The shared secret of our login backend\n" + SECRET);
+        final String comment = "# The shared secret of our login backend";
+        startWithIssuer("studio", "issuer", url, "secretFile", file(comment + "\n" + SECRET));
 
-        assertEquals(ErrorCode.ISSUER_KEY_UNUSABLE, assertThrows(CodedException.class,
-            () -> startWithIssuer("studio", "issuer", url, "secretFile", commented)).error());
+        assertTrue(node.warnings.toString().contains("is a comment or a header"), node.warnings::toString);
+        assertEquals(NONE, node.ask(world.device("phone", "Ada")).code());
+        expect(TOKEN_FOREIGN, sign(JWSAlgorithm.HS256, null, new MACSigner(comment), claims()));
+        expect(TOKEN_FOREIGN, mac(claims()));
     }
 
     @Test
-    void shouldSeparateAudiencesOnlyAtCommas() throws Exception
+    void shouldAlsoSeparateAudiencesAtSpacesUnlessTheClusterIsStrict() throws Exception
     {
-        startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "audience", "web, My Game");
+        startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "audience", "web game");
+        expect(NONE, mac(claims().audience("web")));
+        expect(NONE, mac(claims().audience(List.of("game", "another")).claim("azp", "web")));
+        expect(NONE, mac(claims().audience("web game")));
+        expect(TOKEN_FOREIGN, mac(claims().audience("another")));
 
-        expect(NONE, mac(claims().audience("My Game")));
-        expect(TOKEN_FOREIGN, mac(claims().audience("Game")));
+        node.becomeStrict();
+
+        expect(NONE, mac(claims().audience("web game")));
+        expect(TOKEN_FOREIGN, mac(claims().audience("web")));
+    }
+
+    @Test
+    void shouldSeparateAudiencesOnlyAtCommasIfThereAreAny() throws Exception
+    {
+        for (final String audience : List.of("web, My Game", "My Game,"))
+        {
+            startWithIssuer("studio", "issuer", url, "secretFile", file(SECRET), "audience", audience);
+
+            expect(NONE, mac(claims().audience("My Game")));
+            expect(TOKEN_FOREIGN, mac(claims().audience("Game")));
+        }
     }
 
     @Test

@@ -33,7 +33,8 @@ class PostgresServerTest
     @ParameterizedTest
     @ValueSource(strings = {
         "postgres://ada:hunter2@db/game", "postgres://ada@db/game?password=hunter2", "postgres://ada:hunter2/x@db/game",
-        "postgres://db/game?ssl-verify=true", "postgres://db/game?tls=true" })
+        "postgres://db/game?ssl-verify=true", "postgres://db/game?tls=true",
+        "postgres://db/game?sslmode=require&tlsSkipVerify=false" })
     void shouldRefuseAPasswordAndAnUnknownParameterOfTls(final String url)
     {
         final CodedException error =
@@ -41,6 +42,15 @@ class PostgresServerTest
 
         assertEquals(ErrorCode.DATABASE_URL_INVALID, error.error());
         assertFalse(error.report().contains("hunter2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "useSSL=false", "sslcompression=0&sslmode=require", "tls=true&sslmode=verify-full" })
+    void shouldOnlyWarnOfAnUnknownParameterOfTlsThatWeakensNothing(final String parameters)
+    {
+        final String doubt = DatabaseUrl.parse("store.url", "postgresql://db/game?" + parameters).doubt().orElseThrow();
+
+        assertTrue(doubt.endsWith("ignores, " + parameters.split("=")[0]), doubt);
     }
 
     @Test
