@@ -217,6 +217,15 @@ class AdminServerTest
     }
 
     @Test
+    void shouldTakeNinesForNoEnd() throws Exception
+    {
+        final String path = "/v1/accounts/7/ban";
+
+        assertEquals(post(path, "{\"reason\": \"a\"}", token).body(),
+            post(path, "{\"reason\": \"a\", \"untilMs\": 9999999999999999}", token).body());
+    }
+
+    @Test
     void shouldReadABodyAsAFileAndNameTheLimitOfAssets() throws Exception
     {
         final String assets =

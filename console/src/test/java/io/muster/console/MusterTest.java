@@ -113,6 +113,8 @@ class MusterTest
     @CsvSource(delimiter = '|', value = {
         "account grant ada coins=100 coins=50 --data DIR | M0201 coins is given twice",
         "area put a --parameter b=1 --parameter b=2 --data DIR | M0201 b is given twice",
+        "area put a --parameter b=1 --parameter b=1 --data DIR | no cluster is up in DIR",
+        "account grant ada coins=50 coins=50 --data DIR | M0201 coins is given twice",
         "area put a --idle 1500ms --data DIR | is not a whole number of seconds",
         "area put a --idle 4w --data DIR | not 2419200",
         "area put a --parameter b=1.5 --data DIR | M0932 b is a word for the game",

@@ -11,6 +11,7 @@ import picocli.CommandLine.ParameterException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,7 +31,9 @@ public final class ArgumentChecks
         {
             final String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
             final Set<String> keys = new HashSet<>();
-            for (final String value : argument.originalStringValues())
+            // The same option twice is not ambiguous. The same amount twice may be meant as a sum.
+            final List<String> values = argument.originalStringValues();
+            for (final String value : argument.isOption() ? new LinkedHashSet<>(values) : values)
             {
                 if (value.indexOf(TextFile.UNKNOWN) >= 0)
                 {

@@ -26,8 +26,9 @@ public final class WorldCalls
 {
     private static final long EPOCH_MS_MIN = 100_000_000_000L;
     private static final long EPOCH_MS_MAX = 1_000_000_000_000_000L;
-    /** Callers write the largest number of Java or JavaScript, or the last date of JavaScript, for no end. */
-    private static final Set<Long> NO_END = Set.of(Long.MAX_VALUE, (1L << 53) - 1, 8_640_000_000_000_000L);
+    /** Callers write the largest number of Java or JavaScript, the last date of JavaScript, or nines for no end. */
+    private static final Set<Long> NO_END = Set.of(Long.MAX_VALUE, (1L << 53) - 1, 8_640_000_000_000_000L,
+        9_999_999_999_999_999L, 99_999_999_999_999_999L, 999_999_999_999_999_999L);
 
     private final Supplier<LocalCluster> cluster;
     private final WorldNodes worldNodes;
