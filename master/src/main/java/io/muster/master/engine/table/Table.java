@@ -13,6 +13,7 @@ import io.muster.master.engine.slab.Slab;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -94,9 +95,11 @@ public final class Table
     {
         active = IntStream.range(0, indexes.length).filter(this::isActive).mapToObj((i) -> indexes[i])
             .toArray(Index[]::new);
-        for (int at = 0; at < indexesByOffset.length; at++)
+        Arrays.fill(indexesByOffset, new Index[0]);
+        for (final IndexDefinition index : indexDefinitions)
         {
-            indexesByOffset[at] = indexesOver(at);
+            indexesByOffset[index.field().offset()] = indexesOver(index.field().offset());
+            index.within().forEach((part) -> indexesByOffset[part.offset()] = indexesOver(part.offset()));
         }
     }
 
