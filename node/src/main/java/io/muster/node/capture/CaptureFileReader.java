@@ -13,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -33,6 +34,7 @@ final class CaptureFileReader implements AutoCloseable
     private static final int END_OF_FILE = NOT_COMPLETE | META_DATA;
     private static final int BATCH_BYTES_MIN = MessageHeaderDecoder.ENCODED_LENGTH + CaptureBatchDecoder.BLOCK_LENGTH;
     static final int BATCH_BYTES_MAX = 2 << 20;
+    private static final byte[] ZEROS = new byte[16 << 10];
 
     private final Path path;
     private final FileChannel channel;
@@ -167,6 +169,7 @@ final class CaptureFileReader implements AutoCloseable
     {
         for (long place = end; has(place, Long.BYTES); place += Long.BYTES)
         {
+            place += zerosAt((int)(place - windowAt), size - place);
             if (buffer.getLong((int)(place - windowAt)) != 0)
             {
                 read(end);
@@ -176,6 +179,14 @@ final class CaptureFileReader implements AutoCloseable
             }
         }
         return false;
+    }
+
+    /** Returns the bytes of zero words that can be skipped. One word of the window and of the file always remains. */
+    private int zerosAt(final int offset, final long bytesLeft)
+    {
+        final int length = (int)Math.min(ZEROS.length, Math.min(window.limit() - offset, bytesLeft) - Long.BYTES);
+        final int zeros = Arrays.mismatch(window.array(), offset, offset + length, ZEROS, 0, length);
+        return (zeros < 0 ? length : zeros) & -Long.BYTES;
     }
 
     /** An incomplete write is the last of its file, unless its word is corrupt or it has just been completed. */
