@@ -33,8 +33,9 @@ public final class CommandRegistry
             .map(ServiceLoader.Provider::get)
             .sorted(Comparator.comparing(CommandRegistry::sortKey))
             .toList();
+        final int name = arguments.length > 1 && arguments[0].equals("help") ? 1 : 0;
         final List<MusterCommand> named = all.stream().filter((command) -> arguments.length > 0 &&
-            !(command instanceof CompletionCommand) && arguments[0].equals(firstWord(command))).toList();
+            !(command instanceof CompletionCommand) && arguments[name].equals(firstWord(command))).toList();
         final List<MusterCommand> found = named.isEmpty() ? all : named;
         found.stream().filter((command) -> command.parent().isEmpty())
             .forEach((command) -> main.addSubcommand(command));
