@@ -1,5 +1,6 @@
 package io.muster.build;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +23,10 @@ final class SampleRepository
         """;
     private static final String README = "# m\n\n" + Stream.of("Receives", "Sends", "Owns", "Never", "Start")
         .map((word) -> "- **" + word + "** this.\n").collect(Collectors.joining());
+    /** The compiler opens each jar of its class path in each run. */
+    private static final String LIBRARIES = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter((jar) -> jar.contains("agrona") || jar.contains("aeron-client"))
+        .collect(Collectors.joining(File.pathSeparator));
 
     private final SourceTree tree;
 
@@ -78,12 +83,12 @@ final class SampleRepository
     {
         final String sources = MODULES.stream()
             .map((module) -> tree.module(module).resolve("src/main/java").toString())
-            .collect(Collectors.joining(java.io.File.pathSeparator));
+            .collect(Collectors.joining(File.pathSeparator));
         MODULES.forEach((module) ->
         {
             final Stream<String> files = tree.mainSources(module).stream().map(Path::toString);
             final Stream<String> options = Stream.of("-proc:none", "-implicit:none", "-sourcepath", sources,
-                "-cp", System.getProperty("java.class.path"), "-d", tree.module(module) + "/target/classes");
+                "-cp", LIBRARIES, "-d", tree.module(module) + "/target/classes");
             assertEquals(0, ToolProvider.getSystemJavaCompiler().run(
                 null, null, null, Stream.concat(options, files).toArray(String[]::new)));
         });

@@ -37,33 +37,40 @@ final class BannedTexts
         ban(ENGINE, "\\b(\\w*Random|UUID)\\b|Math\\s*(\\.|::)\\s*random", "a seed that is derived from the log"),
         ban(ENGINE, "\\b(Thread\\w*|Runnable|Executor\\w*|synchronized|volatile)\\b", "the one thread of the engine"),
         ban(ENGINE, "\\bjava\\.util\\.\\w*Hash(Map|Set)\\b", "an Agrona map to look up, slots to visit"),
-        ban(ANY, "\\b(String\\s*\\.\\s*format|\\w++\\s*+\\.\\s*printf)\\(\\s*(?!Locale\\b)\\S", LOCALE),
-        ban(ANY, "\\.\\s*formatted\\(|\\.\\s*to(Upper|Lower)Case\\(\\s*\\)|\\bofPattern\\(\\s*\\)", LOCALE),
-        ban(ANY, "::\\s*(to(Upper|Lower)Case|format|formatted|printf)\\b", LOCALE),
-        ban(ANY, "\\b(Decimal|Number|Message|SimpleDate)Format\\b|\\bFormatter\\b", LOCALE),
-        ban(MAIN, "\\bThread\\s*(\\.|::)\\s*sleep\\b", "the agent's idle strategy, or a deadline in its state"),
+        ban(ANY, "\\b(String\\s*\\.\\s*format|\\w++\\s*+\\.\\s*printf)\\(\\s*(?!Locale\\b)\\S", LOCALE)
+            .with("format(", "printf("),
+        ban(ANY, "\\.\\s*formatted\\(|\\.\\s*to(Upper|Lower)Case\\(\\s*\\)|\\bofPattern\\(\\s*\\)", LOCALE)
+            .with("formatted(", "erCase(", "ofPattern("),
+        ban(ANY, "::\\s*(to(Upper|Lower)Case|format|formatted|printf)\\b", LOCALE).with("erCase", "format", "printf"),
+        ban(ANY, "\\b(Decimal|Number|Message|SimpleDate)Format\\b|\\bFormatter\\b", LOCALE).with("Format"),
+        ban(MAIN, "\\bThread\\s*(\\.|::)\\s*sleep\\b", "the agent's idle strategy, or a deadline in its state")
+            .with("sleep"),
         ban("(?!benchmarks).*/src/main/java/.*(?<!NodeProcess.java)",
-            "\\.printStackTrace\\(\\)", "an ErrorHandler, as NodeProcess has one"),
+            "\\.printStackTrace\\(\\)", "an ErrorHandler, as NodeProcess has one").with("printStackTrace"),
         ban("(codecs|master|session|game|client)/src/main/java/.*(?<!Node.java)",
             "\\bSystem\\s*\\.\\s*(out|err|exit)\\b",
-            "a counter, an ErrorHandler, or an exception that ends the process; a node's main passes the stream in"),
+            "a counter, an ErrorHandler, or an exception that ends the process; a node's main passes the stream in")
+            .with("System"),
         ban(STORES, "\\bFiles\\s*(\\.|::)\\s*(write|writeString|move|copy|newOutputStream|newBufferedWriter)\\b|" +
             "\\b(FileOutputStream|FileWriter|renameTo)\\b|\\bwriteValue\\([^;]*\\btoFile\\(",
-            "DurableFiles, so that the file survives a power cut"),
+            "DurableFiles, so that the file survives a power cut").with("File", "renameTo"),
         ban("(?!.*/HttpCaller\\.java)" + MAIN, "\\bopenConnection\\(|\\bjava\\.net\\.http\\b",
-            "HttpCaller, the one HTTP client"),
-        ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline"),
+            "HttpCaller, the one HTTP client").with("openConnection", "java.net.http"),
+        ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline")
+            .with("sleep"),
         ban(QUICK_TEST, "new (Splittable)?Random\\(\\s*(System\\b|\\))|\\bThreadLocalRandom\\b|Math\\.random\\b|" +
-            "(?i:seed)\\s*=[^;]*\\b(nanoTime|currentTimeMillis)\\b", "a fixed seed, or a long test for new seeds"),
-        ban(TEST, "@Disabled\\b", "a test that passes, or no test"),
-        ban(TEST, "\\bMockito\\b", "a real object, or a fake by hand"));
+            "(?i:seed)\\s*=[^;]*\\b(nanoTime|currentTimeMillis)\\b", "a fixed seed, or a long test for new seeds")
+            .with("andom", "nanoTime", "currentTimeMillis"),
+        ban(TEST, "@Disabled\\b", "a test that passes, or no test").with("@Disabled"),
+        ban(TEST, "\\bMockito\\b", "a real object, or a fake by hand").with("Mockito"));
 
     private static final List<BannedText> TEXT = List.of(
-        ban(ANY, "\\b(TODO|FIXME|XXX)\\b", "an issue, or the work itself"),
-        ban(ANY, "(?m)//\\s*(return|import|throw|break|continue)\\b.*;\\s*$", "nothing: Git keeps old code"),
+        ban(ANY, "\\b(TODO|FIXME|XXX)\\b", "an issue, or the work itself").with("TODO", "FIXME", "XXX"),
+        ban(ANY, "(?m)//\\s*(return|import|throw|break|continue)\\b.*;\\s*$", "nothing: Git keeps old code")
+            .with("//"),
         ban(ANY, "(?m)//\\s*[\\w.<>\\[\\], ]*\\w(\\([^)\n]*\\)|\\s[-+*/|&^]?=\\s.*);\\s*$",
-            "nothing: Git keeps old code"),
-        ban(ANY, "(?m)//\\s*[{}]\\s*$", "nothing: Git keeps old code"));
+            "nothing: Git keeps old code").with("//"),
+        ban(ANY, "(?m)//\\s*[{}]\\s*$", "nothing: Git keeps old code").with("//"));
 
     private final SourceTree tree;
 
@@ -83,13 +90,14 @@ final class BannedTexts
     {
         final String name = tree.name(file);
         final String text = SourceTree.text(file);
-        final String code = NO_CODE.matcher(text).replaceAll((match) -> blanked(match.group()));
+        final List<BannedText> bans = CODE.stream().filter((ban) -> ban.mayBeIn(name, text)).toList();
+        final String code = bans.isEmpty() ? "" : NO_CODE.matcher(text).replaceAll((match) -> blanked(match.group()));
 
         final List<String> errors = new ArrayList<>();
-        CODE.stream().filter((ban) -> name.matches(ban.where)).forEach((ban) -> ban.find(name, code, errors));
+        bans.forEach((ban) -> ban.find(name, code, errors));
         if (!name.endsWith("/BannedTexts.java")) // It contains them.
         {
-            TEXT.forEach((ban) -> ban.find(name, text, errors));
+            TEXT.stream().filter((ban) -> ban.mayBeIn(name, text)).forEach((ban) -> ban.find(name, text, errors));
         }
         return errors;
     }
@@ -106,11 +114,22 @@ final class BannedTexts
 
     private static BannedText ban(final String where, final String text, final String instead)
     {
-        return new BannedText(where, Pattern.compile(text), instead);
+        return new BannedText(Pattern.compile(where), Pattern.compile(text), instead, List.of(""));
     }
 
-    private record BannedText(String where, Pattern text, String instead)
+    private record BannedText(Pattern where, Pattern text, String instead, List<String> literals)
     {
+        /** Skips the files that have none of some texts, of which each match must contain at least one. */
+        BannedText with(final String... texts)
+        {
+            return new BannedText(where, text, instead, List.of(texts));
+        }
+
+        boolean mayBeIn(final String name, final String content)
+        {
+            return literals.stream().anyMatch(content::contains) && where.matcher(name).matches();
+        }
+
         void find(final String name, final String content, final List<String> errors)
         {
             for (final MatchResult match : text.matcher(content).results().toList())

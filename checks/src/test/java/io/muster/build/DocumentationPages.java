@@ -13,7 +13,7 @@ final class DocumentationPages
     private static final List<String> README_LINES = List.of("Receives", "Sends", "Owns", "Never", "Start");
     private static final Pattern OWNER = Pattern.compile("(?s)/\\*\\*.*\\b(thread|agent|loop)s?\\b.*\\*/");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(#[^)\\s]+)?\\)");
-    private static final Pattern PATH = Pattern.compile("\\b(docs/[\\w/-]+\\.md)(#[\\w-]+)?");
+    private static final Pattern PATH = Pattern.compile("(docs/(?<!\\wdocs/)[\\w/-]+\\.md)(#[\\w-]+)?");
 
     private final SourceTree tree;
 

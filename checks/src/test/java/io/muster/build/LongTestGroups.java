@@ -20,13 +20,19 @@ final class LongTestGroups
     List<String> violations()
     {
         final List<String> groups = matches(GROUP, tree.root().resolve("docs/internals/testing.md"));
-        return tree.testSources().stream().filter((file) -> file.toString().endsWith("IT.java"))
+        return tree.testSources().stream().filter(LongTestGroups::isLong)
             .filter((file) ->
             {
                 final List<String> tags = matches(TAG, file);
                 return tags.size() != 1 || !groups.containsAll(tags);
             })
             .map((file) -> tree.name(file) + ": a long test needs one @Tag of " + groups).toList();
+    }
+
+    /** A test of the test command is also a long test if it has a broad form. */
+    private static boolean isLong(final Path file)
+    {
+        return file.toString().endsWith("IT.java") || SourceTree.text(file).contains("getBoolean(\"broad\")");
     }
 
     private static List<String> matches(final Pattern pattern, final Path file)

@@ -1,6 +1,7 @@
 package io.muster.build;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -11,13 +12,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -36,16 +41,22 @@ final class Architecture
      */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z]+)(?:-[a-z]+)?` \\|[^|]*\\|([^|]*)\\|$");
 
+    /** The generated codecs are slow to import, and use only each other and Agrona. */
+    private static final Pattern GENERATED =
+        Pattern.compile(".*/io/muster/codecs/(samples/)?[\\w$]+(En|De)coder\\.class");
     private static final Pattern SYSTEM_ALLOWED = Pattern.compile("arraycopy|lineSeparator");
     private static final Pattern ITERATION = Pattern.compile(
         "values|keySet|entrySet|.*[iI]terator|.*[fF]orEach.*|removeIf.*|replaceAll|.*[sS]tream|toArray|toString");
 
     private final JavaClasses all;
+    private final Map<JavaClass, List<Dependency>> usesByTarget;
     private final Map<String, List<String>> mayUse = new LinkedHashMap<>();
 
     Architecture(final SourceTree tree)
     {
-        all = new ClassFileImporter().importPaths(tree.classes());
+        all = new ClassFileImporter().withImportOption((file) -> !file.matches(GENERATED)).importPaths(tree.classes());
+        usesByTarget = all.stream().flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
+            .collect(Collectors.groupingBy(Dependency::getTargetClass));
         ROW.matcher(SourceTree.text(tree.root().resolve("ARCHITECTURE.md"))).results().forEach((row) ->
             mayUse.merge(row.group(1), Pattern.compile("[a-z-]+").matcher(row.group(2)).results()
                 .map((word) -> word.group()).toList(),
@@ -61,10 +72,9 @@ final class Architecture
             final String[] packages = Stream.concat(Stream.of(module), used.stream())
                 .map((name) -> name.equals("all") ? "io.muster.." : "io.muster." + name.replaceFirst("-.*", "") + "..")
                 .toArray(String[]::new);
-            final DescribedPredicate<JavaClass> foreign = not(resideInAPackage("io.muster.."));
-            errors.addAll(violations(classes()
-                .that().resideInAPackage("io.muster." + module + "..")
-                .should().onlyDependOnClassesThat(resideInAnyPackage(packages).or(foreign))));
+            final List<JavaClass> own = all.that(resideInAPackage("io.muster." + module + "..")).stream().toList();
+            dependencies(Set.copyOf(own)::contains,
+                resideInAPackage("io.muster..").and(not(resideInAnyPackage(packages)))).forEach(errors::add);
         });
         all.stream()
             .filter((type) -> !mayUse.containsKey(type.getPackageName().replaceAll("io\\.muster\\.(\\w+).*", "$1")))
@@ -96,7 +106,7 @@ final class Architecture
             only("io.aeron..",
                 "node", "master", "session", "game", "match", "world", "benchmarks", "replay", "failover"),
             only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"))
-            .flatMap((rule) -> violations(rule).stream()).toList();
+            .flatMap((errors) -> errors).toList();
     }
 
     /** The engine must be deterministic: time and randomness come from the log, and records are visited by slot. */
@@ -148,12 +158,18 @@ final class Architecture
         return violations(slices().matching("io.muster.(*).(**)").should().beFreeOfCycles());
     }
 
-    private ArchRule only(final String library, final String... modules)
+    private Stream<String> only(final String library, final String... modules)
     {
         final String[] packages = Stream.of(modules).map((name) -> "io.muster." + name + "..").toArray(String[]::new);
-        return noClasses()
-            .that().resideOutsideOfPackages(packages)
-            .should().dependOnClassesThat().resideInAPackage(library);
+        return dependencies(resideOutsideOfPackages(packages), resideInAPackage(library));
+    }
+
+    /** Tests each used class once. A rule of ArchUnit would test the class, and write a sentence, for each use. */
+    private Stream<String> dependencies(final Predicate<JavaClass> from, final Predicate<JavaClass> to)
+    {
+        return usesByTarget.entrySet().stream().filter((uses) -> to.test(uses.getKey()))
+            .flatMap((uses) -> uses.getValue().stream()).filter((use) -> from.test(use.getOriginClass()))
+            .map(Dependency::getDescription).sorted();
     }
 
     private List<String> violations(final ArchRule rule)

@@ -8,6 +8,7 @@ import org.xml.sax.SAXException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +101,9 @@ final class MessageFlow
 
     private static Stream<CodecUse> usesInClasses(final SourceTree tree)
     {
-        return jdeps(tree.classes()).lines().map(USE::matcher).filter(Matcher::matches)
+        final List<Path> classes = tree.modules().stream().filter((module) -> !EXEMPT.contains(module))
+            .map(tree::classes).filter(Files::isDirectory).toList();
+        return jdeps(classes).lines().map(USE::matcher).filter(Matcher::matches)
             .map((match) -> new CodecUse(match.group(1), match.group(2), match.group(3)));
     }
 
@@ -153,7 +156,7 @@ final class MessageFlow
         final StringWriter out = new StringWriter();
         final PrintWriter writer = new PrintWriter(out);
         final String[] arguments = Stream.concat(
-            Stream.of("-verbose:class", "--ignore-missing-deps", "--multi-release", "base"),
+            Stream.of("-verbose:class", "-e", "io\\.muster\\.codecs\\..*", "--multi-release", "base"),
             classes.stream().map(Path::toString)).toArray(String[]::new);
         if (ToolProvider.findFirst("jdeps").orElseThrow().run(writer, writer, arguments) != 0)
         {

@@ -3,6 +3,7 @@ package io.muster.build;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,18 +13,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  */
 class MessageFlowTest
 {
-    private final MessageFlow flow = new MessageFlow(SourceTree.ofBuild());
+    private static final MessageFlow FLOW = new MessageFlow(SourceTree.ofBuild());
 
     @Test
     void shouldUseCodecsOnlyAsTheSchemaSays()
     {
-        assertEquals("", String.join("\n", flow.violations()));
+        assertEquals("", String.join("\n", FLOW.violations()));
     }
 
     @Test
     void shouldSendAndReceiveEveryMessage()
     {
-        assertEquals("", String.join("\n", flow.unusedCodecs()), "codecs without a use");
+        assertEquals("", String.join("\n", FLOW.unusedCodecs()), "codecs without a use");
     }
 
     /**
@@ -39,7 +40,7 @@ class MessageFlowTest
                 "game/src/main/java/io/muster/game/instance/SeatPackets.java",
                 "session/src/main/java/io/muster/session/backend/GameNodePublisher.java"),
             tree.mainSources().stream()
-                .filter((file) -> SourceTree.text(file).matches("(?s).*DetachSeat(En|De)coder.*"))
+                .filter((file) -> Pattern.compile("DetachSeat(En|De)coder").matcher(SourceTree.text(file)).find())
                 .map(tree::name).sorted().toList());
     }
 }
