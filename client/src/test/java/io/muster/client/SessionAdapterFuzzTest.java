@@ -64,6 +64,7 @@ import io.muster.codecs.fuzz.FrameMutator;
 import io.muster.codecs.match.PlayerAttributes;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -81,10 +82,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A player never throws for a mutated frame of its session node, and disconnects after an invalid one. */
+@Tag("simulation")
 class SessionAdapterFuzzTest implements PlayerListener
 {
     private static final Flow RECEIVED = Flow.of("session,master,replica,world>player");
-    private static final int CONNECTIONS = 1_000;
+    private static final int CONNECTIONS = Boolean.getBoolean("broad") ? 1_000 : 300;
     private static final int FRAMES_MAX = 100;
     private static final int OUTPUT_ONE_IN = 10;
     private static final long INSTANCE = 70;

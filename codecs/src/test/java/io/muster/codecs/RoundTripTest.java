@@ -3,6 +3,7 @@ package io.muster.codecs;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import uk.co.real_logic.sbe.ir.Ir;
 import uk.co.real_logic.sbe.xml.EnumType;
@@ -21,9 +22,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Encodes every message of every schema with the generated encoder. The generated decoder and SBE's interpreter of the
  * schema must both read the same values up to the last byte.
  */
+@Tag("simulation")
 class RoundTripTest
 {
-    private static final int TIMES = 200;
+    private static final int TIMES = Boolean.getBoolean("broad") ? 200 : 12;
     private static final int OFFSET = 24;
 
     @TestFactory

@@ -11,6 +11,7 @@ import io.muster.codecs.WithdrawTicketEncoder;
 import io.muster.codecs.fuzz.FrameMutator;
 import io.muster.codecs.match.PlayerAttributes;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -23,9 +24,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Mutated packets of a session node never throw, neither when they arrive nor in a later pass over the queue. */
+@Tag("simulation")
 class MatchAgentFuzzTest extends TestBackend
 {
-    private static final int AGENTS = 100;
+    private static final int AGENTS = Boolean.getBoolean("broad") ? 100 : 20;
     private static final int PACKETS = 2_000;
     private static final int USERS = 12;
     private static final byte[] DEFINITION = """

@@ -2,6 +2,7 @@ package io.muster.benchmarks.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.console.command.ProgressLine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,24 +18,29 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("simulation")
 class MatchBenchmarksTest
 {
+    /** Only the broad run has so many tickets an hour that its ranges split. */
+    private static final boolean IS_BROAD = Boolean.getBoolean("broad");
+    private static final int TICKETS = IS_BROAD ? 2_000_000 : 200_000;
+
     @Test
     void shouldAccountForEveryTicketOfARunThatIsResumedEveryHour(@TempDir final Path folder)
     {
         final Path checkpoint = folder.resolve("checkpoint");
         final ProgressLine silent = new ProgressLine(new PrintWriter(new StringWriter()));
         int hours = 0;
-        while (new BillionRun(2_000_000, checkpoint).runHour(silent))
+        while (new BillionRun(TICKETS, checkpoint).runHour(silent))
         {
             hours++;
         }
-        final JsonNode result = new BillionRun(2_000_000, checkpoint).result();
+        final JsonNode result = new BillionRun(TICKETS, checkpoint).result();
         assertEquals(96, hours);
-        assertEquals(2_000_000, result.get("matched").asLong() + result.get("timedOut").asLong());
+        assertEquals(TICKETS, result.get("matched").asLong() + result.get("timedOut").asLong());
         assertEquals(0, result.get("lost").asLong() + result.get("twice").asLong());
-        assertTrue(result.get("splits").asLong() > 0, result::toString);
-        assertTrue(result.get("merges").asLong() > 0, result::toString);
+        assertEquals(IS_BROAD, result.get("splits").asLong() > 0, result::toString);
+        assertEquals(IS_BROAD, result.get("merges").asLong() > 0, result::toString);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.LongStream;
@@ -9,9 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Simulates fixed seeds in which players mostly submit tickets. {@link MatchSimulationIT} runs more. */
+@Tag("simulation")
 class MatchSimulationTest
 {
-    static final int SEEDS = 3;
+    static final int SEEDS = Boolean.getBoolean("broad") ? 3 : 1;
     private static final long FIRST_SEED = Long.getLong("seed", 1);
 
     private static Simulation run(final long seed)

@@ -10,6 +10,7 @@ import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 import io.muster.failover.simulation.world.SimulatedWorld;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -25,11 +26,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Simulates a fixed number of seeds and steps. {@link NewSeedsIT} runs other seeds. */
+@Tag("simulation")
 class SimulationTest
 {
     private static final int STEPS = 3_000;
-    private static final int SEEDS = 4;
-    private static final int REPEATED_SEEDS = 5;
+    private static final int SEEDS = Boolean.getBoolean("broad") ? 4 : 2;
+    private static final int REPEATED_SEEDS = Boolean.getBoolean("broad") ? 5 : 2;
     private static final int FLIP_SEEDS = 3;
     private static final int SEARCHED_SEEDS = 100;
     private static final long FAULT_NS = 250 * SimulatedWorld.MS;

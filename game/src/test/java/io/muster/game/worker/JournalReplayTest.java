@@ -6,8 +6,8 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
 import io.muster.game.journal.JournalException;
 import io.muster.game.journal.JournalReplay;
@@ -18,6 +18,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,9 +36,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Replays instances from the capture of a live run. */
+@Tag("simulation")
 class JournalReplayTest
 {
-    private static final int INSTANCES = 40;
+    private static final int INSTANCES = Boolean.getBoolean("broad") ? 40 : 12;
 
     @TempDir
     private Path dir;
@@ -87,7 +89,7 @@ class JournalReplayTest
             assertTrue(replay.calls() > 20 && replay.states() > 2, () -> replay.calls() + " calls");
             calls += replay.calls();
         }
-        assertTrue(calls > 2_500, calls + " calls");
+        assertTrue(calls > 2_500 * INSTANCES / 40, calls + " calls");
     }
 
     private void play(final long id, final boolean isArena, final Random random)

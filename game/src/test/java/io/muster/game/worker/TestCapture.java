@@ -33,7 +33,7 @@ final class TestCapture
     TestCapture(final Path dir)
     {
         settings = new CaptureSettings(Settings.of(
-            null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0", "capture.ring", "64m")));
+            null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0", "capture.ring", "16m")));
         capture = Capture.of(settings, new Counters());
         writer = new CaptureWriter(capture, settings, NodeKind.GAME, 1, () -> 1_700_000_000_000L, System.err);
         CompletableFuture.runAsync(writer::onStart, WRITER_THREAD).join();

@@ -10,6 +10,7 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.workload.SyntheticLog;
 import io.muster.master.engine.workload.SyntheticLogWriter;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -19,8 +20,10 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("simulation")
 class AllocationTest
 {
+    private static final int COMMANDS = Boolean.getBoolean("broad") ? 300_000 : 100_000;
     /** So few instances that all of them were in use before the measurement. */
     private static final EngineSettings SETTINGS = EngineSettings.DEFAULT
         .with(ClusterSetting.NODES_MAX, 8)
@@ -33,7 +36,7 @@ class AllocationTest
     {
         final SyntheticLog script = new SyntheticLog(64 * 1024 * 1024);
         final Engine first = new Engine(SETTINGS);
-        new SyntheticLogWriter(first, script, 1_000, 3).write(300_000);
+        new SyntheticLogWriter(first, script, 1_000, 3).write(COMMANDS);
         script.apply(new Engine(SETTINGS), 0, script.entries()); // Warms up the compiler.
 
         final Engine engine = new Engine(SETTINGS);

@@ -5,6 +5,7 @@ import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -18,9 +19,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("simulation")
 class MalformedCommandTest
 {
-    private static final int RUNS = 2_000;
+    private static final int RUNS = Boolean.getBoolean("broad") ? 2_000 : 200;
     private static final int MUTATIONS = 10;
     private static final int DRAWN_RUNS = Integer.getInteger("drawn.runs", 40);
     private static final int DRAWN_ROUNDS = 20;
@@ -81,7 +83,7 @@ class MalformedCommandTest
             runLog.addRestoredReplica();
         }
 
-        assertTrue(refused > 10_000 && applied > 10_000, refused + " were refused, and " + applied + " were not");
+        assertTrue(Math.min(refused, applied) > 5 * RUNS, refused + " were refused, and " + applied + " were not");
     }
 
     @Test

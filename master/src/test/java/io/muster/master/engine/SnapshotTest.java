@@ -6,6 +6,7 @@ import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.master.engine.snapshot.SnapshotWriter;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -16,8 +17,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("simulation")
 class SnapshotTest
 {
+    /** An odd step reaches each position within a word. */
+    private static final int BYTE_STEP = Boolean.getBoolean("broad") ? 1 : 5;
+
     private final TestLog log = new TestLog();
     private final TestNode session = TestNode.session(log, 1).up();
     private final TestNode game = TestNode.game(log, 2, 3, "chess2", "arena").up();
@@ -106,7 +111,7 @@ class SnapshotTest
         for (final DirectBuffer record : records)
         {
             final UnsafeBuffer altered = new UnsafeBuffer(record, 0, record.capacity());
-            for (int index = 0; index < record.capacity(); index++)
+            for (int index = 0; index < record.capacity(); index += BYTE_STEP)
             {
                 flipABit(altered, index);
                 assertDamaged(() -> TestLog.restore(TestLog.SETTINGS, records));

@@ -13,6 +13,7 @@ import io.muster.replay.log.LogReader;
 import io.muster.replay.state.ReplayedMaster;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,10 +44,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Damaged backups are detected, and are refused before anything is written. */
+@Tag("simulation")
 class BackupTest
 {
     private static final long COMMANDS = 4_000;
-    private static final int FLIPS = 1_000;
+    private static final int FLIPS = Boolean.getBoolean("broad") ? 1_000 : 100;
     private static final String RATINGS = "ratings/match-1.txt";
     /** No master has these ports. */
     private static final String MEMBERS = "0=127.0.0.1:1100,1=127.0.0.1:1110,2=127.0.0.1:1120";

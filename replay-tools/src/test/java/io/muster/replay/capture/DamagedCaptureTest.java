@@ -7,6 +7,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,8 +25,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Corrupt files are reported, and messages of any content are printed. */
+@Tag("simulation")
 class DamagedCaptureTest
 {
+    private static final int CORRUPTIONS = Boolean.getBoolean("broad") ? 300 : 60;
     private static final int LOGINS = 40;
     private static final long SEED = Long.getLong("seed", 20_261_122L);
 
@@ -142,7 +145,7 @@ class DamagedCaptureTest
     {
         final byte[] whole = bytes;
         final List<Integer> batches = batches();
-        for (int i = 0; i < 300; i++)
+        for (int i = 0; i < CORRUPTIONS; i++)
         {
             bytes = whole.clone();
             final int batch = batches.get(random.nextInt(batches.size()));

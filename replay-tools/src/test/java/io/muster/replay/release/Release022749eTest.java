@@ -12,6 +12,7 @@ import io.muster.replay.state.ReplayedMaster;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
  * Opens the files of release 022749e, and expects the messages, users, instances and seats that its own build showed.
  * Its digests are not compared, because they cover events that the master no longer sends in that form.
  */
+@Tag("simulation")
 class Release022749eTest
 {
     private static Release release;
@@ -121,8 +123,10 @@ class Release022749eTest
     void shouldApplyRandomCommandsAsTheReleaseDid() throws IOException
     {
         final Incident incident = Incident.read(release.path("random/whole.muster"));
-        for (final JsonNode state : Release.values(Files.readString(release.path("expected/random.json"))))
+        final List<JsonNode> states = Release.values(Files.readString(release.path("expected/random.json")));
+        for (int i = states.size() - 1; i >= 0; i -= Boolean.getBoolean("broad") ? 1 : 10)
         {
+            final JsonNode state = states.get(i);
             final long position = state.get("position").asLong();
             assertRecords(state.get("users"), state.get("instances"), incident.replayTo(position));
         }

@@ -209,7 +209,7 @@ class MailTest
                     lines.nextLine();
                 }
                 lines.findWithinHorizon("\r\n\\.\r\n", 0);
-                replies.print("554 5.7.1 spam\r\n221 bye\r\n");
+                replies.print("554 5.7.1 spam\r\n250 reset\r\n221 bye\r\n");
                 Await.until(60, () -> "a warning", () -> !node.warnings.isEmpty());
             }
         }

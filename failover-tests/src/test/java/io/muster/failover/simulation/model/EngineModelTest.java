@@ -98,7 +98,7 @@ class EngineModelTest
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
             randomRun.addWorld();
-            randomRun.raiseLevel(Capability.SANCTIONS.level());
+            randomRun.raiseLevel(Capability.KEPT_PLACES.level());
             run(randomRun, seed, STEPS, STEPS / 2);
         }
 

@@ -8,6 +8,7 @@ import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -15,9 +16,11 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("simulation")
 class DirectoryBytesTest
 {
     private static final int COUNT_MAX = 200_000;
+    private static final int INSTANCES = Boolean.getBoolean("broad") ? COUNT_MAX : COUNT_MAX / 2;
 
     private final Directories directories = new Directories(EngineSettings.DEFAULT
         .with(ClusterSetting.NODES_MAX, 4)
@@ -48,7 +51,7 @@ class DirectoryBytesTest
     void shouldTakeNoMoreMemoryForAnInstanceThanPlanned()
     {
         final long[] values = new long[AttributeDirectory.ATTRIBUTES_MAX];
-        for (int i = 1; i <= COUNT_MAX; i++)
+        for (int i = 1; i <= INSTANCES; i++)
         {
             final int instance = directories.instances().open(node, i, GameOffer.SEATS_MAX, i);
             for (int attribute = 0; attribute < values.length; attribute++)

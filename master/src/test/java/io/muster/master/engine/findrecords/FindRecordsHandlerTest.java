@@ -9,6 +9,7 @@ import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -18,8 +19,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests of an operator's queries with a complete engine. */
+@Tag("simulation")
 class FindRecordsHandlerTest
 {
+    private static final int QUERIES = Boolean.getBoolean("broad") ? 20_000 : 2_000;
     private static final String ARENA =
         "1 age-ms=1000 node=2 type=arena seats-taken=2 state=running seats-max=4 seats-free=2 " +
         "listed=1 locked=0 over=0 spectators=0 code= version= label= ";
@@ -198,7 +201,7 @@ class FindRecordsHandlerTest
             final UnsafeBuffer resultBuffer = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
             final Runnable work = () ->
             {
-                for (int i = 0; i < 20_000; i++)
+                for (int i = 0; i < QUERIES; i++)
                 {
                     log.engine().query(query, 0, find.length(), 1, resultBuffer);
                 }

@@ -1,23 +1,31 @@
 package io.muster.master.engine.index;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
 /** Compares all indexes with maps and lists through random operations. */
+@Tag("simulation")
 class IndexModelTest
 {
     private static final int PHASES = 6;
     private static final int STEPS_OF_PHASE = 8_000;
     private static final int STEPS_BETWEEN_CHECKS = 4_000;
 
+    static LongStream seeds()
+    {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("broad") ? 4 : 1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = { 1, 2, 3, 4 })
+    @MethodSource("seeds")
     void shouldAgreeWithMapsAndLists(final long seed)
     {
         final List<RandomIndexRun.Step> steps = draw(new SplittableRandom(seed));

@@ -5,6 +5,7 @@ import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,8 +23,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compares searches with a scan of all records. */
+@Tag("simulation")
 class SearchModelTest
 {
+    private static final int RECORDS = Boolean.getBoolean("broad") ? 3_000 : 600;
     private static final TableDefinition USERS = new TableDefinition("users", 1, 40);
     private static final Field ID = USERS.id("id", 0, 8);
     private static final Field RATING = USERS.number("rating", 8, 4, IndexDefinition.Kind.SORTED);
@@ -54,7 +57,7 @@ class SearchModelTest
     void compareWithAFullScan(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
-        for (int i = 0; i < 3_000; i++)
+        for (int i = 0; i < RECORDS; i++)
         {
             insert(random);
         }
@@ -239,7 +242,7 @@ class SearchModelTest
         IntPredicate expected = (slot) -> true;
         if (random.nextInt(8) == 0)
         {
-            expected = expected.and(equal(ID, 1 + random.nextInt(3_000)));
+            expected = expected.and(equal(ID, 1 + random.nextInt(RECORDS)));
         }
         if (random.nextInt(3) == 0)
         {

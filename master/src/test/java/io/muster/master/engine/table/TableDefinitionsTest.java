@@ -5,6 +5,7 @@ import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,18 +18,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks what each table of the engine declares. A new table is checked without a change here. */
+@Tag("simulation")
 class TableDefinitionsTest
 {
     /** {@code DirectoryBytesTest} fills these tables through their directories, which use some indexes sparingly. */
     private static final List<String> FILLED_ELSEWHERE = List.of("users", "instances", "mailboxes");
     private static final int RECORDS_MAX = 300_000;
+    private static final List<Integer> ID_STEPS = Boolean.getBoolean("broad") ? List.of(1, 3, 2_000) : List.of(3);
+    private static final Tables TABLES = new Engine(EngineSettings.DEFAULT).tables();
     /** Below this size the partly used chunks matter. They are part of the master's reserve. */
     private static final long SMALL_BYTES = 1 << 20;
 
     static Stream<String> names()
     {
-        final Tables tables = new Engine(EngineSettings.DEFAULT).tables();
-        return IntStream.range(0, tables.count()).mapToObj((i) -> tables.get(i).definition().name());
+        return IntStream.range(0, TABLES.count()).mapToObj((i) -> TABLES.get(i).definition().name());
     }
 
     static Stream<String> namesToFill()
@@ -54,7 +57,7 @@ class TableDefinitionsTest
         final TableDefinition definition = definitionOf(name);
         final int count = Math.min(RECORDS_MAX, definition.recordsMax(EngineSettings.DEFAULT.values()));
         final long declared = (long)count * definition.recordBytes();
-        for (final int idStep : List.of(1, 3, 2_000))
+        for (final int idStep : ID_STEPS)
         {
             final Table table = new Table(definition, count);
             for (int i = 1; i <= count; i++)
@@ -80,6 +83,6 @@ class TableDefinitionsTest
 
     private static TableDefinition definitionOf(final String name)
     {
-        return new Engine(EngineSettings.DEFAULT).tables().get(names().toList().indexOf(name)).definition();
+        return TABLES.get(names().toList().indexOf(name)).definition();
     }
 }

@@ -3,18 +3,21 @@ package io.muster.master.engine.index.tree;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.Comparator;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Tests with so many records that the tree has three levels of branches. */
+@Tag("simulation")
 class SortedIndexTest
 {
     private static final int RECORDS = 120_000;
@@ -27,8 +30,13 @@ class SortedIndexTest
         .<Integer>comparingLong((slot) -> slab.get(slot, VALUE)).thenComparingLong((slot) -> slab.get(slot, ID)));
     private long nextId = 1;
 
+    static LongStream seeds()
+    {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("broad") ? 3 : 1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = { 1, 2, 3 })
+    @MethodSource("seeds")
     void shouldStaySortedThroughGrowthAndChange(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
