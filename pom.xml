@@ -121,6 +121,8 @@
         <maven.jar.version>3.5.0</maven.jar.version>
         <maven.shade.version>3.6.2</maven.shade.version>
         <checkstyle.version>12.3.1</checkstyle.version>
+        <!-- The last release, all of whose files pass Checkstyle: see checks/pom.xml. -->
+        <lint.since>93ca4c75</lint.since>
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and
@@ -153,8 +155,10 @@
         </test.parameters>
         <!-- Number of test processes of a module that run at the same time. Modules that others wait for have two. -->
         <test.processes>1</test.processes>
-        <!-- Most test processes end before the C2 compiler pays off. Modules whose tests compute for long replace this. -->
+        <!-- The processes of the test command end before the C2 compiler pays off. -->
         <test.jvm.options>${jvm.options.quick}</test.jvm.options>
+        <!-- Modules whose long tests compute for minutes replace this. -->
+        <long.jvm.options>${test.jvm.options}</long.jvm.options>
     </properties>
 
     <dependencyManagement>
@@ -799,7 +803,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- -Dlong=GROUP runs the classes *IT with that tag, one at a time, instead of the other tests. -->
+            <!-- -Dlong=GROUP runs the classes with that tag, one at a time, instead of the other tests. -->
             <id>long</id>
             <activation>
                 <property>
@@ -840,7 +844,9 @@
                         <version>${maven.surefire.version}</version>
                         <configuration>
                             <groups>${long.groups}</groups>
-                            <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
+                            <includes>**/*IT.java, **/*Test.java</includes>
+                            <excludes>io/muster/suite/*, **/*$*</excludes>
+                            <argLine>${jvm.options} ${jvm.options.here} ${long.jvm.options} -Dbroad=true</argLine>
                             <runOrder>alphabetical</runOrder>
                             <trimStackTrace>false</trimStackTrace>
                             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -881,6 +887,7 @@
             </activation>
             <properties>
                 <long.groups>any()</long.groups>
+                <lint.since>none</lint.since>
             </properties>
         </profile>
     </profiles>

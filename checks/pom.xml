@@ -27,13 +27,41 @@
     <build>
         <plugins>
             <plugin>
+                <!--
+                    Checkstyle needs minutes for all files, and judges each file alone. So it gets the files that differ
+                    from the last release. It gets all files if its rules or its version differ too, or if Git fails.
+                -->
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>select-files</id>
+                        <phase>generate-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <exportAntProperties>true</exportAntProperties>
+                            <target>
+                                <exec executable="sh" dir="${project.basedir}/.." failifexecutionfails="false"
+                                      outputproperty="lint.changed" errorproperty="lint.error" resultproperty="lint.status">
+                                    <arg line="checks/changed-sources ${lint.since}"/>
+                                </exec>
+                                <condition property="lint.files" value="${lint.changed}" else="*/src/*/java/**/*.java">
+                                    <equals arg1="${lint.status}" arg2="0"/>
+                                </condition>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <artifactId>maven-checkstyle-plugin</artifactId>
                 <configuration>
                     <configLocation>${maven.multiModuleProjectDirectory}/checkstyle.xml</configLocation>
                     <sourceDirectories>
                         <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
                     </sourceDirectories>
-                    <includes>*/src/*/java/**/*.java</includes>
+                    <includes>${lint.files}</includes>
                     <consoleOutput>true</consoleOutput>
                     <violationSeverity>warning</violationSeverity>
                 </configuration>

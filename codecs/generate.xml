@@ -13,7 +13,7 @@
         <delete dir="${sbe.output}"/>
         <mkdir dir="${sbe.output}"/>
         <java classname="uk.co.real_logic.sbe.SbeTool" fork="true" failonerror="true" classpath="${sbe.classpath}">
-            <jvmarg line="--add-opens java.base/jdk.internal.misc=ALL-UNNAMED"/>
+            <jvmarg line="--add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${jvm.options.quick}"/>
             <sysproperty key="sbe.output.dir" value="${sbe.output}"/>
             <sysproperty key="sbe.target.language" value="Java"/>
             <sysproperty key="sbe.validation.stop.on.error" value="true"/>
@@ -32,6 +32,7 @@
                release="17" encoding="UTF-8" includeantruntime="false"/>
         <java classname="io.muster.codecs.generator.FrameGenerator" fork="true" failonerror="true"
               classpath="${generator.classes}:${sbe.classpath}">
+            <jvmarg line="${jvm.options.quick}"/>
             <arg value="${sbe.output}"/>
             <arg value="${basedir}/src/main/sbe/muster.xml"/>
             <arg value="${basedir}/src/main/sbe/samples.xml"/>

@@ -11,6 +11,10 @@
     <artifactId>muster-console</artifactId>
     <name>The muster command</name>
 
+    <properties>
+        <test.processes>2</test.processes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

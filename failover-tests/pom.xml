@@ -13,8 +13,10 @@
 
     <properties>
         <test.processes>2</test.processes>
+        <!-- The checks of the architecture hold all classes. A growing heap would be collected again and again. -->
+        <test.jvm.options>${jvm.options.quick} -Xms1g</test.jvm.options>
         <!-- The simulation computes for long. -->
-        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+        <long.jvm.options>-XX:+UseSerialGC</long.jvm.options>
     </properties>
 
     <dependencies>

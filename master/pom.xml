@@ -11,10 +11,6 @@
     <artifactId>muster-master</artifactId>
     <name>Muster master</name>
 
-    <properties>
-        <test.processes>2</test.processes>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

@@ -12,7 +12,7 @@
     <name>Muster match node</name>
 
     <properties>
-        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+        <long.jvm.options>-XX:+UseSerialGC</long.jvm.options>
     </properties>
 
     <dependencies>

@@ -11,6 +11,10 @@
     <artifactId>muster-node</artifactId>
     <name>Muster node: what every process is made of</name>
 
+    <properties>
+        <test.processes>2</test.processes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

@@ -12,7 +12,8 @@
     <name>Muster replay tools</name>
 
     <properties>
-        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+        <test.processes>2</test.processes>
+        <long.jvm.options>-XX:+UseSerialGC</long.jvm.options>
     </properties>
 
     <dependencies>

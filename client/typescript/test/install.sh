@@ -32,6 +32,8 @@ gzipped="$(gzip < bundle/muster-client.js | wc -c)"
 echo "the SDK has $gzipped of at most $gzipped_max bytes, minified and gzipped"
 ((gzipped <= gzipped_max))
 
+# Some versions of npm run "prepare" again in spite of --ignore-scripts.
+npm pkg delete scripts.prepare
 npm pack --silent --pack-destination "$app"
 cp test/*.mjs test/usage.ts test/page.html "$app"
 cp -r "$source/../releases" "$app"
