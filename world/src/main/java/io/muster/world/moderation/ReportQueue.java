@@ -29,9 +29,8 @@ public final class ReportQueue
 {
     /** Reports from the oldest open report on. A further report is refused with REPORTS_FULL. */
     static final int WAITING_MAX = 10_000;
-
-    private static final ListKey LIST = new ListKey(Owners.ofService("reports"), "reports");
-    private static final Retention RETENTION = new Retention(2 * WAITING_MAX, TimeUnit.DAYS.toMillis(90));
+    static final ListKey LIST = new ListKey(Owners.ofService("reports"), "reports");
+    static final Retention RETENTION = new Retention(2 * WAITING_MAX, TimeUnit.DAYS.toMillis(90));
 
     private final Store store;
     private final EventPublisher events;

@@ -3,7 +3,9 @@ package io.muster.world.moderation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.world.link.ReadRefusal;
+import io.muster.world.store.ListEntry;
 import io.muster.world.store.MemoryStore;
+import io.muster.world.store.NewEntry;
 import io.muster.world.stream.EventPublisher;
 import org.agrona.concurrent.CachedEpochClock;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,8 @@ class ReportQueueTest
     private static final String TEXT = "<b>\"'; --\n";
 
     private final CachedEpochClock clock = new CachedEpochClock();
-    private final ReportQueue queue = new ReportQueue(new MemoryStore(clock), EventPublisher.OFF);
+    private final MemoryStore store = new MemoryStore(clock);
+    private final ReportQueue queue = new ReportQueue(store, EventPublisher.OFF);
 
     @Test
     void shouldKeepARepeatedReportOnceWithItsText()
@@ -50,7 +53,13 @@ class ReportQueueTest
     @Test
     void shouldRefuseAReportUntilTheOldestOfAFullQueueIsClosed()
     {
-        LongStream.rangeClosed(1, ReportQueue.WAITING_MAX).forEach(this::add);
+        // In batches, since the store in memory reads the whole list for each append.
+        for (long first = 1; first < ReportQueue.WAITING_MAX; first += ListEntry.APPENDED_MAX)
+        {
+            store.append(ReportQueue.LIST, ReportQueue.RETENTION, LongStream.range(first, ReportQueue.WAITING_MAX)
+                .limit(ListEntry.APPENDED_MAX).mapToObj((id) -> new NewEntry(id, report(id).toBytes())).toList());
+        }
+        assertEquals(ReportQueue.WAITING_MAX, add(ReportQueue.WAITING_MAX));
 
         assertEquals(RefusalCode.REPORTS_FULL, refusalOf(() -> add(0)));
         queue.close(1, "upheld").join();
@@ -72,7 +81,12 @@ class ReportQueueTest
 
     private long add(final long id)
     {
-        return queue.add(id, new Report(1, 2, 3, "named:lobby", id, TEXT, "rude", Report.OPEN)).join();
+        return queue.add(id, report(id)).join();
+    }
+
+    private static Report report(final long id)
+    {
+        return new Report(1, 2, 3, "named:lobby", id, TEXT, "rude", Report.OPEN);
     }
 
     private static RefusalCode refusalOf(final Runnable call)
