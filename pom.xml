@@ -701,6 +701,20 @@
                                 </oldVersion>
                             </configuration>
                         </execution>
+                        <execution>
+                            <id>release-93ca4c75</id>
+                            <phase>verify</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${project.basedir}/releases/93ca4c75/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
                     </executions>
                 </plugin>
                 <plugin>

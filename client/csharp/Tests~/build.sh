@@ -10,10 +10,11 @@ mkdir "$out-sdk"
 cp -r "$source"/{Runtime,Tests~,Muster.Client.csproj,Directory.Build.props} "$out-sdk"
 cp "$out"/*.g.cs "$out-sdk/Tests~"
 # The types that a release has generated must still compile. Each release gets a namespace of its own.
-for generated in "$source"/../releases/*/tavern.g.cs
+for generated in "$source"/../releases/*/*.g.cs
 do
     release="$(basename "$(dirname "$generated")")"
-    sed "s/^namespace Games/&$release/" "$generated" > "$out-sdk/Tests~/$release.g.cs"
+    sed -E "s/(^namespace |global::)Games/&$release/g" "$generated" \
+        > "$out-sdk/Tests~/$release.$(basename "$generated")"
 done
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1 DOTNET_NOLOGO=1
 # The compiler ends before its own optimization pays off.

@@ -40,4 +40,4 @@ cp -r "$source/../releases" "$app"
 cd "$app"
 echo '{ "type": "module" }' > package.json
 npm install --offline --no-audit --no-fund ./muster-client-*.tgz
-tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck ./*.ts releases/*/usage.ts
+tsc --strict --target es2022 --module nodenext --skipDefaultLibCheck ./*.ts releases/*/*.ts

@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -34,9 +36,18 @@ class ReleasedSourcesTest
         "(?!ticket\\.|.*\\.(CallRefusedException|InstanceOptions|Identity|FrameListener)$)" +
         "((simulation|facet|call|request|state|wire)\\..*|.*(Session|Calls|AccountChannel|AccountLogin)))");
 
+    @Test
+    void shouldCompileTheGeneratedStubsOfServices(@TempDir final Path folder)
+    {
+        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-proc:none",
+            "-implicit:none", "-cp", System.getProperty("java.class.path"), "-d", folder.toString(),
+            "releases/93ca4c75/games/Services.java"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {
-        "releases/25af58f2/muster-client.jar", "../game-api/releases/25af58f2/muster-game-api.jar" })
+        "releases/25af58f2/muster-client.jar", "../game-api/releases/25af58f2/muster-game-api.jar",
+        "releases/93ca4c75/muster-client.jar", "../game-api/releases/93ca4c75/muster-game-api.jar" })
     void shouldKeepComponentsAndSignaturesAndRequireNoFurtherMethod(final Path jar) throws Exception
     {
         final List<String> breaks = new ArrayList<>();

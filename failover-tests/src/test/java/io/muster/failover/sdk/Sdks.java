@@ -101,7 +101,8 @@ public final class Sdks
     {
         try (URLClassLoader games = new URLClassLoader(new URL[]{ jar.toUri().toURL() });
             URLClassLoader types = new URLClassLoader(new URL[]{ typesJar.toUri().toURL() });
-            ReleasedMirror released = new ReleasedMirror();
+            ReleasedMirror ofFormat1 = new ReleasedMirror("25af58f2", 1);
+            ReleasedMirror ofFormat2 = new ReleasedMirror("93ca4c75", 2);
             Driver ts = isBuilt("npm") ? typeScript("") : null;
             Driver cs = isBuilt("dotnet") ? cSharp("cs", "") : null)
         {
@@ -109,7 +110,7 @@ public final class Sdks
             {
                 final DeclaredRun run = new DeclaredRun(games, types, seed);
                 Stream.of(ts, cs).filter(Objects::nonNull).forEach(run::check);
-                run.check(released);
+                Stream.of(ofFormat1, ofFormat2).forEach(run::check);
             }
         }
     }

@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
@@ -20,8 +21,10 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -37,7 +40,7 @@ class ReleasedJarsTest
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"022749e", "85d26fa", "25af58f2"})
+    @ValueSource(strings = {"022749e", "85d26fa", "25af58f2", "93ca4c75"})
     void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
     {
         final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), "the jar");
@@ -46,31 +49,56 @@ class ReleasedJarsTest
     }
 
     /** The jar contains the code that the annotation processor of the release generated. */
-    @Test
-    void shouldRehearseATypedGameAsItsReleaseDid() throws Exception
+    @ParameterizedTest
+    @CsvSource({"25af58f2, Tavern", "93ca4c75, Tavern", "93ca4c75, Market"})
+    void shouldRehearseATypedGameAsItsReleaseDid(final String release, final String project) throws Exception
     {
-        assertRehearsesTavern(
-            GameJarLoader.load(file("25af58f2", "tavern.jar"), "the jar").get(0).getClass().getClassLoader());
+        final Path jar = file(release, project.toLowerCase(Locale.ROOT) + ".jar");
+
+        assertRehearsesTyped(release, project, GameJarLoader.load(jar, "the jar").get(0).getClass().getClassLoader());
     }
 
     @Test
     void shouldCompileTheSourceOfATypedGame() throws Exception
     {
-        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-implicit:none",
-            "-processor", RulesCompiler.class.getName(), "-d", folder.toString(),
-            "-cp", locationOf(GameType.class) + File.pathSeparator + locationOf(DirectBuffer.class),
-            file("25af58f2", "Tavern.java").toString(), file("25af58f2", "TavernRehearsal.java").toString()));
+        assertCompilesTyped("25af58f2", "Tavern",
+            Stream.of(file("25af58f2", "Tavern.java"), file("25af58f2", "TavernRehearsal.java")));
+    }
 
-        try (URLClassLoader loader = loader(getClass().getClassLoader(), folder))
+    @Test
+    void shouldCompileTheSourcesOfAProjectWithServices() throws Exception
+    {
+        Files.copy(file("93ca4c75", "market/config/tuning.json"),
+            Files.createDirectories(folder.resolve("muster/config")).resolve("tuning.json"));
+
+        try (Stream<Path> sources = Files.list(file("93ca4c75", "market/src/main/java/games/market")))
         {
-            assertRehearsesTavern(loader);
+            assertCompilesTyped("93ca4c75", "Market", sources.sorted());
         }
     }
 
-    private static void assertRehearsesTavern(final ClassLoader loader) throws Exception
+    private void assertCompilesTyped(final String release, final String project, final Stream<Path> sources)
+        throws Exception
     {
-        assertEquals(Files.readString(file("25af58f2", "tavern.txt")),
-            ((Supplier<?>)loader.loadClass("games.tavern.TavernRehearsal").getConstructor().newInstance()).get());
+        final Stream<String> options = Stream.of("-implicit:none",
+            "-processor", RulesCompiler.class.getName(), "-d", folder.toString(),
+            "-cp", locationOf(GameType.class) + File.pathSeparator + locationOf(DirectBuffer.class));
+        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow()
+            .run(System.out, System.err, Stream.concat(options, sources.map(Path::toString)).toArray(String[]::new)));
+
+        try (URLClassLoader loader = loader(getClass().getClassLoader(), folder))
+        {
+            assertRehearsesTyped(release, project, loader);
+        }
+    }
+
+    private static void assertRehearsesTyped(final String release, final String project, final ClassLoader loader)
+        throws Exception
+    {
+        final String name = project.toLowerCase(Locale.ROOT);
+        final Class<?> rehearsal = loader.loadClass("games." + name + "." + project + "Rehearsal");
+        assertEquals(Files.readString(file(release, name + ".txt")),
+            ((Supplier<?>)rehearsal.getConstructor().newInstance()).get());
     }
 
     @Test

@@ -99,10 +99,10 @@ public final class DeclaredRun
         }
     }
 
-    /** Checks that a released client reads format 1, and refuses format 2. */
+    /** Checks that a released client reads its formats, and refuses a later format. */
     public void check(final ReleasedMirror released)
     {
-        if (type.shape().format() == 1)
+        if (type.shape().format() <= released.formatMax)
         {
             clients.forEach((client) -> client.replayTo(released));
         }

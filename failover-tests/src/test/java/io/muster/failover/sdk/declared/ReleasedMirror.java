@@ -9,19 +9,23 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** The {@link Mirror} of the release 25af58f2. */
+/** The {@link Mirror} of a release. */
 public final class ReleasedMirror extends URLClassLoader
 {
-    private static final Path JAR =
-        Path.of(System.getProperty("muster.root"), "game-api/releases/25af58f2/muster-game-api.jar");
+    private static final Path RELEASES = Path.of(System.getProperty("muster.root"), "game-api/releases");
+
+    /** The newest format of typed games that the release reads. */
+    final int formatMax;
 
     private final Class<?> type;
     private Object mirror;
     private int shownTick;
 
-    public ReleasedMirror() throws IOException, ClassNotFoundException
+    public ReleasedMirror(final String commit, final int formatMax) throws IOException, ClassNotFoundException
     {
-        super(new URL[]{ JAR.toUri().toURL() }, Mirror.class.getClassLoader());
+        super(new URL[]{ RELEASES.resolve(commit).resolve("muster-game-api.jar").toUri().toURL() },
+            Mirror.class.getClassLoader());
+        this.formatMax = formatMax;
         type = loadClass(Mirror.class.getName());
     }
 
