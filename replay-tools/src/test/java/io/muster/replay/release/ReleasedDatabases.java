@@ -44,10 +44,13 @@ import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The store and the accounts of this build on databases of 25af58f2, at the time at which those were recorded. */
+/** The store and the accounts of this build on databases of a release, at the time at which those were recorded. */
 final class ReleasedDatabases implements AutoCloseable
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** The fields that the command adds to the export of the databases. Most of them need a master. */
+    private static final List<String> ADDED_FIELDS = List.of("exportedMs", "operation",
+        "guild", "guildOffers", "mutes", "status", "scores", "owed", "reportsMade", "reportsReceived");
 
     final DatabaseStore store;
     final Outbox outbox = new Outbox(() -> {});
@@ -81,15 +84,21 @@ final class ReleasedDatabases implements AutoCloseable
         accounts.followLevel(() -> level);
     }
 
+    /** Opens the SQLite files of a release. */
+    static ReleasedDatabases ofFiles(final Release release, final int level) throws IOException
+    {
+        return new ReleasedDatabases(release, urlOf(release, "store"), urlOf(release, "accounts"), "", level);
+    }
+
+    static DatabaseUrl urlOf(final Release release, final String name)
+    {
+        return DatabaseUrl.ofFile(release.path("data/store/" + name + ".db"));
+    }
+
     /** Compares the contents with the output of the release's commands, and logs in with each kind of secret. */
     void assertWhole() throws IOException
     {
-        for (final String name : List.of("export-Ada", "export-Bob", "export-Eve"))
-        {
-            final ObjectNode export = ((ObjectNode)expected(name)).without(List.of("exportedMs", "operation"));
-            Release.assertContains(
-                name, export, accounts.operations().export(export.at("/account/id").asLong()).join());
-        }
+        assertExports("Ada", "Bob", "Eve");
         Release.assertContains("audit", expected("guild-audit").get("items"),
             new GuildOperations(store, outbox).audit(keys.path("guild").asLong(), Long.MAX_VALUE).join().get("items"));
         Release.assertContains("reports", expected("reports"),
@@ -102,6 +111,17 @@ final class ReleasedDatabases implements AutoCloseable
         assertEquals(ada, login(CredentialKind.DEVICE, "", deviceOf("Ada")).accountId());
         assertEquals(ada, login(CredentialKind.EMAIL, "ada@example.com", "correct horse battery").accountId());
         assertEquals(RefusalCode.ACCOUNT_BANNED, login(CredentialKind.DEVICE, "", deviceOf("Eve")).code());
+    }
+
+    /** Compares accounts with the exports of the release. */
+    void assertExports(final String... names) throws IOException
+    {
+        for (final String name : names)
+        {
+            final ObjectNode export = ((ObjectNode)expected("export-" + name)).without(ADDED_FIELDS);
+            Release.assertContains(
+                name, export, accounts.operations().export(export.at("/account/id").asLong()).join());
+        }
     }
 
     private static String deviceOf(final String name)

@@ -7,13 +7,10 @@ import io.muster.game.spool.SpoolDirectory;
 import io.muster.game.spool.SpoolEntry;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.world.document.NodeRequests;
-import io.muster.world.sql.DatabaseUrl;
-import io.muster.world.sql.Schema;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -22,38 +19,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import static io.muster.replay.release.ReleasedDatabases.urlOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Opens the SQLite files and the spools that killed nodes of 25af58f2 have left. */
+/** Opens the SQLite files and the spools that killed nodes of a release have left. */
 class ReleasedSqliteTest
 {
+    @TempDir
+    private Path dir;
     private Release release;
 
-    @BeforeEach
-    void unpack(@TempDir final Path dir) throws IOException
+    @ParameterizedTest
+    @CsvSource({ "25af58f2, 5, accounts 1, store 3", "93ca4c75, 6, accounts 2, store 4" })
+    void shouldReadEverythingAndKeepTheVersionsBeforeTheUpgradeIsFinal(
+        final String commit, final int level, final String accounts, final String store) throws IOException
     {
-        release = new Release("25af58f2", dir, List.of("sqlite.zip"));
-    }
-
-    @Test
-    void shouldReadEverythingAndKeepTheVersionsBeforeTheUpgradeIsFinal() throws IOException
-    {
-        try (ReleasedDatabases databases = open(Schema.FIRST_LEVEL))
+        try (ReleasedDatabases databases = open(commit, level))
         {
             databases.assertWhole();
             databases.store.addShard("sqlite:store-2.db");
             databases.store.moveSlots();
         }
 
-        assertEquals(List.of("accounts 1", "store 3", "store 3", "store 3"),
+        assertEquals(List.of(accounts, store, store, store),
             Stream.of("accounts", "store", "store-1", "store-2")
-            .flatMap((name) -> ReleasedDatabases.versionsOf(urlOf(name), "").stream()).toList());
+            .flatMap((name) -> ReleasedDatabases.versionsOf(urlOf(release, name), "").stream()).toList());
     }
 
-    @Test
-    void shouldReadEverythingAfterTheMigration() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = { "25af58f2", "93ca4c75" })
+    void shouldReadEverythingAfterTheMigration(final String commit) throws IOException
     {
-        try (ReleasedDatabases databases = open(FeatureLevel.NEWEST))
+        try (ReleasedDatabases databases = open(commit, FeatureLevel.NEWEST))
         {
             databases.assertWhole();
         }
@@ -61,10 +58,10 @@ class ReleasedSqliteTest
 
     /** Ada's hero has trained once while no world node ran. */
     @ParameterizedTest
-    @ValueSource(ints = { Schema.FIRST_LEVEL, FeatureLevel.NEWEST })
-    void shouldApplyTheOpenWritesOfTheSpoolsOnce(final int level) throws IOException
+    @CsvSource({ "25af58f2, 5", "25af58f2, " + FeatureLevel.NEWEST, "93ca4c75, 6", "93ca4c75, " + FeatureLevel.NEWEST })
+    void shouldApplyTheOpenWritesOfTheSpoolsOnce(final String commit, final int level) throws IOException
     {
-        try (ReleasedDatabases databases = open(level))
+        try (ReleasedDatabases databases = open(commit, level))
         {
             final long coins = databases.store.read(databases.ada, 0, null).join().balances().get("coins");
 
@@ -93,13 +90,9 @@ class ReleasedSqliteTest
         }
     }
 
-    private ReleasedDatabases open(final int level) throws IOException
+    private ReleasedDatabases open(final String commit, final int level) throws IOException
     {
-        return new ReleasedDatabases(release, urlOf("store"), urlOf("accounts"), "", level);
-    }
-
-    private DatabaseUrl urlOf(final String name)
-    {
-        return DatabaseUrl.ofFile(release.path("data/store/" + name + ".db"));
+        release = new Release(commit, dir, List.of("sqlite.zip"));
+        return ReleasedDatabases.ofFiles(release, level);
     }
 }

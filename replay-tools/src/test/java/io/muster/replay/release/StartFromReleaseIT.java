@@ -15,6 +15,8 @@ import io.muster.node.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,10 +85,11 @@ class StartFromReleaseIT
         });
     }
 
-    @Test
-    void shouldContinueTheLogOf25af58f2() throws IOException
+    @ParameterizedTest
+    @ValueSource(strings = { "25af58f2", "93ca4c75" })
+    void shouldContinueALogWithGuilds(final String commit) throws IOException
     {
-        final Release release = new Release("25af58f2", dir);
+        final Release release = new Release(commit, dir);
         moveDirectories(release);
         final List<JsonNode> state = release.expected("state-end");
 
