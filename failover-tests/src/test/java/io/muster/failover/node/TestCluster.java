@@ -66,6 +66,14 @@ public final class TestCluster implements AutoCloseable
         return player;
     }
 
+    /** Returns a player that has received nothing yet. The next wait logs the player in to its account. */
+    public TestPlayer beginLogin(final String label, final Credential credential)
+    {
+        final TestPlayer player = new TestPlayer(client, label, (it) -> it.account().login(credential));
+        players.add(player);
+        return player;
+    }
+
     /** Returns the identity of a player, as an application would store it. */
     public Identity identity(final TestPlayer player)
     {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,11 +58,12 @@ class UpgradeFromReleaseIT
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // May build the release.
-    void shouldRollFromTheLastReleaseAndFinalizeWhilePlayersPlay() throws IOException
+    void shouldRollFromAReleaseAndFinalizeWhilePlayersPlay(final String commit) throws IOException
     {
-        final Path release = MusterBuilds.released(MusterBuilds.LAST_RELEASE);
+        final Path release = MusterBuilds.released(commit);
         operator.runWith(release, Operator.upCommand(ports, Operator.PATIENT));
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
         final HeroAccount hero = new HeroAccount(operator);
@@ -72,8 +75,11 @@ class UpgradeFromReleaseIT
             operator.run("roll --all --build present" + QUICKLY);
             hero.earnACoin();
             operator.run("backup run --to backups");
-            // The host agent of that release gives the masters 640 MiB, so this is the step of the upgrade notes.
-            operator.run("settings set master.usersMax 850000");
+            if (commit.equals("25af58f2"))
+            {
+                // The host agent of that release gives the masters 640 MiB, so this is the step of the upgrade notes.
+                operator.run("settings set master.usersMax 850000");
+            }
             final String end =
                 operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
             assertTrue(end.contains("feature level " + FeatureLevel.NEWEST), end);

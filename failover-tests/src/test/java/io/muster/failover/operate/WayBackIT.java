@@ -23,10 +23,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,15 +43,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Until the upgrade is finalized, real nodes of the last release continue what nodes of this build have begun. */
+/** Until the upgrade is finalized, real nodes of a release continue what nodes of this build have begun. */
 @Tag("upgrades")
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // May build the release.
 class WayBackIT
 {
     private static final Credential ADA = Credential.email("ada@example.com", "correct horse battery");
     private static final InstanceOptions HERO = InstanceOptions.DEFAULT.joinData("Ada".getBytes(US_ASCII));
-    private static final Path ROLL =
-        Path.of(System.getProperty("muster.root"), "game/src/test/resources/releases/25af58f2/roll.jar");
+    private static final Path GAMES = Path.of(System.getProperty("muster.root"), "game/src/test/resources/releases");
 
     private final PortBlock ports = PortBlock.claim();
 
@@ -59,11 +59,15 @@ class WayBackIT
     private TestCluster players;
 
     @BeforeEach
-    void startTheRelease(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws IOException
+    void createOperator(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder)
     {
         operator = new Operator(folder);
-        release = MusterBuilds.released(MusterBuilds.LAST_RELEASE);
-        Files.copy(ROLL, folder.resolve("roll.jar"));
+    }
+
+    private void start(final String commit) throws IOException
+    {
+        release = MusterBuilds.released(commit);
+        Files.copy(GAMES.resolve(commit).resolve("roll.jar"), operator.folder().resolve("roll.jar"));
         operator.runWith(release, up());
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
         players = new TestCluster(operator.cluster());
@@ -86,9 +90,11 @@ class WayBackIT
     }
 
     /** Each instance is started by this build. The hall has a standby and an account, the other game rolls dice. */
-    @Test
-    void shouldStreamInstancesBetweenTheBuildsInBothDirections()
+    @ParameterizedTest
+    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
+    void shouldStreamInstancesBetweenTheBuildsInBothDirections(final String commit) throws IOException
     {
+        start(commit);
         stopNow("game-1");
         restart("present", "game-2", "session-1", "world-1");
         final TestPlayer ada = enterHall();
@@ -118,9 +124,11 @@ class WayBackIT
             () -> operator.execute(replay).exitStatus() == 0);
     }
 
-    @Test
-    void shouldContinueTheDatabasesAndTheSpoolOfThisBuild()
+    @ParameterizedTest
+    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
+    void shouldContinueTheDatabasesAndTheSpoolOfThisBuild(final String commit) throws IOException
     {
+        start(commit);
         stopNow("game-2", "world-2");
         restart("present", "game-1", "world-1");
         final TestPlayer ada = enterHall();
@@ -136,9 +144,11 @@ class WayBackIT
         assertDatabases(2);
     }
 
-    @Test
-    void shouldStartTheReleaseAfterThisBuildHasRunEverywhere()
+    @ParameterizedTest
+    @ValueSource(strings = { MusterBuilds.LAST_RELEASE, MusterBuilds.EARLIER_RELEASE })
+    void shouldStartTheReleaseAfterThisBuildHasRunEverywhere(final String commit) throws IOException
     {
+        start(commit);
         operator.run("down");
         operator.run(up());
         final TestPlayer ada = enterHall();
