@@ -864,7 +864,7 @@
                             <runOrder>alphabetical</runOrder>
                             <trimStackTrace>false</trimStackTrace>
                             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                            <!-- The extension RerunOnlyTimeouts refuses the second run after any other failure. -->
+                            <!-- The extension RerunOnlySetUps allows the second run only after a late set-up. -->
                             <rerunFailingTestsCount>1</rerunFailingTestsCount>
                             <additionalClasspathElements>
                                 <element>${maven.multiModuleProjectDirectory}/checks/target/classes</element>

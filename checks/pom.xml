@@ -20,7 +20,7 @@
         <dependency>
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
-            <scope>test</scope>
+            <scope>provided</scope>
         </dependency>
     </dependencies>
 
@@ -80,7 +80,7 @@
                 <artifactId>build-helper-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The classes that the checks of failover-tests use too. -->
+                        <!-- The classes that the tests of other modules use too. -->
                         <id>add-test-sources</id>
                         <configuration>
                             <sources>

@@ -24,6 +24,9 @@ import javax.xml.parsers.ParserConfigurationException;
 /** The summary of the reports of Surefire or Failsafe in all modules, which {@code .ci/run} prints. */
 public final class TestSummary
 {
+    /** The type of the only failure after which a second run counts. */
+    static final String LATE_START = "io.muster.build.FirstStart$LateException";
+
     private static final int SLOWEST_MAX = 20;
     private static final int CAUSE_LINES_MAX = 6;
 
@@ -89,6 +92,11 @@ public final class TestSummary
             {
                 failed.add(name + causeOf(children(test, has(test, "failure") ? "failure" : "error").get(0)));
             }
+            else if (has(test, "flakyFailure") || has(test, "flakyError"))
+            {
+                final Element first = children(test, has(test, "flakyFailure") ? "flakyFailure" : "flakyError").get(0);
+                (first.getAttribute("type").equals(LATE_START) ? repeated : failed).add(name + causeOf(first));
+            }
             else if (has(test, "skipped"))
             {
                 final Element skip = children(test, "skipped").get(0);
@@ -97,7 +105,7 @@ public final class TestSummary
             }
             else
             {
-                (has(test, "flakyFailure") || has(test, "flakyError") ? repeated : passed).add(name);
+                passed.add(name);
             }
         }
     }
@@ -105,7 +113,7 @@ public final class TestSummary
     /** A log of CI may keep only its end, so the summary has the start of the message and the project's frames. */
     private static String causeOf(final Element failure)
     {
-        final List<String> lines = failure.getTextContent().lines().toList();
+        final List<String> lines = failure.getTextContent().strip().lines().toList();
 
         return Stream.concat(lines.stream().takeWhile((line) -> !line.startsWith("\tat ")).limit(CAUSE_LINES_MAX),
             lines.stream().filter((line) -> line.startsWith("\tat io.muster.")).limit(CAUSE_LINES_MAX))
@@ -130,7 +138,7 @@ public final class TestSummary
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).limit(SLOWEST_MAX)
             .map((entry) -> String.format(Locale.ROOT, "%6.1f s  %s", entry.getValue(), entry.getKey())).toList());
         final Map<Boolean, List<String>> skips = skipped.stream().collect(Collectors.partitioningBy(maySkip));
-        print(out, "Passed in a second run, after a time-out", repeated);
+        print(out, "Passed after a repeated set-up", repeated);
         print(out, "Skipped", skips.get(true));
         print(out, "Skipped, and not on the list of allowed skips", skips.get(false));
         print(out, "Failed", failed);

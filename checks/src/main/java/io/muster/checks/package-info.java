@@ -1,2 +1,2 @@
-/** Support of the build's test runs: the second run after a time-out, and the summary. Used by JUnit's threads. */
+/** Support of the build's test runs: a second run after a late set-up, and the summary. Used by JUnit's threads. */
 package io.muster.checks;

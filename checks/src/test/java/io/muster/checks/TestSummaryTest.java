@@ -46,15 +46,31 @@ class TestSummaryTest
     }
 
     @Test
-    void shouldFailWithoutTestsOrWithAFailedTestButNotAfterASecondRun() throws IOException
+    void shouldFailWithoutTestsOrWithAFailedTest() throws IOException
     {
         assertFalse(print());
-        report("SlowIT", 1, "<flakyError/>");
+        report("GoodIT", 1, "");
         assertTrue(print());
-        assertTrue(out.toString().contains("after a time-out:\n  SlowIT.shouldWork"), out::toString);
         report("LossIT", 1, "<failure>lost 3\n\tat org.junit.Assert\n\tat io.muster.LossIT</failure>");
         assertFalse(print());
         assertTrue(out.toString().contains("[1]\n    lost 3\n    at io.muster.LossIT\n"), out::toString);
+    }
+
+    @Test
+    void shouldCountASecondRunOnlyAfterALateSetUpAndShowItsCause() throws IOException
+    {
+        report("SlowIT", 1, firstRun(TestSummary.LATE_START, "no leader"));
+        assertTrue(print());
+        assertTrue(out.toString().contains("set-up:\n  SlowIT.shouldWork(int)[1]\n    no leader\n"), out::toString);
+
+        report("LossIT", 1, firstRun("io.muster.node.WaitTimeoutException", "no event"));
+        assertFalse(print());
+        assertTrue(out.toString().contains("Failed:\n  LossIT.shouldWork(int)[1]\n    no event\n"), out::toString);
+    }
+
+    private static String firstRun(final String type, final String trace)
+    {
+        return "<flakyError type='" + type + "'>\n  <stackTrace>" + trace + "</stackTrace>\n</flakyError>";
     }
 
     private boolean print(final String... allowedSkips) throws IOException

@@ -1,9 +1,6 @@
 package io.muster.node;
 
-/**
- * A wait ran out before its condition held. A slow machine can cause this, so it does not prove a defect, unlike a
- * wrong result.
- */
+/** A wait ran out before its condition held. The cause may be a defect, such as a lost message. */
 public final class WaitTimeoutException extends IllegalStateException
 {
     private static final long serialVersionUID = 1L;

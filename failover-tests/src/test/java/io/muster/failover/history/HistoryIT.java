@@ -1,5 +1,6 @@
 package io.muster.failover.history;
 
+import io.muster.build.FirstStart;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -34,7 +35,7 @@ class HistoryIT
     @BeforeEach
     void start()
     {
-        cluster.start();
+        FirstStart.run(cluster::start);
         final HistorySettings settings = new HistorySettings();
         settings.seed = SEED;
         settings.members = cluster.nodes(ProcessKind.MASTER).stream()

@@ -1,6 +1,7 @@
 package io.muster.failover.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.build.FirstStart;
 import io.muster.console.crash.CrashesCommand;
 import io.muster.console.find.CrashReader;
 import io.muster.console.local.ClusterPlan;
@@ -51,7 +52,7 @@ class FatalFaultIT
             .with(ProcessKind.MASTER, "master.leaderTimeout", "5s")
             .with(ProcessKind.MASTER, "master.canvassTimeout", "10s")
             .with(ProcessKind.MASTER, "master.lease", "60s").with(ProcessKind.MASTER, "master.strict", "true"), true);
-        processes.start();
+        FirstStart.run(processes::start);
         cluster = new TestCluster(processes);
     }
 

@@ -1,5 +1,6 @@
 package io.muster.failover.node;
 
+import io.muster.build.FirstStart;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -50,7 +51,7 @@ class NodeFailuresIT
         plan.nodes().stream().filter((node) -> node.kind() == ProcessKind.SESSION).findFirst().ifPresent((first) ->
             plan.with(ProcessKind.SESSION, "session.playerWebSocketUrl", "\"" + urlOf(first) + "\""));
         processes = new LocalCluster(plan, true);
-        processes.start();
+        FirstStart.run(processes::start);
         cluster = new TestCluster(processes);
     }
 

@@ -1,6 +1,7 @@
 package io.muster.failover.operate;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.muster.build.FirstStart;
 import io.muster.client.account.Credential;
 import io.muster.codecs.world.SlotTable;
 import io.muster.console.cluster.world.Requester;
@@ -46,7 +47,7 @@ class AddShardIT
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder)
     {
         operator = new Operator(folder);
-        operator.up(ports);
+        FirstStart.run(() -> operator.up(ports));
         try (TestCluster players = new TestCluster(operator.cluster()))
         {
             IntStream.range(0, ACCOUNTS).forEach((i) -> accounts.add(

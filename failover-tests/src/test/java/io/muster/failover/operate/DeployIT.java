@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import io.muster.build.FirstStart;
 import io.muster.console.local.PortBlock;
 import io.muster.console.remote.LocalAdminApi;
 import io.muster.failover.MusterProcess;
@@ -54,7 +55,7 @@ class DeployIT
         server = new OperatedServer(folder);
         operator = server.operator;
         project = StudioProject.in(folder);
-        server.start(options).awaitReady();
+        FirstStart.run(() -> server.start(options).awaitReady());
     }
 
     @AfterEach

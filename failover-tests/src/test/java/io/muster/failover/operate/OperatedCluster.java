@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import io.muster.build.FirstStart;
 import io.muster.console.local.FileTrees;
 import io.muster.console.local.PortBlock;
 import io.muster.failover.shared.PuppetJar;
@@ -42,8 +43,8 @@ final class OperatedCluster implements BeforeEachCallback, AfterEachCallback, Af
         {
             ports = PortBlock.claim();
             operator = new Operator(Files.createTempDirectory("muster-operated-"));
-            operator.up(ports, Operator.PATIENT,
-                hasPuppet ? new Path[]{PuppetJar.writeTo(operator.folder())} : new Path[0]);
+            final Path[] games = hasPuppet ? new Path[]{PuppetJar.writeTo(operator.folder())} : new Path[0];
+            FirstStart.run(() -> operator.up(ports, Operator.PATIENT, games));
         }
     }
 

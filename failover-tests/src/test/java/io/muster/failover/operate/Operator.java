@@ -53,10 +53,6 @@ public record Operator(Path folder)
         "master.leaderTimeout=3s", "master.canvassTimeout=6s", "master.diskStall=30s", "master.lease=30s",
         "master.sessionTimeout=30s", "master.startTimeout=30s", "link.newLeaderTimeout=10s", "queries.timeout=10s",
         "session.heartbeat=10s");
-    /** Errors of a command whose own wait has run out, or whose candidate stood too late to win an election. */
-    private static final Pattern LATE = Pattern.compile(String.join("|", ErrorCode.NODE_START_TIMEOUT.code(),
-        ErrorCode.LEADER_MISSING.code(), ErrorCode.RESULT_UNKNOWN.code(), ErrorCode.REPLICAS_UNREACHABLE.code(),
-        ErrorCode.NOBODY_LEADS.code(), "did not become the leader"));
     private static final Pattern NOTICE =
         Pattern.compile("(?m)^( *\\d+ s  |\\S+ op-\\d+ waits: |Restarted during |No reply since ).*\\R");
     /** The names of simulated players follow from their seed, so each group of them needs another seed. */
@@ -246,10 +242,6 @@ public record Operator(Path folder)
 
     private static CommandOutput require(final int exitStatus, final String command, final CommandOutput output)
     {
-        if (output.exitStatus() != exitStatus && LATE.matcher(output.error()).find())
-        {
-            throw new WaitTimeoutException(command + ": " + output);
-        }
         assertEquals(exitStatus, output.exitStatus(), () -> command + ": " + output);
         return output;
     }

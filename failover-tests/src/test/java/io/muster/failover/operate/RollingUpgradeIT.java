@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import io.muster.build.FirstStart;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.PortBlock;
@@ -40,7 +41,7 @@ class RollingUpgradeIT
     {
         operator = new Operator(folder);
         NextRelease.install(operator.data().resolve("builds/next"));
-        operator.up(ports);
+        FirstStart.run(() -> operator.up(ports));
     }
 
     @AfterEach

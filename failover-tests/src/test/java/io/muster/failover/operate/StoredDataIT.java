@@ -1,5 +1,6 @@
 package io.muster.failover.operate;
 
+import io.muster.build.FirstStart;
 import io.muster.client.Player;
 import io.muster.client.account.Credential;
 import io.muster.client.request.InstanceOptions;
@@ -58,7 +59,7 @@ class StoredDataIT
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder)
     {
         operator = new Operator(folder);
-        operator.up(ports);
+        FirstStart.run(() -> operator.up(ports));
     }
 
     @AfterEach

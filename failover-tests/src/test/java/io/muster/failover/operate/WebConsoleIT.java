@@ -3,6 +3,7 @@ package io.muster.failover.operate;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.microsoft.playwright.Route;
 import io.muster.admin.access.TokenFile;
+import io.muster.build.FirstStart;
 import io.muster.client.PlayerState;
 import io.muster.client.account.Credential;
 import io.muster.client.simulation.PlayerSimulation;
@@ -73,7 +74,7 @@ class WebConsoleIT
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws IOException
     {
-        browser = new Chromium();
+        FirstStart.run(() -> browser = new Chromium());
         ports = PortBlock.claim();
         operator = new Operator(folder);
         assertTrue(operator.up(ports, Operator.PATIENT, TavernJar.writeTo(folder))

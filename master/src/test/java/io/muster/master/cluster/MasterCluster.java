@@ -1,6 +1,7 @@
 package io.muster.master.cluster;
 
 import io.aeron.cluster.ClusterTool;
+import io.muster.build.FirstStart;
 import io.muster.node.Await;
 import org.agrona.IoUtil;
 
@@ -57,7 +58,7 @@ public final class MasterCluster implements AutoCloseable
         return driverDir.resolve("master-" + memberId);
     }
 
-    /** Starts all members, and waits until they apply the log. On failure every process is killed again. */
+    /** Starts the new cluster, and waits until all members apply the log. On failure every process is killed. */
     public MasterCluster start()
     {
         try
@@ -65,7 +66,8 @@ public final class MasterCluster implements AutoCloseable
             MasterJvm.onClusterStart();
             driverDir.toFile().mkdirs();
             processes.forEach(MasterProcess::start);
-            Await.until(PATIENCE_S, () -> "a leader; " + output(), () -> leader() >= 0 && allFollow() || hasEnded());
+            FirstStart.run(() -> Await.until(
+                PATIENCE_S, () -> "a leader; " + output(), () -> leader() >= 0 && allFollow() || hasEnded()));
             if (hasEnded())
             {
                 throw new IllegalStateException("a member ended while the cluster started; " + output());
