@@ -54,6 +54,7 @@ final class FaultRun
     private final List<Integer> starts = new ArrayList<>();
     private PlayerSimulationThread players;
     private LoadRun recorded;
+    private DrillResult finished;
     private int disturbances;
 
     FaultRun(final DrillSettings settings, final Fault fault, final DrillProgress progress, final ReportOption report)
@@ -73,7 +74,9 @@ final class FaultRun
         }
         catch (final SystemToolException ex)
         {
-            return DrillResult.impossible(fault.name(), ex.getMessage());
+            // A tool can also fail in the clean-up, which must not turn a loss into a skipped fault.
+            return finished != null && !finished.isOk() ? finished :
+                DrillResult.impossible(fault.name(), ex.getMessage());
         }
     }
 
@@ -115,10 +118,10 @@ final class FaultRun
             progress.begin(fault.name(),
                 fault.servers() > 0 ? "starting the server" : "starting " + plan.nodes().size() + " nodes");
             cluster.start();
-            final DrillResult row = run(cluster);
+            finished = run(cluster);
             recorded = recorder.finish("drill " + fault.name(),
-                LoadSource.of("Fault: " + fault.description() + ".", row.verdict(), players.result()));
-            return row;
+                LoadSource.of("Fault: " + fault.description() + ".", finished.verdict(), players.result()));
+            return finished;
         }
         catch (final CodedException ex)
         {

@@ -22,6 +22,7 @@ import io.muster.failover.fault.store.StoreFault;
 import io.muster.failover.fault.version.DrillVersion;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.LocalPostgres;
 import org.agrona.CloseHelper;
 
@@ -57,6 +58,8 @@ public final class Soak implements StoreFault
     /** A ticket can wait through two rounds. The end of each round checks that the players are back. */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
     private static final List<String> STATES = List.of("int a;", "int a; int b;", "int a; int b; int c;");
+    /** Errors that no other disturbance excuses, such as a backup whose replay has another digest. */
+    private static final Set<ErrorCode> WRONG_DATA = Set.of(ErrorCode.REPLICAS_DIFFER, ErrorCode.LOG_CORRUPT);
     /** Low limits, so that the files reach them early in the run. */
     private static final Map<String, String> CAPTURE = Map.of("capture.max", "8m", "capture.roll", "1m");
 
@@ -227,6 +230,10 @@ public final class Soak implements StoreFault
         }
         catch (final IneffectiveFaultException | CodedException ex)
         {
+            if (WRONG_DATA.contains(CodedException.of(ex).error()))
+            {
+                cluster.addViolation(name + " has found wrong data: " + ex.getMessage());
+            }
             count(null);
             return name + " does not count: " + ex.getMessage().lines().findFirst().orElse("");
         }
