@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
@@ -37,16 +39,22 @@ class NodeFailuresIT
     private static LocalCluster processes;
     private static TestCluster cluster;
 
+    @RegisterExtension
+    private final AfterEachCallback keepLogs = (test) -> test.getExecutionException().ifPresent((failure) ->
+        System.err.println("The logs of " + test.getDisplayName() + " are in " + processes.keepFiles()));
+
     @TempDir
     private Path folder;
 
     @BeforeAll
     static void start()
     {
-        // A pause of a busy machine must not start an election.
+        // A pause of a busy machine must start neither an election nor a takeover. A takeover refuses the open joins,
+        // and leaves the instances without a standby, on another node than the tests expect.
         final ClusterPlan plan = ClusterPlan.temporary()
             .with(ProcessKind.MASTER, "master.leaderTimeout", "2s")
-            .with(ProcessKind.MASTER, "master.canvassTimeout", "4s");
+            .with(ProcessKind.MASTER, "master.canvassTimeout", "4s")
+            .with(ProcessKind.GAME, "game.standbyTimeout", "4s");
         // All session nodes name the first one, as if it were a load balancer.
         plan.nodes().stream().filter((node) -> node.kind() == ProcessKind.SESSION).findFirst().ifPresent((first) ->
             plan.with(ProcessKind.SESSION, "session.playerWebSocketUrl", "\"" + urlOf(first) + "\""));
