@@ -42,7 +42,9 @@ public enum Capability
     /** Passwords that are hashed in one normal form of Unicode. */
     NORMALIZED_PASSWORDS(6),
     /** Ids of the event stream that end with the time of the event. */
-    TIMED_EVENT_IDS(6);
+    TIMED_EVENT_IDS(6),
+    /** A requested change of the leader continues after an election that the wrong replica has won. */
+    REPEATED_HANDOVERS(7);
 
     private final int level;
 

@@ -180,7 +180,7 @@ final class MasterService implements ClusteredService
         witnessChannel.onLeader(leaderMemberId);
         disk.onTerm(leadershipTermId, logSessionId);
         leaderTermPublisher.onTerm(leadershipTermId);
-        handover.onTerm(leadershipTermId);
+        handover.onTerm(leadershipTermId, cluster.logPosition());
         if (engine.onLeader(timestamp, cluster.logPosition(), leaderMemberId))
         {
             applied();

@@ -140,8 +140,12 @@ final class Timeline
     /** The times of elections are estimates, which are off by seconds if a busy machine delays a reading. */
     private boolean hasCausedElection(final Operation operation)
     {
+        // A change of the leader causes a further election if the wrong master has won.
+        final String winner = operation.text("leader");
+        final boolean hasNewWinner = !winner.isEmpty() &&
+            (operation.isActive() || !winner.equals(beforeUnexplained.path("target").asText()));
         if (beforeUnexplained.isMissingNode() || operation.state().equals("refused") ||
-            operation.toString().equals(beforeUnexplained.path("detail").asText()) ||
+            operation.toString().equals(beforeUnexplained.path("detail").asText()) && !hasNewWinner ||
             operation.number("position") > election.path("position").asLong())
         {
             return false;
@@ -149,11 +153,11 @@ final class Timeline
         final long previousMs = beforeUnexplained.path("timeMs").asLong();
         final long electedMs = election.path("timeMs").asLong();
         final long endedMs = operation.number("endedMs");
-        if (!operation.text("leader").isEmpty())
+        if (!winner.isEmpty())
         {
-            // An election has ended the operation, and the log has its winner.
-            return operation.text("leader").equals(election.path("target").asText()) &&
-                Math.abs(endedMs - electedMs) < Math.max(ELECTION_MS, Math.abs(endedMs - previousMs));
+            // The log has the winner of the operation's last election.
+            return winner.equals(election.path("target").asText()) && (operation.isActive() ||
+                Math.abs(endedMs - electedMs) < Math.max(ELECTION_MS, Math.abs(endedMs - previousMs)));
         }
         return (MOVE_THE_LEADER.contains(operation.kind()) ||
             operation.text("target").equals(beforeUnexplained.path("target").asText())) &&

@@ -293,6 +293,15 @@ class MonitorTest
     }
 
     @Test
+    void shouldAttributeBothElectionsToAPromotionThatLostTheFirst()
+    {
+        assertEquals(List.of("promote op-59000", "promote op-59000"), causes(
+            with(reading(60_000, 2, 0, "leader", "follower"),
+                promotion(59_000, "master-0").put("state", "running").put("endedMs", 0)),
+            with(reading(61_000, 3, 0, "follower", "leader"), promotion(59_000, "master-1").put("endedMs", 61_000))));
+    }
+
+    @Test
     void shouldNotAttributeLostContactToAnEarlierOrALaterPromotion()
     {
         final ClusterReading lost = reading(60_000, 2, 0, "follower", "leader");

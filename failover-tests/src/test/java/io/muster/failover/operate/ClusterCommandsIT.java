@@ -178,13 +178,14 @@ class ClusterCommandsIT
         final String other = target.name();
 
         final JsonNode result = new ObjectMapper().readTree(
-            operator.promote(target, "promote " + other + " --wait 30s --json --reason test --yes"));
+            operator.promote(target, "promote " + other + " --wait 30s --timeout 2m --json --reason test --yes"));
         assertEquals(other, result.path("to").asText(), result::toString);
         assertTrue(result.path("termAfter").asLong() > result.path("termBefore").asLong(), result::toString);
         assertTrue(result.path("gapMs").asLong() > 0 && result.path("commandsLost").asInt(-1) == 0, result::toString);
         assertEquals("[]", result.path("restarted").toString());
 
         expectRefusal("M0302 " + other + " leads already", 4, "promote", other);
+        expectRefusal("M0201 --timeout ", 2, "promote", leader, "--timeout", "0s");
         expectRefusal("M0309 ", 4, "promote", leader, "--expect-term", "0");
         expectRefusal("M0301 there is no master-7; there are master-0,", 2, "promote", "master-7");
         final MusterProcess unconfirmed = MusterProcess.run(folder, ENDS_S, "demote", "--wait", "30s");

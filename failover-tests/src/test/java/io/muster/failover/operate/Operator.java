@@ -15,7 +15,6 @@ import io.muster.console.operate.OperationClient;
 import io.muster.console.remote.LocalAdminApi;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
-import io.muster.node.WaitTimeoutException;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -57,7 +56,6 @@ public record Operator(Path folder)
         Pattern.compile("(?m)^( *\\d+ s  |\\S+ op-\\d+ waits: |Restarted during |No reply since ).*\\R");
     /** The names of simulated players follow from their seed, so each group of them needs another seed. */
     private static final AtomicLong SEEDS = new AtomicLong(Long.getLong("seed", 1));
-    private static final int PROMOTIONS_MAX = 5;
     private static final int PLAYERS = 20;
     /** Commands that get a process of their own. */
     private static final Pattern AS_PROCESS =
@@ -158,27 +156,12 @@ public record Operator(Path folder)
         return new OperationClient(cluster()).find("kind=roll", 1).get(0);
     }
 
-    /**
-     * Runs a command that promotes a follower, and returns its output. Another master may win the election by right.
-     * The command must then say so, and is repeated.
-     */
+    /** Runs a command that promotes a follower, as soon as that is possible. Returns its output. */
     String promote(final LocalNode target, final String command)
     {
-        for (int attempt = 0; attempt < PROMOTIONS_MAX; attempt++)
-        {
-            awaitReady();
-            run("promote " + target + " --dry-run --wait 2m");
-            final CommandOutput output = execute(command);
-            if (output.exitStatus() == 0)
-            {
-                return output.out();
-            }
-            if (!output.hasError(ErrorCode.ENDED_OTHERWISE))
-            {
-                return require(0, command, output).out();
-            }
-        }
-        throw new WaitTimeoutException(target + " lost every election: " + command);
+        awaitReady();
+        run("promote " + target + " --dry-run --wait 2m");
+        return run(command);
     }
 
     /** Runs a command that must succeed, and returns its output. @param command words, separated by spaces. */

@@ -98,7 +98,7 @@ class RollingUpgradeIT
         operator.run("roll master-0 session-1 --build default" + QUICKLY);
         if (cluster().awaitLeader().spec().number() != 0)
         {
-            operator.promote(cluster().node(ProcessKind.MASTER, 0), "promote master-0 --wait 30s --yes");
+            operator.promote(cluster().node(ProcessKind.MASTER, 0), "promote master-0 --wait 30s --timeout 2m --yes");
         }
         operator.run("snapshot");
         operator.expectError(4, "M0316 master-0 runs ", finalize);

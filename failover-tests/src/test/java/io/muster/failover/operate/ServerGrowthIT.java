@@ -74,7 +74,7 @@ class ServerGrowthIT
         operator.whilePlayersPlay(() -> Await.until(Operator.COMMAND_S, () -> "a standby", () -> hasStandby(operator)));
         joinAGameNode(operator);
         final LocalNode follower = operator.follower();
-        operator.promote(follower, "promote " + follower + " --yes");
+        operator.promote(follower, "promote " + follower + " --timeout 2m --yes");
         operator.run("backup run --to backups");
 
         final int leader = operator.cluster().awaitLeader().spec().number();

@@ -2,14 +2,15 @@ package io.muster.failover.shared;
 
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
-import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Any master may win an election. The players' verdict is that nothing was lost, and nothing happened twice. */
+/** The players' verdict is that nothing was lost, and nothing happened twice. */
 @OnSharedCluster
 class LeaderTest
 {
@@ -27,43 +28,37 @@ class LeaderTest
 
             Await.until(Operator.COMMAND_S, () -> "a new process of " + leader,
                 () -> operator.restarts(leader.name()) > restarts);
-            Await.until(Operator.COMMAND_S, () -> "a term after " + term, () -> term(operator) > term);
+            awaitTermAfter(operator, term); // Any master may win, also the restarted one.
         });
     }
 
     @Test
-    void shouldLoseNothingWhenAFollowerIsPromoted(final SharedCluster cluster)
+    void shouldMakeAPromotedFollowerTheLeaderAndLoseNothing(final SharedCluster cluster)
     {
         final Operator operator = cluster.operator;
         operator.whilePlayersPlay(() ->
         {
             final long term = term(operator);
 
-            Await.until(Operator.COMMAND_S, () -> "an accepted promotion", () -> isPromotionAccepted(operator));
+            final LocalNode follower = operator.follower();
 
-            Await.until(Operator.COMMAND_S, () -> "a term after " + term, () -> term(operator) > term);
+            final String out = operator.run("promote " + follower + " --wait 2m --timeout 2m --yes");
+
+            assertTrue(out.contains(follower + " leads (term "), out);
+            awaitTermAfter(operator, term);
+            assertEquals(follower.name(), operator.cluster().awaitLeader().name());
         });
     }
 
-    /** A promotion is refused while the masters are not all up to date. Once accepted, it must name its result. */
-    private static boolean isPromotionAccepted(final Operator operator)
+    private static void awaitTermAfter(final Operator operator, final long term)
     {
-        operator.awaitReady();
-        final LocalNode follower = operator.follower();
-        final Operator.CommandOutput result = operator.execute("promote " + follower + " --wait 2m --yes");
-        if (result.exitStatus() == ErrorCode.NOBODY_LEADS.exitStatus())
-        {
-            return false;
-        }
-        assertTrue(result.out().contains(follower + " leads (term ") || result.hasError(ErrorCode.ENDED_OTHERWISE) ||
-            result.hasError(ErrorCode.RESULT_UNKNOWN), result::toString);
-        return true;
+        operator.cluster().nodes(ProcessKind.MASTER).forEach((master) ->
+            Await.until(Operator.COMMAND_S, () -> master + " in a term after " + term, () ->
+                operator.cluster().status(master).filter((it) -> it.number(NodeStatus.TERM) > term).isPresent()));
     }
 
-    /** Returns the term of the leader, or -1 if the leader does not reply. */
     private static long term(final Operator operator)
     {
-        return operator.cluster().status(operator.cluster().awaitLeader())
-            .map((status) -> status.number(NodeStatus.TERM)).orElse(-1L);
+        return operator.cluster().status(operator.cluster().awaitLeader()).orElseThrow().number(NodeStatus.TERM);
     }
 }

@@ -452,7 +452,7 @@ public final class Engine
     }
 
     /**
-     * Applies the start of a leader's term, which ends a requested change of the leader.
+     * Applies the start of a leader's term, which may end a requested change of the leader.
      *
      * @return false if none was requested. Then nothing changes.
      */

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Carries out a requested change of the leader. Every replica sets its {@link NominationDelay} when it applies the
- * request. When all of them have done so, the leader starts an election.
+ * request. When all of them have done so, the leader starts an election. If the change still runs in the next
+ * term, these steps begin again.
  */
 public final class Handover implements AutoCloseable
 {
@@ -28,6 +29,8 @@ public final class Handover implements AutoCloseable
     private final Witness witness;
     private final ElectionStarter trigger;
     private long termId;
+    private long termPosition;
+    private boolean isNewTerm;
     private long operationId;
     private boolean isTriggered;
     private long beganNs;
@@ -51,10 +54,12 @@ public final class Handover implements AutoCloseable
         this.trigger = trigger;
     }
 
-    /** Sets the current leadership term. */
-    public void onTerm(final long newTermId)
+    /** Sets the current leadership term, and the log position of its first entry. */
+    public void onTerm(final long newTermId, final long position)
     {
         termId = newTermId;
+        termPosition = position;
+        isNewTerm = true;
     }
 
     /** True while this replica knows of a requested change that has no result yet. */
@@ -71,8 +76,9 @@ public final class Handover implements AutoCloseable
     public int poll(final boolean isLeader, final boolean isReady, final LeaderChange change, final long nowNs)
     {
         final long requestedId = change.operationId();
-        if (requestedId != operationId)
+        if (requestedId != operationId || isNewTerm)
         {
+            isNewTerm = false;
             operationId = requestedId;
             beganNs = nowNs;
             isTriggered = false;
@@ -103,10 +109,10 @@ public final class Handover implements AutoCloseable
         return 1;
     }
 
-    /** True if the replicas that matter have applied the request. */
+    /** True if the replicas that matter have applied the request, and follow in this term. */
     private boolean isKnown(final LeaderChange change, final long nowNs)
     {
-        final long position = change.position();
+        final long position = Math.max(change.position(), termPosition);
         if (witness.isAppliedByAll(position) || nowNs - beganNs < PATIENCE_NS)
         {
             return witness.isAppliedByAll(position);

@@ -4,7 +4,6 @@ import io.aeron.cluster.NodeStateFile;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.node.Await;
-import io.muster.node.WaitTimeoutException;
 import io.muster.node.thread.ThreadMode;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -31,9 +30,6 @@ class FailoverIT
 {
     private static final int USERS = 400;
     private static final int HANDOVERS = 3;
-    private static final int ELECTIONS_MAX = 9;
-    /** Less than the ten seconds for which Aeron considers the marks of a killed process to be in use. */
-    private static final long RESTART_MAX_MS = 8_000;
 
     private final TestDriver driver = new TestDriver();
     private MasterCluster cluster;
@@ -86,10 +82,7 @@ class FailoverIT
         }
     }
 
-    /**
-     * Pins the behaviour of Aeron Cluster on which a handover depends. Another master wins by right if the chosen
-     * master is late or has a shorter log, so the test waits for several successful handovers in a row.
-     */
+    /** Pins the behaviour of Aeron Cluster on which a handover depends. */
     @Test
     void shouldHandLeadershipToTheChosenMasterWithoutARestart()
     {
@@ -97,16 +90,9 @@ class FailoverIT
         {
             node.register(1);
             final List<Long> processes = processes();
-            int inARow = 0;
-            for (int round = 1; inARow < HANDOVERS; round++)
+            for (int round = 1; round <= HANDOVERS; round++)
             {
-                if (round > ELECTIONS_MAX)
-                {
-                    throw new WaitTimeoutException("not within " + ELECTIONS_MAX + " elections: " + HANDOVERS +
-                        " handovers in a row; " + cluster.output());
-                }
-                final int chosen = cluster.awaitFollower();
-                inARow = promote(node, round, chosen) == chosen ? inARow + 1 : 0;
+                promote(node, round, cluster.awaitFollower());
             }
 
             assertEquals(processes, processes());
@@ -114,17 +100,18 @@ class FailoverIT
         }
     }
 
-    /** Promotes a master while users enter, and returns the winner of the election. */
-    private long promote(final ScriptedNode node, final int round, final int chosen)
+    /** Promotes a master while users enter, and waits until it leads. */
+    private void promote(final ScriptedNode node, final int round, final int chosen)
     {
         final long term = cluster.status(cluster.awaitLeader(), "leadership_term");
         enter(node, (round - 1) * USERS, round * USERS - USERS / 2);
         node.operate(EncodedCommands.beginOperation(round, OperationKind.PROMOTE, chosen));
         enter(node, round * USERS - USERS / 2, round * USERS);
 
-        node.await("an election", () -> cluster.status(chosen, "leadership_term") > term);
+        node.await("the chosen leader", () ->
+            cluster.status(chosen, "leadership_term") > term && cluster.status(chosen, "is_leader") == 1);
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, round * USERS);
-        return cluster.awaitLeader();
+        assertEquals(chosen, cluster.awaitLeader(), cluster::output);
     }
 
     private List<Long> processes()
@@ -153,7 +140,8 @@ class FailoverIT
         final long position = cluster.status(cluster.awaitLeader(), "applied_position");
 
         cluster.member(follower).start();
-        Await.atMost(RESTART_MAX_MS, () -> "a restart that waits for no mark; " + cluster.output(), () ->
+        // Aeron ends the new process if the marks of the killed one are still in use.
+        Await.until(30, () -> "a restart; " + cluster.output(), () ->
         {
             assertTrue(cluster.member(follower).isAlive(), cluster::output);
             return cluster.status(follower, "witnessed_position") >= position;

@@ -1,6 +1,7 @@
 package io.muster.master.handover;
 
 import io.muster.codecs.BeginOperationEncoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.TargetKind;
@@ -43,7 +44,7 @@ class HandoverTest
 
     /** Far ahead, because {@link NominationDelay} compares the expiry of a choice with the real clock. */
     private final long beginNs = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
-    private final TestLog log = new TestLog();
+    private final TestLog log = TestLog.atLevel(Capability.REPEATED_HANDOVERS.level());
     private final Witness witness = new Witness(new int[]{1, TARGET}, true);
     private final IneffectiveTrigger trigger = new IneffectiveTrigger();
     private final NominationDelay delay = new NominationDelay();
@@ -138,6 +139,25 @@ class HandoverTest
         poll(3 * SECOND_NS + 1);
 
         assertEquals(1, trigger.fired);
+    }
+
+    @Test
+    void shouldHandOverAgainAfterALostElectionOnceTheTargetFollows()
+    {
+        apply(1);
+        apply(TARGET);
+        poll(1);
+        log.changeLeader(0);
+        handover.onTerm(1, log.position());
+        apply(1);
+        poll(SECOND_NS);
+        poll(3 * SECOND_NS);
+        assertEquals(1, trigger.fired);
+
+        apply(TARGET);
+        poll(3 * SECOND_NS + 1);
+
+        assertEquals(2, trigger.fired);
     }
 
     /** A busy leader sees its election late. If none ever begins, the operation times out. */

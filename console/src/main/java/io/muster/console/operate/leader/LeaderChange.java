@@ -12,11 +12,13 @@ import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationText;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.probe.ControlProbe;
 import io.muster.node.probe.ProbeCommands;
 
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +29,8 @@ import java.util.stream.Collectors;
 final class LeaderChange
 {
     private static final double NS_PER_S = 1e9;
+    private static final long TIMEOUT_NS_MIN = Duration.ofSeconds(5).toNanos();
+    private static final long TIMEOUT_NS_MAX = Duration.ofMinutes(10).toNanos();
     /** Kinds of operations that exclude a change of the leader. So does each operation on a master. */
     private static final Set<String> LOCKING = Set.of("roll", "finalize", "restore", "drill");
 
@@ -49,9 +53,13 @@ final class LeaderChange
     /** Makes a master the leader, or any other than the current one. @param target its name, or null. */
     static void run(final LeaderChangeOptions options, final PrintWriter out, final String target)
     {
+        if (options.timeoutNs < TIMEOUT_NS_MIN || options.timeoutNs > TIMEOUT_NS_MAX)
+        {
+            throw ErrorCode.OPTION_INVALID.exception("--timeout must be from 5s to 10m");
+        }
         if (options.cluster.isRemote())
         {
-            options.cluster.refuseWithServer("--wait", "--force", "--dry-run", "--expect-leader");
+            options.cluster.refuseWithServer("--wait", "--timeout", "--force", "--dry-run", "--expect-leader");
             out.println(runRemote(options, options.cluster.cluster(), target));
         }
         else
@@ -175,7 +183,8 @@ final class LeaderChange
         final LocalNode node = cluster.nodes(ProcessKind.MASTER).stream()
             .filter((master) -> master.name().equals(named)).findFirst().orElseThrow();
         return (target == null ? LeaderChangeRequest.demote(cluster, node, options.reason) :
-            LeaderChangeRequest.promote(cluster, node, options.reason)).through(operations);
+            LeaderChangeRequest.promote(cluster, node, options.reason))
+            .withTimeout(Duration.ofNanos(options.timeoutNs)).through(operations);
     }
 
     /** Returns a description of an operation that prevents the change, if there is one. */

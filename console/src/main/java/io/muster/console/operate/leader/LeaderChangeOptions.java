@@ -22,6 +22,10 @@ final class LeaderChangeOptions
         description = "wait up to this time, such as 10s, until the change is possible")
     long waitNs;
 
+    @Option(names = "--timeout", paramLabel = "T", defaultValue = "5s", converter = DurationConverter.class,
+        description = "give up the change after this time, from 5s (the default) to 10m")
+    long timeoutNs;
+
     @Option(names = "--force", description = "also if another master is down; the change then takes as long as a crash")
     boolean isForced;
 

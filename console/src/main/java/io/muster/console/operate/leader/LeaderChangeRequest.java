@@ -22,7 +22,6 @@ public final class LeaderChangeRequest
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Set<ErrorCode> UNCONFIRMED =
         Set.of(ErrorCode.REPLICAS_UNREACHABLE, ErrorCode.NOBODY_LEADS, ErrorCode.RESULT_UNKNOWN);
-    private static final long RESULT_MS = 3 * TIMEOUT.toMillis();
 
     private final OperationClient client;
     private final OperationRequest request;
@@ -31,21 +30,27 @@ public final class LeaderChangeRequest
     private LeaderChangeRequest(final OperationClient client, final OperationRequest request)
     {
         this.client = client;
-        this.request = request.withTimeout(TIMEOUT);
+        this.request = request;
     }
 
     /** Returns a request to make a master the leader. */
     public static LeaderChangeRequest promote(final LocalCluster cluster, final LocalNode target, final String reason)
     {
         return new LeaderChangeRequest(new OperationClient(cluster),
-            OperationRequest.of(OperationKind.PROMOTE, OperationTarget.of(target), reason));
+            OperationRequest.of(OperationKind.PROMOTE, OperationTarget.of(target), reason).withTimeout(TIMEOUT));
     }
 
     /** Returns a request to make any other master the leader. */
     public static LeaderChangeRequest demote(final LocalCluster cluster, final LocalNode leader, final String reason)
     {
         return new LeaderChangeRequest(new OperationClient(cluster),
-            OperationRequest.of(OperationKind.DEMOTE, OperationTarget.of(leader), reason));
+            OperationRequest.of(OperationKind.DEMOTE, OperationTarget.of(leader), reason).withTimeout(TIMEOUT));
+    }
+
+    /** Returns the same request with another time after which the masters give up. */
+    public LeaderChangeRequest withTimeout(final Duration timeout)
+    {
+        return new LeaderChangeRequest(client, request.withTimeout(timeout));
     }
 
     /** Returns the same request, which another client sends. */
@@ -78,7 +83,7 @@ public final class LeaderChangeRequest
      */
     public long begin()
     {
-        if (!Await.within(RESULT_MS, () -> read(() -> client.begin(request))))
+        if (!Await.within(resultMs(), () -> read(() -> client.begin(request))))
         {
             throw new CodedException(ErrorCode.RESULT_UNKNOWN, "no master has confirmed the request");
         }
@@ -95,7 +100,7 @@ public final class LeaderChangeRequest
     {
         final Operation begun = operation;
         if (!client.notice().during(() -> begun + "  waiting for the election",
-            () -> Await.within(RESULT_MS, () -> read(() -> client.find(begun.id())) && !operation.isActive())))
+            () -> Await.within(resultMs(), () -> read(() -> client.find(begun.id())) && !operation.isActive())))
         {
             throw new CodedException(ErrorCode.RESULT_UNKNOWN, operation + " has no result yet");
         }
@@ -103,10 +108,16 @@ public final class LeaderChangeRequest
         if (!operation.isDone())
         {
             throw new CodedException(ErrorCode.ENDED_OTHERWISE, leader.isEmpty() ?
-                operation + ": the leader did not change within " + TIMEOUT.toSeconds() + " s" :
+                operation + ": the leader did not change within " + request.timeout().toSeconds() + " s" :
                 operation + ": " + leader + " leads now");
         }
         return leader;
+    }
+
+    /** The masters do not count the time of a long election towards the timeout. */
+    private long resultMs()
+    {
+        return 3 * request.timeout().toMillis();
     }
 
     /** Returns the time in the log from the request to the new term, after {@link #awaitLeader}. */

@@ -2,6 +2,7 @@ package io.muster.master.engine.operation;
 
 import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.CancelOperationDecoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OperationKind;
@@ -168,10 +169,10 @@ public final class OperationCommands implements Feature
         return reply;
     }
 
-    /** Ends the running change of the leader, if there is one. */
+    /** Applies the result of an election to the running change of the leader, if there is one. */
     public void onLeader(final int memberId)
     {
-        updates.onLeader(memberId);
+        updates.onLeader(memberId, level.has(Capability.REPEATED_HANDOVERS));
     }
 
     /** Ends the operations whose deadline has passed, and pauses those whose executor is silent. */

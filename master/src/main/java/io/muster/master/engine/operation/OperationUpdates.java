@@ -15,6 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class OperationUpdates
 {
+    /** The time that a lost election takes from a change of the leader, and that must remain for another election. */
+    private static final long ELECTION_MS = 1_000;
+
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final OperationDirectory operations;
     private final LeaderChange leaderChange;
@@ -117,18 +120,34 @@ final class OperationUpdates
         return RefusalCode.NONE;
     }
 
-    /** Ends the running change of the leader, if there is one. */
-    void onLeader(final int memberId)
+    /**
+     * Applies the result of an election to the running change of the leader, if there is one.
+     * <p>
+     * The chosen replica loses if it is late or lacks the end of the log. The change then keeps running, so the winner
+     * hands over again. The log's clock does not count a long election, so each lost election also moves the deadline.
+     * That limits the number of elections.
+     */
+    void onLeader(final int memberId, final boolean mayRepeat)
     {
         final int operation = leaderChange.find();
-        if (operation != Slab.NONE)
+        if (operation == Slab.NONE)
         {
-            final boolean isTarget = slab.get(operation, OperationDirectory.TARGET) == memberId;
-            final boolean isPromotion = operations.kindOf(operation) == OperationKind.PROMOTE;
-            slab.put(operation, OperationDirectory.LEADER, memberId + 1L);
-            final boolean isAsRequested = isTarget == isPromotion;
-            operations.end(operation, isAsRequested ? OperationState.DONE : OperationState.FAILED,
-                isAsRequested ? RefusalCode.NONE : RefusalCode.OTHER_LEADER, clock.timestampMs());
+            return;
+        }
+        final long deadlineMs = slab.get(operation, OperationDirectory.DEADLINE_MS) - ELECTION_MS;
+        final boolean isTarget = leaderChange.memberId() == memberId;
+        slab.put(operation, OperationDirectory.LEADER, memberId + 1L);
+        if (isTarget == leaderChange.isPromotion())
+        {
+            operations.end(operation, OperationState.DONE, RefusalCode.NONE, clock.timestampMs());
+        }
+        else if (mayRepeat && deadlineMs - clock.nowMs() >= ELECTION_MS)
+        {
+            slab.put(operation, OperationDirectory.DEADLINE_MS, deadlineMs);
+        }
+        else
+        {
+            operations.end(operation, OperationState.FAILED, RefusalCode.OTHER_LEADER, clock.timestampMs());
         }
     }
 
@@ -179,7 +198,9 @@ final class OperationUpdates
         {
             return false;
         }
-        operations.end(operation, OperationState.FAILED, RefusalCode.OPERATION_TIMED_OUT, clock.timestampMs());
+        final boolean hasLostElection = slab.get(operation, OperationDirectory.LEADER) != 0;
+        operations.end(operation, OperationState.FAILED,
+            hasLostElection ? RefusalCode.OTHER_LEADER : RefusalCode.OPERATION_TIMED_OUT, clock.timestampMs());
         return true;
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.master.engine.operation;
 
 import io.muster.codecs.BeginOperationEncoder;
+import io.muster.codecs.Capability;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.TargetKind;
@@ -20,7 +21,7 @@ class OperationTest
 {
     private static final int TIMEOUT_MS = 5_000;
 
-    private final TestLog log = new TestLog();
+    private TestLog log = TestLog.atLevel(Capability.REPEATED_HANDOVERS.level());
 
     @Test
     void shouldEndWhenTheChosenReplicaLeads()
@@ -36,8 +37,37 @@ class OperationTest
     }
 
     @Test
-    void shouldFailWhenAnotherReplicaLeads()
+    void shouldContinueAfterALostElection()
     {
+        begin(1, OperationKind.PROMOTE, 2, TIMEOUT_MS);
+        log.changeLeader(1);
+        log.addRestoredReplica();
+        log.changeLeader(2);
+
+        assertEquals(List.of("1 kind=promote target=master-2 state=done code= leader=master-2 by=ada"), operations());
+    }
+
+    @Test
+    void shouldNameTheOtherLeaderAtItsDeadlineOrAfterTooManyElections()
+    {
+        begin(1, OperationKind.PROMOTE, 2, TIMEOUT_MS);
+        log.changeLeader(1);
+        log.advance(TIMEOUT_MS);
+        begin(2, OperationKind.DEMOTE, 1, TIMEOUT_MS);
+        for (int i = 0; i < 5; i++)
+        {
+            log.changeLeader(1);
+        }
+
+        assertEquals(List.of(
+            "1 kind=promote target=master-2 state=failed code=OTHER_LEADER leader=master-1 by=ada",
+            "2 kind=demote target=master-1 state=failed code=OTHER_LEADER leader=master-1 by=ada"), operations());
+    }
+
+    @Test
+    void shouldFailAtAnEarlierLevelWhenAnotherReplicaLeads()
+    {
+        log = TestLog.atLevel(Capability.REPEATED_HANDOVERS.level() - 1);
         begin(1, OperationKind.PROMOTE, 2, TIMEOUT_MS);
         log.changeLeader(1);
         begin(2, OperationKind.DEMOTE, 1, TIMEOUT_MS);
