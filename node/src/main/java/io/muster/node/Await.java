@@ -74,21 +74,6 @@ public final class Await
     }
 
     /**
-     * Returns as soon as the condition holds. The limit is never extended, so it suits a promise about time.
-     *
-     * @param what describes the condition and the present state, for the message.
-     * @throws WaitTimeoutException if the condition is not seen to hold in time.
-     */
-    public static void atMost(final long timeoutMs, final Supplier<String> what, final BooleanSupplier condition)
-    {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        if (!within(timeoutMs, condition) || System.nanoTime() - deadlineNs > 0)
-        {
-            throw new WaitTimeoutException("not within " + timeoutMs + " ms: " + what.get());
-        }
-    }
-
-    /**
      * Runs the work on the calling thread until the condition holds.
      *
      * @throws WaitTimeoutException if the condition does not hold within two minutes.

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -195,16 +194,6 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
     public void awaitApplied()
     {
         await("every command to be applied", () -> appliedCommandSeq == commands.size());
-    }
-
-    /** Waits until every command is applied, with a limit that is never extended. */
-    public void awaitAppliedWithin(final long ms, final Supplier<String> state)
-    {
-        Await.atMost(ms, () -> "every command to be applied; " + state.get(), () ->
-        {
-            poll();
-            return appliedCommandSeq == commands.size();
-        });
     }
 
     /** Waits until every command is applied and exactly a number of events of a kind were received. */

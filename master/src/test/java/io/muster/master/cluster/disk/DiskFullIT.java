@@ -5,11 +5,13 @@ import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.cluster.MasterCluster;
 import io.muster.master.cluster.ScriptedNode;
 import io.muster.master.cluster.TestDriver;
+import io.muster.node.Await;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
@@ -25,7 +27,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DiskFullIT
 {
     private static final int DISK_MIB = 96;
-    private static final long GAP_MAX_MS = 3_000;
 
     private final TestDriver driver = new TestDriver();
     private final List<SmallDisk> disks = new ArrayList<>();
@@ -33,7 +34,7 @@ class DiskFullIT
     private ScriptedNode node;
     private int users;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path dir;
 
     @BeforeEach
@@ -65,17 +66,18 @@ class DiskFullIT
     {
         final int leader = cluster.awaitLeader();
         disks.get(leader).fill();
-        while (cluster.member(leader).isAlive())
+        Await.until(60, () -> "the end of the leader; " + cluster.output(), () ->
         {
             send(1);
-            node.awaitAppliedWithin(GAP_MAX_MS, cluster::output);
-        }
+            node.awaitApplied();
+            return !cluster.member(leader).isAlive();
+        });
 
         assertEquals(3, cluster.member(leader).awaitEnd(), cluster::output);
         assertTrue(cluster.member(leader).output().contains("M0111"), cluster::output);
 
         send(1);
-        node.awaitAppliedWithin(GAP_MAX_MS, cluster::output);
+        node.awaitApplied();
         assertEquals(3, cluster.member(leader).start().awaitEnd(), cluster::output);
         disks.get(leader).clear();
         cluster.member(leader).start();

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,17 +26,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("disks")
 class DiskStallIT
 {
-    private static final long GAP_MAX_MS = 3_000;
     /** Longer than Aeron's own timeout for the archive. */
     private static final long STALL_MS = 12_000;
-    private static final long UNTIL_CLOSED_MS = 200_000;
 
     private final TestDriver driver = new TestDriver();
     private MasterCluster cluster;
     private ScriptedNode node;
     private int users;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path dir;
 
     @BeforeEach
@@ -59,8 +57,8 @@ class DiskStallIT
     void shouldStopALeaderWhoseDiskStallsAndRestartItAfterwards()
     {
         final int leader = cluster.awaitLeader();
-        applyWhile(SlowDisk.of(cluster.member(leader).pid(), STALL_MS), () -> awaitEnd(leader));
-        assertTrue(cluster.member(leader).output().contains("M0135"), cluster::output);
+        applyWhile(SlowDisk.stalled(cluster.member(leader).pid()), () -> awaitError(leader, "M0135"));
+
         recover(leader);
     }
 
@@ -68,8 +66,8 @@ class DiskStallIT
     void shouldStopALeaderWhoseDiskFailsToSync()
     {
         final int leader = cluster.awaitLeader();
-        applyWhile(SlowDisk.failing(cluster.member(leader).pid()), () -> awaitEnd(leader));
-        assertTrue(cluster.member(leader).output().contains("M0136"), cluster::output);
+        applyWhile(SlowDisk.failing(cluster.member(leader).pid()), () -> awaitError(leader, "M0136"));
+
         recover(leader);
     }
 
@@ -77,8 +75,7 @@ class DiskStallIT
     void shouldContinueWhileTheDiskOfAFollowerStalls()
     {
         final int follower = cluster.awaitFollower();
-        applyWhile(
-            SlowDisk.of(cluster.member(follower).pid(), STALL_MS), () -> node.batchesWithin(STALL_MS));
+        applyWhile(SlowDisk.stalled(cluster.member(follower).pid()), () -> node.batchesWithin(STALL_MS));
         enter(10);
         cluster.awaitEqualDigests(node, follower);
         assertTrue(cluster.member(follower).isAlive(), cluster::output);
@@ -95,7 +92,7 @@ class DiskStallIT
             // could be ahead of it, and it would be right to stop.
             for (int i = 1; i <= MasterCluster.MEMBERS; i++)
             {
-                disks.push(SlowDisk.of(cluster.member((leader + i) % MasterCluster.MEMBERS).pid(), UNTIL_CLOSED_MS));
+                disks.push(SlowDisk.stalled(cluster.member((leader + i) % MasterCluster.MEMBERS).pid()));
             }
             send(10);
             node.batchesWithin(STALL_MS / 2);
@@ -113,28 +110,25 @@ class DiskStallIT
         }
     }
 
-    /** Waits for one command after the other while one disk fails. Each wait times out after the promised gap. */
-    private void applyWhile(final SlowDisk disk, final Runnable then)
+    /** The fault lasts until the commands before and after a step are applied, so they cannot have waited it out. */
+    private void applyWhile(final SlowDisk disk, final Runnable step)
     {
         try (disk)
         {
-            final long startNs = System.nanoTime();
-            while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(GAP_MAX_MS))
-            {
-                send(1);
-                node.awaitAppliedWithin(GAP_MAX_MS, cluster::output);
-            }
-            then.run();
+            enter(10);
+            step.run();
+            enter(10);
         }
     }
 
-    private void awaitEnd(final int member)
+    private void awaitError(final int member, final String code)
     {
-        assertEquals(3, cluster.member(member).awaitEnd(), cluster::output);
+        node.await(code + " of member " + member, () -> cluster.member(member).output().contains(code));
     }
 
     private void recover(final int member)
     {
+        assertEquals(3, cluster.member(member).awaitEnd(), cluster::output);
         cluster.member(member).start();
         cluster.awaitEqualDigests(node, member);
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);

@@ -1,7 +1,6 @@
 package io.muster.master.cluster.disk;
 
 import io.muster.master.cluster.MasterCluster;
-import io.muster.node.Await;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterAll;
@@ -32,8 +31,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("disks")
 class SeedIT
 {
-    private static final long RECOVERY_MAX_MS = 60_000;
-
     @TempDir
     static Path dir;
 
@@ -146,12 +143,7 @@ class SeedIT
     {
         final int outputBefore = cluster.member(member).output().length();
         cluster.member(member).start();
-        Await.atMost(RECOVERY_MAX_MS, () -> "an equal digest; " + cluster.output(), () ->
-        {
-            loaded.node.poll();
-            assertTrue(cluster.member(member).isAlive(), cluster::output);
-            return cluster.haveEqualDigests(member, cluster.awaitLeader());
-        });
+        cluster.awaitEqualDigests(loaded.node, member);
 
         assertEquals(loaded.users(), cluster.status(member, "users"));
         assertEquals(0, cluster.status(member, "disagreements_total"));

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 final class SlowDisk implements AutoCloseable
 {
     private static final String SYNCS = "fsync,fdatasync";
+    /** Longer than the timeout of a test. */
+    private static final long STALL_US = TimeUnit.MINUTES.toMicros(20);
 
     private final Process tracer;
 
@@ -29,13 +31,15 @@ final class SlowDisk implements AutoCloseable
         {
             throw new UncheckedIOException(ex);
         }
-        Await.until(10, () -> "strace to hold every thread of " + pid, () -> isTraced(pid));
+        // A failed sync can end the process before a check has seen all its threads traced.
+        Await.until(10, () -> "strace to hold every thread of " + pid,
+            () -> isTraced(pid) || ProcessHandle.of(pid).isEmpty());
     }
 
-    /** Delays each sync by a time. */
-    static SlowDisk of(final long pid, final long ms)
+    /** Lets no sync return. */
+    static SlowDisk stalled(final long pid)
     {
-        return new SlowDisk(pid, "delay_exit=" + TimeUnit.MILLISECONDS.toMicros(ms));
+        return new SlowDisk(pid, "delay_exit=" + STALL_US);
     }
 
     /** Fails each sync. */
