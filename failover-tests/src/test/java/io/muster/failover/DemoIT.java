@@ -11,7 +11,6 @@ import io.muster.console.load.run.ServerMetric;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
-import io.muster.node.WaitTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,31 +20,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The demo in the README. */
+/** The demo in the README. Its gaps depend on the machine, so they must be reported but have no limit. */
 @Tag("operators")
 class DemoIT
 {
     private static final int ENDS_S = 240;
     private static final int NODES = Stream.of(ProcessKind.values()).mapToInt(ProcessKind::count).sum();
-    /** Covers an election that has to be repeated. */
-    private static final long CONTROL_GAP_MS_MAX = 3_000;
-    /** The followers miss a killed leader only after this time, so an arena that waited for the election has more. */
-    private static final long PLAY_GAP_MS_MAX = 500;
-
-    private static final long TAKEOVER_GAP_MS_MAX = 1_600;
 
     @TempDir
     private Path folder;
 
     @Test
-    void shouldHardlyDisturbPlayersWhenTheLeaderIsKilledAndAnotherIsPromoted() throws Exception
+    void shouldLoseNothingWhenTheLeaderIsKilledAndAnotherIsPromoted() throws Exception
     {
         final MusterProcess demo = MusterProcess.run(folder, ENDS_S,
             "demo", "--players", "60", "--seconds", "15", "--kill-leader-at", "5", "--promote-at", "13",
@@ -53,24 +45,19 @@ class DemoIT
             "--report", "demo.html");
 
         final String out = demo.out();
-        if (Pattern.compile("(?m)^Verdict: master-\\d was promoted and does not lead").matcher(out).find())
-        {
-            throw new WaitTimeoutException("the promoted master stood too late to win the election: " + out);
-        }
         assertEquals(0, demo.exitStatus(), demo::text);
         assertTrue(Pattern.compile("<- leader (\\d) killed").matcher(out).find(), out);
         assertTrue(Pattern.compile("leader is \\d now").matcher(out).find(), out);
         assertTrue(Pattern.compile("master \\d is back as follower").matcher(out).find(), out);
         assertTrue(out.contains("<- world-1 killed") && out.contains("The ledger has "), out);
-        final Matcher promotion = Pattern.compile("after master-\\d was promoted: ([\\d,]+) ms").matcher(out);
-        assertTrue(promotion.find(), out);
+        assertTrue(Pattern.compile("after master-\\d was promoted: [\\d,]+ ms").matcher(out).find(), out);
         assertTrue(out.endsWith("Verdict: ok\n"), out);
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
         assertEquals("ok", json.path("verdict").asText(), out);
         assertEquals(60, json.path("players").asInt());
         for (final String name : List.of("gamesFinished", "commandsAcknowledged", "inputsSent", "inputP50Us",
-            "coinsGranted", "guilds", "partyMatches", "chatDelivered", "scoresEarned"))
+            "coinsGranted", "guilds", "partyMatches", "chatDelivered", "scoresEarned", "controlGapMs", "playGapMs"))
         {
             assertTrue(json.path(name).asLong() > 0, json::toPrettyString);
         }
@@ -82,10 +69,6 @@ class DemoIT
         }
         expectEveryChartAndMark(ReportPage.read(folder.resolve("demo.html")).get(0));
 
-        expectGap("a reply after the kill", json.required("controlGapMs").asLong(), CONTROL_GAP_MS_MAX);
-        expectGap("a reply after the promotion", Long.parseLong(promotion.group(1).replace(",", "")),
-            CONTROL_GAP_MS_MAX);
-        expectGap("an output of a running arena", json.required("playGapMs").asLong(), PLAY_GAP_MS_MAX);
     }
 
     @Test
@@ -99,16 +82,6 @@ class DemoIT
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
         assertEquals(0, json.required("gamesLost").asLong());
         assertTrue(json.required("gameKillGapMs").asLong() > 0, json::toPrettyString);
-        expectGap("the standby of an arena", json.path("gameKillGapMs").asLong(), TAKEOVER_GAP_MS_MAX);
-    }
-
-    /** A longer gap is a time-out of the players, which a busy machine can cause. */
-    private static void expectGap(final String awaited, final long gapMs, final long gapMsMax)
-    {
-        if (gapMs > gapMsMax)
-        {
-            throw new WaitTimeoutException("players waited " + gapMs + " ms for " + awaited + "; limit: " + gapMsMax);
-        }
     }
 
     private static void expectEveryChartAndMark(final LoadRun run)

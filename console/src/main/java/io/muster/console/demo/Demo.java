@@ -40,7 +40,8 @@ final class Demo
     private static final int RESTART_AFTER_S = 5;
     /** A starting JVM takes a whole core, so by default the other nodes return after the last failover. */
     private static final int NODE_RESTART_AFTER_S = 27;
-    private static final int SETTLE_S = 20;
+    /** A restarted node gets as much time as at the start of the cluster. */
+    private static final int SETTLE_S = 120;
     private static final int FINISH_S = 30;
 
     private final PrintWriter out;
@@ -186,16 +187,21 @@ final class Demo
             }
             tracker.onRestarted(killed);
         }
-        if (promoteAt > 0 && promotion == null && elapsedS >= promoteAt && isWhole())
+        if (isPromotionPending() && elapsedS >= promoteAt && isWhole())
         {
             promotion = DemoPromotion.begin(cluster, simulation);
             tracker.onPromoted(promotion.target());
         }
-        // On a slow machine the killed master returns late, and the promotion waits for it.
-        if (elapsedS >= seconds && (promoteAt == 0 || promotion != null || elapsedS >= seconds + SETTLE_S))
+        // On a slow machine the steps are late, and the players must still play then.
+        if (elapsedS >= seconds && !gameKill.isPending() && (!isPromotionPending() || elapsedS >= seconds + SETTLE_S))
         {
             simulation.stopPlaying();
         }
+    }
+
+    private boolean isPromotionPending()
+    {
+        return promoteAt > 0 && promotion == null;
     }
 
     private boolean isOver()
@@ -270,6 +276,10 @@ final class Demo
             failures.add("the players did not finish in time");
         }
         simulation.close();
+        if (isPromotionPending())
+        {
+            failures.add("no master was promoted");
+        }
         if (promotion != null)
         {
             promotion.failure().ifPresent(failures::add);

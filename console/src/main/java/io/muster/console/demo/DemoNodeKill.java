@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 /** The kill of a world node or a game node in the demo, and its restart. */
 final class DemoNodeKill
 {
+    private static final int STANDBY_WAIT_S = 15;
+
     private final LocalCluster cluster;
     private final LocalNode node;
     private final Consumer<String> events;
@@ -43,7 +45,7 @@ final class DemoNodeKill
     /** Performs the step that is due at this second. Returns true if that was the kill. */
     boolean poll(final int elapsedS)
     {
-        if (killAt > 0 && !isKilled && elapsedS >= killAt)
+        if (isPending() && elapsedS >= killAt && (elapsedS >= killAt + STANDBY_WAIT_S || hasStandbys()))
         {
             isKilled = true;
             cluster.kill(node);
@@ -60,6 +62,19 @@ final class DemoNodeKill
             events.accept(node + " restarted");
         }
         return false;
+    }
+
+    /** The demo shows a takeover, which needs ready standbys. On a slow machine the first games get theirs late. */
+    private boolean hasStandbys()
+    {
+        return node.spec().kind() != ProcessKind.GAME ||
+            cluster.status(node).filter((status) -> status.number("instances_alone") == 0).isPresent();
+    }
+
+    /** True if the node is yet to be killed. */
+    boolean isPending()
+    {
+        return killAt > 0 && !isKilled;
     }
 
     /** True unless the node was killed and does not serve again yet. */

@@ -7,12 +7,16 @@ import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.node.error.CodedException;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The promotion of a master during a demo, and what the players noticed of it. */
 final class DemoPromotion
 {
+    /** All processes of the demo share one machine, so the promoted master may be late for several elections. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
     private final LeaderChangeRequest request;
     private final LocalNode target;
     private final PlayerSimulationThread players;
@@ -33,7 +37,7 @@ final class DemoPromotion
         final LocalNode leader = cluster.awaitLeader();
         final LocalNode target = cluster.nodes(ProcessKind.MASTER).stream()
             .filter((master) -> !master.equals(leader)).findFirst().orElseThrow();
-        final LeaderChangeRequest request = LeaderChangeRequest.promote(cluster, target, "demo");
+        final LeaderChangeRequest request = LeaderChangeRequest.promote(cluster, target, "demo").withTimeout(TIMEOUT);
         final DemoPromotion promotion = new DemoPromotion(request, target, players);
         request.begin();
         return promotion;
