@@ -864,8 +864,7 @@
                             <runOrder>alphabetical</runOrder>
                             <trimStackTrace>false</trimStackTrace>
                             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                            <!-- The extension RerunOnlySetUps allows the second run only after a late set-up. -->
-                            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+                            <!-- For RerunOnlySetUps, which limits the second runs of .ci/run. -->
                             <additionalClasspathElements>
                                 <element>${maven.multiModuleProjectDirectory}/checks/target/classes</element>
                             </additionalClasspathElements>

@@ -94,8 +94,10 @@ public final class TestSummary
             }
             else if (has(test, "flakyFailure") || has(test, "flakyError"))
             {
-                final Element first = children(test, has(test, "flakyFailure") ? "flakyFailure" : "flakyError").get(0);
-                (first.getAttribute("type").equals(LATE_START) ? repeated : failed).add(name + causeOf(first));
+                Stream.of("flakyError", "flakyFailure").flatMap((tag) -> children(test, tag).stream())
+                    .filter((run) -> !run.getAttribute("type").equals(LATE_START)).findFirst().ifPresentOrElse(
+                        (run) -> failed.add(name + causeOf(run)),
+                        () -> repeated.add(name + causeOf(children(test, "flakyError").get(0))));
             }
             else if (has(test, "skipped"))
             {

@@ -59,16 +59,17 @@ class TestSummaryTest
     @Test
     void shouldCountASecondRunOnlyAfterALateSetUpAndShowItsCause() throws IOException
     {
-        report("SlowIT", 1, firstRun(TestSummary.LATE_START, "no leader"));
+        report("SlowIT", 1, failedRun(TestSummary.LATE_START, "no leader"));
         assertTrue(print());
         assertTrue(out.toString().contains("set-up:\n  SlowIT.shouldWork(int)[1]\n    no leader\n"), out::toString);
 
-        report("LossIT", 1, firstRun("io.muster.node.WaitTimeoutException", "no event"));
+        report("LossIT", 1,
+            failedRun(TestSummary.LATE_START, "no leader") + failedRun("io.muster.node.WaitTimeoutException", "no event"));
         assertFalse(print());
         assertTrue(out.toString().contains("Failed:\n  LossIT.shouldWork(int)[1]\n    no event\n"), out::toString);
     }
 
-    private static String firstRun(final String type, final String trace)
+    private static String failedRun(final String type, final String trace)
     {
         return "<flakyError type='" + type + "'>\n  <stackTrace>" + trace + "</stackTrace>\n</flakyError>";
     }
