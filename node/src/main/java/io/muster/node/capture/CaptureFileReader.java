@@ -228,6 +228,10 @@ final class CaptureFileReader implements AutoCloseable
             {
                 return place;
             }
+            if (length == 0)
+            {
+                place += zerosAt(offset + Integer.BYTES, size - place - Integer.BYTES);
+            }
         }
         return -1;
     }

@@ -45,6 +45,7 @@ final class LogGenerator implements AutoCloseable
     private final TimerEventEncoder timer = new TimerEventEncoder();
     private final Engine engine = new Engine(EngineSettings.DEFAULT);
     private final Path dir;
+    private final int segmentBytes;
     private MediaDriver driver;
     private Archive archive;
     private AeronArchive client;
@@ -53,10 +54,14 @@ final class LogGenerator implements AutoCloseable
     /** The engine counts only the commands of nodes. */
     private long operatorCommands;
 
-    /** @param dir becomes the directory of a replica. */
-    LogGenerator(final Path dir)
+    /**
+     * @param dir          becomes the directory of a replica.
+     * @param segmentBytes the size of each file of the log; a power of two, from 1 MiB.
+     */
+    LogGenerator(final Path dir, final int segmentBytes)
     {
         this.dir = dir;
+        this.segmentBytes = segmentBytes;
     }
 
     /** Generates a log with about this many commands. @return the exact number. */
@@ -95,7 +100,7 @@ final class LogGenerator implements AutoCloseable
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(aeronDir)
             .threadingMode(ThreadingMode.SHARED)
-            .ipcTermBufferLength(1 << 23)
+            .ipcTermBufferLength(segmentBytes / 4)
             .spiesSimulateConnection(true)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true));
@@ -108,7 +113,7 @@ final class LogGenerator implements AutoCloseable
             .replicationChannel("aeron:udp?endpoint=localhost:0")
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
-            .segmentFileLength(1 << 25)
+            .segmentFileLength(segmentBytes)
             .recordChecksum(Checksums.crc32c()));
         client = AeronArchive.connect(new AeronArchive.Context()
             .aeronDirectoryName(aeronDir)
@@ -125,7 +130,7 @@ final class LogGenerator implements AutoCloseable
 
     private void record(final CountersReader counters)
     {
-        final String channel = "aeron:ipc?term-length=8m";
+        final String channel = "aeron:ipc?term-length=" + segmentBytes / 4;
         final int streamId = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
         client.startRecording(channel, streamId, SourceLocation.LOCAL);
         publication = client.context().aeron().addExclusivePublication(channel, streamId);

@@ -142,7 +142,7 @@ public final class ReplayBenchmark implements MusterCommand
     private void measure(final Path dir)
     {
         final long beganNs = System.nanoTime();
-        try (LogGenerator maker = new LogGenerator(dir))
+        try (LogGenerator maker = new LogGenerator(dir, 32 << 20))
         {
             commands = maker.make(requestedCommands, progress) + maker.operatorCommands();
         }

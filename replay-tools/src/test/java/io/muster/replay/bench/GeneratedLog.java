@@ -9,6 +9,8 @@ import java.nio.file.Path;
 /** Generates a log for tests, as the benchmark does. */
 public final class GeneratedLog
 {
+    private static final int SEGMENT_BYTES = 2 << 20;
+
     private GeneratedLog()
     {
     }
@@ -16,7 +18,7 @@ public final class GeneratedLog
     /** Lets the archive purge the segments before a position. */
     public static void purge(final Path dir, final long position)
     {
-        try (LogGenerator maker = new LogGenerator(dir))
+        try (LogGenerator maker = new LogGenerator(dir, SEGMENT_BYTES))
         {
             maker.launch();
             maker.archive().purgeSegments(0, position);
@@ -26,7 +28,7 @@ public final class GeneratedLog
     /** Generates the log. @return the number of its commands. */
     public static long make(final Path dir, final long commands)
     {
-        try (LogGenerator maker = new LogGenerator(dir))
+        try (LogGenerator maker = new LogGenerator(dir, SEGMENT_BYTES))
         {
             return maker.make(commands, new ProgressLine(new PrintWriter(Writer.nullWriter())));
         }

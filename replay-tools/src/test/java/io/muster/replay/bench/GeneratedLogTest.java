@@ -2,10 +2,11 @@ package io.muster.replay.bench;
 
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.CodedException;
-import io.muster.replay.log.LogReader;
 import io.muster.replay.log.EntrySearch;
+import io.muster.replay.log.LogReader;
 import io.muster.replay.state.ReplayedMaster;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,10 +20,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Replays a generated log of a few hundred thousand commands, forwards and backwards. */
+/** Replays a generated log of many commands, forwards and backwards. */
+@Tag("simulation")
 class GeneratedLogTest
 {
-    private static final long COMMANDS = 300_000;
+    private static final long COMMANDS = Boolean.getBoolean("broad") ? 300_000 : 100_000;
 
     @TempDir
     private static Path dir;

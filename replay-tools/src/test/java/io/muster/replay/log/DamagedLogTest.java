@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DamagedLogTest
 {
     /** Enough for three files. */
-    private static final long COMMANDS = 2_100_000;
+    private static final long COMMANDS = 130_000;
     private static final int FRAME_HEADER_BYTES = 32;
     private static final int SESSION_HEADER_BYTES = 32;
 
@@ -100,7 +100,7 @@ class DamagedLogTest
         expect("M0232", "complete up to position " + base(gone) / 10_000, "log", "stat", dir.toString(), "--salvage");
         assertTrue(out.toString().contains("UserRequest"), out::toString);
         expect("M0232", "is missing", "replay", dir.toString(), "--command", "where");
-        assertEquals(0, run("replay", dir.toString(), "--to", "8000000", "--command", "where"), err::toString);
+        assertEquals(0, run("replay", dir.toString(), "--to", "500000", "--command", "where"), err::toString);
         assertEquals(0, run("replay", dir.toString(), "--salvage", "--command", "where"), err::toString);
         assertTrue(out.toString().contains("the log ends here: "), out::toString);
     }
@@ -131,10 +131,10 @@ class DamagedLogTest
     void shouldReportThePositionOfACorruptByte() throws IOException
     {
         final byte[] bytes = Files.readAllBytes(files().get(1));
-        bytes[9_000_000] ^= 16;
+        bytes[550_000] ^= 16;
         Files.write(files().get(1), bytes);
 
-        expect("M0232", "at position " + (base(files().get(1)) + 9_000_000) / 1_000_000, "log", "stat", dir.toString());
+        expect("M0232", "at position " + (base(files().get(1)) + 550_000) / 100_000, "log", "stat", dir.toString());
     }
 
     /** This build might apply a message of a later build differently. */

@@ -272,11 +272,10 @@ class MessagePrinterTest
     @Test
     void shouldPrintAMessageOfALaterBuildAsUnknown() throws IOException
     {
-        header.wrap(buffer, 0).blockLength(1).templateId(999).schemaId(MessageHeaderEncoder.SCHEMA_ID)
-            .version(MessageHeaderEncoder.SCHEMA_VERSION + 1);
+        header.wrap(buffer, 0).blockLength(1).templateId(999).schemaId(MessageHeaderEncoder.SCHEMA_ID).version(99);
         buffer.putByte(8, (byte)7);
 
-        assertEquals("unknown templateId=999 version=7 bytes=0100e70385030700" + "07", text(9, false));
+        assertEquals("unknown templateId=999 version=99 bytes=0100e70385036300" + "07", text(9, false));
         assertEquals(999, json(9).path("templateId").asInt());
         header.version(MessageHeaderEncoder.SCHEMA_VERSION);
         assertEquals("malformed", json(9).path("type").asText());

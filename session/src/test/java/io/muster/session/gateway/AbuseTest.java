@@ -129,7 +129,7 @@ class AbuseTest
     {
         final byte[] message = Arrays.copyOf(PlayerFrameEncoder.checkIn(1), 30);
         new UnsafeBuffer(message).putShort(0, (short)10);
-        new UnsafeBuffer(message).putShort(6, (short)7);
+        new UnsafeBuffer(message).putShort(6, (short)(SessionNodesDecoder.SCHEMA_VERSION + 1));
 
         fixture.expectMessage(fixture.connect().sendMessage(message), SessionNodesDecoder.TEMPLATE_ID);
     }

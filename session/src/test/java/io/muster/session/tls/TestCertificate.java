@@ -30,7 +30,8 @@ public record TestCertificate(String cert, String key, SSLContext trusting)
     {
         final Path storeFile = directory.resolve(algorithm + System.nanoTime() + ".p12");
         final Process keytool = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", "node",
+            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC", "-genkeypair", "-alias", "node",
             "-keyalg", algorithm, "-dname", "CN=localhost", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
             "-keystore", storeFile.toString(), "-storepass", new String(PASSWORD)).inheritIO().start();
         assertTrue(keytool.waitFor(5, TimeUnit.MINUTES), "keytool hangs");
