@@ -11,6 +11,10 @@
     <artifactId>muster-session</artifactId>
     <name>Muster session node</name>
 
+    <properties>
+        <test.processes>2</test.processes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

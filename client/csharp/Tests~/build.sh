@@ -18,7 +18,7 @@ do
 done
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1 DOTNET_NOLOGO=1
 # The compiler ends before its own optimization pays off.
-export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=FFFF DOTNET_gcServer=0
+export DOTNET_TieredPGO=0 DOTNET_gcServer=0
 dotnet build "$out-sdk/Tests~" --disable-build-servers --output "$out"
 if [[ "${2:-}" == mono ]]
 then

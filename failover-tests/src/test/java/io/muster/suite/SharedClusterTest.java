@@ -1,7 +1,11 @@
 package io.muster.suite;
 
+import io.muster.failover.shared.SdksTest;
+import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
+
+import java.io.IOException;
 
 /**
  * The tests of the shared cluster, in one process. They often wait, so the other process runs the simulation meanwhile.
@@ -9,6 +13,15 @@ import org.junit.platform.suite.api.Suite;
  */
 @Suite
 @SelectPackages("io.muster.failover.shared")
-class SharedClusterTest
+final class SharedClusterTest
 {
+    private SharedClusterTest()
+    {
+    }
+
+    @BeforeSuite
+    static void startBuilds() throws IOException
+    {
+        SdksTest.startBuilds();
+    }
 }

@@ -45,7 +45,8 @@ class AddedMessageTest
         final Path root = Path.of(System.getProperty("muster.root", ".."));
         final String schema = Files.readString(root.resolve("codecs/src/main/sbe/muster.xml"));
         final Path grown = Files.writeString(directory.resolve("grown.xml"),
-            schema.replace("</sbe:messageSchema>", MESSAGE + "</sbe:messageSchema>"));
+            schema.substring(0, schema.indexOf("</sbe:message>")) + "</sbe:message>" + MESSAGE +
+            "</sbe:messageSchema>");
         final String className = FrameGenerator.generate(grown, directory);
 
         try (URLClassLoader loader = compiled(directory.resolve("io/muster/codecs/frame/" + className + ".java")))

@@ -1,6 +1,7 @@
 package io.muster.failover.shared;
 
 import io.muster.build.docs.PageSample;
+import io.muster.console.local.FileTrees;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.Driver;
@@ -8,12 +9,12 @@ import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.Sdks;
 import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,22 +31,33 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 /** Runs the linters of the SDKs, their scenarios on the shared cluster and property tests, and compiles samples. */
 @OnSharedCluster
-class SdksTest
+public class SdksTest
 {
     /** Both formats, with views and without. {@code DeclarationsIT} has more, and the large games. */
     private static final List<Integer> SEEDS = List.of(2, 3, 5);
 
-    @TempDir
     private static Path folder;
     private static Path declaredJar;
     private static Sdks sdks;
     private List<Driver> drivers = List.of();
 
+    /** Starts the builds, unless they run. The suite calls this first, so that no idle cluster waits for them. */
     @BeforeAll
-    static void build(final SharedCluster cluster) throws IOException
+    public static void startBuilds() throws IOException
     {
-        declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source, writeSamples());
-        sdks = new Sdks(folder, cluster.operator, List.of(cluster.tavernJar, declaredJar), "npm", "dotnet");
+        if (sdks == null)
+        {
+            folder = Files.createTempDirectory("muster-sdks-");
+            declaredJar = TavernJar.writeDeclaredTo(folder, SEEDS, (source) -> source, writeSamples());
+            final List<Path> jars = List.of(TavernJar.writeTo(folder), declaredJar);
+            sdks = new Sdks(folder, new Operator(folder), jars, "npm", "dotnet");
+        }
+    }
+
+    @AfterAll
+    static void deleteBuilds()
+    {
+        FileTrees.delete(folder);
     }
 
     /** Adds the samples of the docs to the sources that the builds compile. Returns the game that they play. */
@@ -90,9 +102,16 @@ class SdksTest
         drivers = sdks.drivers(cluster.operator.cluster());
         return Stream.concat(
             Scenario.all().stream().filter((it) -> !it.isLong())
-            .map((it) -> dynamicTest(it.title(), () -> it.play(drivers, cluster.operator))),
+            .map((it) -> dynamicTest(it.title(), () -> it.play(driversOf(it), cluster.operator))),
             drivers.stream().filter((it) -> it.name().matches("ts|cs")).map((it) -> dynamicTest(
             "Each public method is called in " + it.name(), () -> assertEquals("", it.execute("uncalled")))));
+    }
+
+    /** C# uses its second transport only where the connection matters. {@code SdkScenariosIT} always uses both. */
+    private List<Driver> driversOf(final Scenario scenario)
+    {
+        return drivers.stream().filter((it) -> !it.name().equals("csws") || scenario.title().contains("connection"))
+            .toList();
     }
 
     @Test

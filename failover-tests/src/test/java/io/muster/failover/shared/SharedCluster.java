@@ -25,14 +25,13 @@ final class SharedCluster implements AutoCloseable
         "master.grace=600s", "master.sessionTimeout=600s", "master.startTimeout=600s", "master.usersMax=10000",
         "master.createInterval=0s", "link.messageTimeout=60s", "link.newLeaderTimeout=15s", "queries.timeout=60s",
         "session.heartbeat=60s", "session.loginMax=600s", "session.enterMax=600s", "session.drainSettle=0s",
-        "game.standbyTimeout=60s", "game.durable=lobby", "mail.url=print", "session.datagrams=true");
+        "game.standbyTimeout=60s", "game.durable=lobby", "mail.url=print", "session.datagrams=true",
+        "accounts.hashMemory=64k");
 
     final Operator operator;
     final TestCluster players;
     /** The jar of the {@link Puppet}, which the game nodes run beside the samples. */
     final Path puppetJar;
-    /** The jar of the typed games. */
-    final Path tavernJar;
 
     private final PortBlock ports = PortBlock.claim();
 
@@ -40,8 +39,7 @@ final class SharedCluster implements AutoCloseable
     {
         operator = new Operator(Files.createTempDirectory("muster-shared-"));
         puppetJar = PuppetJar.writeTo(operator.folder());
-        tavernJar = TavernJar.writeTo(operator.folder());
-        operator.up(ports, SETTINGS, puppetJar, tavernJar);
+        operator.up(ports, SETTINGS, puppetJar, TavernJar.writeTo(operator.folder()));
         players = new TestCluster(operator.cluster());
     }
 

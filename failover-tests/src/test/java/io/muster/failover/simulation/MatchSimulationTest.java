@@ -35,9 +35,15 @@ class MatchSimulationTest
     @Test
     void shouldGiveTheSameResultForTheSameSeed()
     {
-        final long hash = run(3).hash();
+        final long hash = hashOf(3);
 
-        assertEquals(hash, run(3).hash());
-        assertNotEquals(hash, run(4).hash());
+        assertEquals(hash, hashOf(3));
+        assertNotEquals(hash, hashOf(4));
+    }
+
+    private static long hashOf(final long seed)
+    {
+        final int steps = SimulationFocus.MATCH.steps() / (Boolean.getBoolean("broad") ? 1 : 4);
+        return SimulationTest.run(SimulationFocus.MATCH, seed, steps).hash();
     }
 }

@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SimulationTest
 {
     private static final int STEPS = 3_000;
-    private static final int SEEDS = Boolean.getBoolean("broad") ? 4 : 2;
+    private static final int SEEDS = Boolean.getBoolean("broad") ? 4 : 1;
     private static final int REPEATED_SEEDS = Boolean.getBoolean("broad") ? 5 : 2;
     private static final int FLIP_SEEDS = 3;
     private static final int SEARCHED_SEEDS = 100;

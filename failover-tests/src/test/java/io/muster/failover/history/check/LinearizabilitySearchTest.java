@@ -3,6 +3,7 @@ package io.muster.failover.history.check;
 import io.muster.failover.history.check.NameModel.NameCall;
 import io.muster.failover.history.check.SeatsModel.SeatAction;
 import io.muster.failover.history.check.SeatsModel.SeatCall;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -15,10 +16,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The search agrees with a brute-force search, and finds one altered result among many. */
+@Tag("simulation")
 class LinearizabilitySearchTest
 {
     private static final long SEED = Long.getLong("seed", 1);
-    private static final int HISTORIES = 100_000;
+    private static final int HISTORIES = Boolean.getBoolean("broad") ? 100_000 : 10_000;
     private static final int CALLS_MAX = 7;
     private static final int TIME_MAX = 14;
 

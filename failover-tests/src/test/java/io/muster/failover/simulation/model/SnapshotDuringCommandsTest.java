@@ -4,6 +4,7 @@ import io.muster.master.engine.Engine;
 import io.muster.master.engine.snapshot.SnapshotWriter;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -16,23 +17,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A snapshot that is written while commands change the state restores the state at its beginning. */
+@Tag("simulation")
 class SnapshotDuringCommandsTest
 {
-    private static final int SNAPSHOTS = 60;
+    private static final int SNAPSHOTS = Boolean.getBoolean("broad") ? 60 : 15;
+    private static final int RUNS = Boolean.getBoolean("broad") ? 3 : 1;
     private static final int WARM_UP_STEPS = 200;
 
     private int writtenByCommands;
 
-    /** {@link SnapshotDuringCommandsIT} has more. */
-    int runs()
-    {
-        return 1;
-    }
-
     @Test
     void shouldRestoreTheSameRecordsAsASnapshotWrittenAtOnce()
     {
-        for (long seed = 1; seed <= runs(); seed++)
+        for (long seed = 1; seed <= RUNS; seed++)
         {
             final Random random = new Random(seed);
             final RandomEngineRun run = new RandomEngineRun(seed, new TreeSet<>());
@@ -45,7 +42,7 @@ class SnapshotDuringCommandsTest
                 assertEquals(expected, RandomEngineRun.snapshotOf(restored), "seed " + seed + ", snapshot " + i);
             }
         }
-        assertTrue(writtenByCommands > runs() * SNAPSHOTS, writtenByCommands + " records written by commands");
+        assertTrue(writtenByCommands > RUNS * SNAPSHOTS, writtenByCommands + " records written by commands");
     }
 
     @Test
