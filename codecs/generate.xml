@@ -21,7 +21,7 @@
             <sysproperty key="sbe.java.generate.interfaces" value="false"/>
             <!-- A value of a later version is SBE_UNKNOWN, and never an exception. -->
             <sysproperty key="sbe.decode.unknown.enum.values" value="true"/>
-            <!-- The intermediate representation of the schema, for SBE's own tools. -->
+            <!-- The intermediate representation of the schema, for SBE's tools and for our generator. -->
             <sysproperty key="sbe.generate.ir" value="true"/>
             <arg value="${basedir}/src/main/sbe/muster.xml"/>
             <arg value="${basedir}/src/main/sbe/samples.xml"/>
@@ -32,10 +32,10 @@
                release="17" encoding="UTF-8" includeantruntime="false"/>
         <java classname="io.muster.codecs.generator.FrameGenerator" fork="true" failonerror="true"
               classpath="${generator.classes}:${sbe.classpath}">
-            <jvmarg line="${jvm.options.quick}"/>
+            <jvmarg line="--add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${jvm.options.quick}"/>
             <arg value="${sbe.output}"/>
-            <arg value="${basedir}/src/main/sbe/muster.xml"/>
-            <arg value="${basedir}/src/main/sbe/samples.xml"/>
+            <arg value="${sbe.output}/muster.sbeir"/>
+            <arg value="${sbe.output}/samples.sbeir"/>
         </java>
         <touch file="${sbe.output}/.stamp"/>
     </target>

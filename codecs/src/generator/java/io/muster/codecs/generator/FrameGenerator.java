@@ -1,6 +1,7 @@
 package io.muster.codecs.generator;
 
 import uk.co.real_logic.sbe.ir.Ir;
+import uk.co.real_logic.sbe.ir.IrDecoder;
 import uk.co.real_logic.sbe.ir.Token;
 import uk.co.real_logic.sbe.xml.IrGenerator;
 import uk.co.real_logic.sbe.xml.MessageSchema;
@@ -8,6 +9,7 @@ import uk.co.real_logic.sbe.xml.ParserOptions;
 import uk.co.real_logic.sbe.xml.XmlSchemaParser;
 
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +37,7 @@ public final class FrameGenerator
      */
     static String generate(final Path schemaFile, final Path sources) throws Exception
     {
-        final String name = SchemaModel.capitalised(schemaFile.getFileName().toString().replace(".xml", ""));
+        final String name = SchemaModel.capitalised(schemaFile.getFileName().toString().split("\\.")[0]);
         final Path directory = sources.resolve(FramesSource.PACKAGE.replace('.', '/'));
         final Ir ir = read(schemaFile);
         Files.createDirectories(directory);
@@ -50,8 +52,16 @@ public final class FrameGenerator
         return name + "Frames";
     }
 
+    /** Reads a schema as XML, or in the binary form that SBE writes. Parsing the XML of Muster takes seconds. */
     static Ir read(final Path schemaFile) throws Exception
     {
+        if (schemaFile.toString().endsWith(".sbeir"))
+        {
+            try (IrDecoder decoder = new IrDecoder(ByteBuffer.wrap(Files.readAllBytes(schemaFile))))
+            {
+                return decoder.decode();
+            }
+        }
         final ParserOptions strict = ParserOptions.builder().stopOnError(true).warningsFatal(true).build();
         final MessageSchema schema;
         try (InputStream xml = Files.newInputStream(schemaFile))

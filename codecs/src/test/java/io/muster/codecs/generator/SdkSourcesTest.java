@@ -16,8 +16,8 @@ class SdkSourcesTest
     @Test
     void shouldMatchTheCodecsOfTheSdksWithTheSchema() throws Exception
     {
-        final PlayerProtocol protocol =
-            PlayerProtocol.of(SchemaModel.of(FrameGenerator.read(ROOT.resolve("codecs/src/main/sbe/muster.xml"))));
+        final Path schema = ROOT.resolve("codecs/target/generated-sources/sbe/muster.sbeir");
+        final PlayerProtocol protocol = PlayerProtocol.of(SchemaModel.of(FrameGenerator.read(schema)));
 
         assertGenerated("client/typescript/src/generated/protocol.ts", TypeScriptSource.of(protocol));
         assertGenerated("client/typescript/src/generated/sentences.ts", TypeScriptSource.sentencesOf(protocol));
