@@ -63,8 +63,8 @@ class TestSummaryTest
         assertTrue(print());
         assertTrue(out.toString().contains("set-up:\n  SlowIT.shouldWork(int)[1]\n    no leader\n"), out::toString);
 
-        report("LossIT", 1,
-            failedRun(TestSummary.LATE_START, "no leader") + failedRun("io.muster.node.WaitTimeoutException", "no event"));
+        report("LossIT", 1, failedRun(TestSummary.LATE_START, "no leader") +
+            failedRun("io.muster.node.WaitTimeoutException", "no event"));
         assertFalse(print());
         assertTrue(out.toString().contains("Failed:\n  LossIT.shouldWork(int)[1]\n    no event\n"), out::toString);
     }
