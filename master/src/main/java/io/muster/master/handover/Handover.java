@@ -104,6 +104,7 @@ public final class Handover implements AutoCloseable
         {
             return 0;
         }
+        choose(change, nowNs + CHOICE_NS); // The wait for the target may have outlasted the choice.
         isTriggered = trigger.fire(termId);
         triggeredNs = nowNs;
         return 1;

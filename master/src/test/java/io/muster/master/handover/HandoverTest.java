@@ -127,6 +127,17 @@ class HandoverTest
         assertEquals(10.0, delay.nextDouble());
     }
 
+    @Test
+    void shouldRenewTheChoiceAfterALongWaitForTheTarget()
+    {
+        delay.reset();
+        apply(TARGET);
+        poll(6 * SECOND_NS);
+
+        delay.relativeTo(() -> TimeUnit.MILLISECONDS.toNanos(150));
+        assertEquals(10.0, delay.nextDouble());
+    }
+
     /** Its new term is not in the log yet, so the operation still runs. */
     @Test
     void shouldNotRepeatTheRequestForALeaderThatWasElectedAgain()
