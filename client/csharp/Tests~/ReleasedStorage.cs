@@ -32,6 +32,7 @@ namespace Muster.Driver
                 Require(!given.HasKey && !given.HasToken, $"a login of {release} does not replace a given password");
             }
             CheckSeveralPlayers(Recorded(releases, "25af58f2"));
+            CheckRefusals(Recorded(releases, "25af58f2"));
         }
 
         private static Dictionary<string, ReleasedStorage> Recorded(string releases, string release) =>
@@ -66,9 +67,29 @@ namespace Muster.Driver
             Login chosen = all.Open(Auth.Stored(email.Subject));
             Require(Convert.ToBase64String(chosen.Resume(0).Key) == email.Parts[1], "a hint chooses the player");
             chosen.OnLogout();
+            all.Open(Auth.Stored());
+            all.Open(Auth.With(Credential.Name("Eve", "wrong")));
 
             Require(!all.Values.Any(it => it.Contains(email.Parts[2])), "a logout leaves no token");
             Require(!all.Open(Auth.Stored(recorded["name"].Subject)).HasToken, "no other player follows a logout");
+        }
+
+        private static void CheckRefusals(Dictionary<string, ReleasedStorage> recorded)
+        {
+            (ReleasedStorage jwt, ReleasedStorage email) = (recorded["jwt"], recorded["email"]);
+            Auth hinted = Auth.Stored(email.Subject);
+            jwt["muster account"] = email["muster account"] = email.Parts[0] + "   AAAAAAAAAAA=  AAAAAAAAAAA=";
+            email.Open(Auth.With(Credential.Email(hinted.Hint, "")));
+            Require(email.Open(hinted).HasToken, "a hint finds a login after refusals, also by release 0.4");
+            Require(!jwt.Open(Auth.Stored()).HasToken, "no player follows what may be a logout of release 0.4");
+
+            recorded["device"].Open(Auth.With(Credential.Device(new byte[1]))).OnLoss(RefusalCode.LoggedOut);
+            Require(recorded["device"].Open(Auth.Stored()).HasToken, "a login outlasts a refused credential");
+
+            ReleasedStorage named = recorded["name"];
+            string item = named.Keys.Single();
+            named.Open(Auth.With(Credential.Name(named.Subject, "right"))).OnAccepted(new() { AccountId = 1 });
+            Require(named[item].Length == 0, "an accepted credential removes its earlier token");
         }
 
         private Login Open(Auth auth) => new(new ClientOptions(auth) { Storage = this });

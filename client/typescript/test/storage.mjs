@@ -25,12 +25,17 @@ async function proofs(auth, storage, end = 'close') {
         const socket = {
             close() {},
             send(frame) {
-                const { message, key, secret = '', attempt } = decode(frame);
+                const { message, key, secret = '', attempt, callId } = decode(frame);
                 if (message === 'Resume') {
                     shown.push(Buffer.from(key).toString('base64'));
                     reply('Refused', { code: 'USER_UNKNOWN' });
+                } else if (String(Buffer.from(secret)) === 'refused') {
+                    reply('CallRefused', { callId, code: 'CREDENTIAL_WRONG' });
                 } else if (message.startsWith('Login') && !attempt) {
                     shown.push(Buffer.from(secret).toString('base64'));
+                    if (String(Buffer.from(secret)) === 'right') {
+                        reply('AccountAccepted', { callId, accountId: '1', token: 'new' });
+                    }
                     reply('Welcome', { userId: '1', heartbeatMs: 60_000, key: 'new' });
                 } else if (message === 'Logout') {
                     reply('Closing', { code: 'LOGGED_OUT' });
@@ -66,13 +71,36 @@ for (const release of ['25af58f2', '93ca4c75']) {
     });
 }
 
-const { email, name, guest, loggedOut } = recorded('25af58f2');
+const { email, name, guest, device, loggedOut } = recorded('25af58f2');
 
 test('guests, logouts and foreign items do not hide a login of 0.3', async () => {
     const foreign = { theme: 'dark', count: '7', [`other ${loginOf(name).who}`]: Object.values(name)[0] };
 
     equal((await proofs(STORED, storageOf(foreign, guest, loggedOut, email)))[1], loginOf(email).token);
 });
+
+test('a login of 0.3 outlasts a refused password, and an accepted password replaces it', async () => {
+    const [refused, accepted, login] = [storageOf(name), storageOf(name), loginOf(name)];
+
+    await rejects(proofs({ name: login.name, password: 'refused' }, refused), { code: 'CREDENTIAL_WRONG' });
+    await proofs({ name: login.name, password: 'right' }, accepted);
+
+    equal((await proofs(STORED, refused))[1], login.token);
+    equal(JSON.stringify(accepted).includes(login.token), false);
+});
+
+test('a logout of 0.3 holds for a device too', () => rejects(
+    proofs(STORED, storageOf({ 'muster account': JSON.stringify({ ...loginOf(device), key: undefined }) })), NO_LOGIN));
+
+test('only a hint prefers a password of 0.3 to a device', async () => {
+    const { name: hint, token } = loginOf(name);
+
+    equal((await proofs(STORED, storageOf(device, name)))[1], loginOf(device).token);
+    equal((await proofs({ stored: true, hint }, storageOf(device, name)))[1], token);
+});
+
+test('a storage that cannot be read has no login', () =>
+    rejects(proofs(STORED, { getItem() { throw new Error('denied'); } }), NO_LOGIN));
 
 test('a hint chooses between two players of 0.3, and after a logout neither continues', async () => {
     const storage = storageOf(email, name);

@@ -17,6 +17,7 @@ namespace Muster
         private readonly Auth _auth;
         private IStorage? _storage;
         private readonly string _item;
+        private readonly string? _earlierItem;
         private byte[] _secret = RandomBytes(SecretBytes);
         private byte[] _key = Array.Empty<byte>();
         private byte[] _token = Array.Empty<byte>();
@@ -29,23 +30,29 @@ namespace Muster
         internal Login(ClientOptions options)
         {
             (_auth, _storage, _item) = (options.Auth, options.Storage, $"{options.StorageKey} {options.Auth.Who}");
-            string earlier = $"{options.StorageKey} {_auth.Credential?.Who}";
+            _earlierItem = _auth.Credential == null ? null : $"{options.StorageKey} {_auth.Credential.Who}";
+            byte[][]? last = Read(_item);
             // A logout leaves the item, so that the next start does not continue the older login of another player.
-            if (_auth.IsStored && string.IsNullOrEmpty(_storage?.Load(_item)))
+            // Release 0.4 also writes an item without an account when it is refused. That item has one part more.
+            bool isUnused = last == null || last.Length > 5 && BitConverter.ToInt64(last[3]) == 0;
+            if (_auth.IsStored && isUnused)
             {
-                Migrate(options.StorageKey);
-                return;
+                Migrate(options.StorageKey, needsHint: last != null);
             }
-            if (_auth.Credential == null)
+            else if (_auth.Credential == null)
             {
-                Restore(Read(_item));
+                Restore(last);
+                Save();
             }
-            else if (_storage?.Load(earlier)?.Length > 0)
+            else if (!isUnused)
             {
-                // Earlier versions keep a token for each credential, which no logout would remove.
-                _storage.Save(earlier, "");
+                WriteLogout();
             }
-            Save();
+            else
+            {
+                // A storage that cannot be written fails here, and not in the middle of the login.
+                Write(last ?? Array.Empty<byte[]>());
+            }
         }
 
         /// <summary>The LoginAccount that has no reply yet.</summary>
@@ -113,6 +120,11 @@ namespace Muster
             (Call, AccountId, _name, _token) = (null, accepted.AccountId, accepted.Name, accepted.Token);
             _tokenExpiresMs = accepted.TokenExpiresMs;
             Save();
+            if (_earlierItem != null && _storage?.Load(_earlierItem)?.Length > 0)
+            {
+                // Earlier versions keep a token for each credential, which no logout would remove.
+                _storage.Save(_earlierItem, "");
+            }
         }
 
         internal void OnRenamed(string name)
@@ -124,8 +136,7 @@ namespace Muster
         /// <summary>Takes key and token out of the storage at once, because the game may end before a reply.</summary>
         internal void OnLogout()
         {
-            byte[] none = Array.Empty<byte>();
-            Write(_secret, none, none, new byte[sizeof(long)], none);
+            WriteLogout();
             _storage = null;
         }
 
@@ -176,14 +187,16 @@ namespace Muster
         /// and does not note the last one. So only a hint chooses between several accounts. Its logout removes
         /// the key and leaves the token, so an item without a key does not count.
         /// </summary>
-        private void Migrate(string storageKey)
+        /// <param name="storageKey">The beginning of all keys.</param>
+        /// <param name="needsHint">True if release 0.4 may have overwritten the item of a logout.</param>
+        private void Migrate(string storageKey, bool needsHint)
         {
             var logins = new[] { $"Email {_auth.Hint}", $"Name {_auth.Hint}", "Device ", "Jwt ", "Steam " }
                 .Select(who => $"{storageKey} {who}").Select(item => (Item: item, Parts: Read(item)))
                 .Where(it => it.Parts?[1].Length > 0).ToList();
             var ofFirst = logins.FindAll(it => it.Parts![3].SequenceEqual(logins[0].Parts![3]));
             // Only an item that the hint names has a subject at its end.
-            if (logins.Count > 0 && (ofFirst.Count == logins.Count || !logins[0].Item.EndsWith(' ')))
+            if (logins.Count > 0 && (ofFirst.Count == logins.Count && !needsHint || !logins[0].Item.EndsWith(' ')))
             {
                 Restore(logins[0].Parts);
                 Save();
@@ -222,8 +235,21 @@ namespace Muster
             }
         }
 
-        private void Save() => Write(_secret, _key, _token, BitConverter.GetBytes(AccountId),
-            Encoding.UTF8.GetBytes(_name), BitConverter.GetBytes(_tokenExpiresMs));
+        /// <summary>Only visitors and guests need their secret before a login is accepted.</summary>
+        private void Save()
+        {
+            if (AccountId != 0 || _auth.Credential == null && !_auth.IsStored)
+            {
+                Write(_secret, _key, _token, BitConverter.GetBytes(AccountId), Encoding.UTF8.GetBytes(_name),
+                    BitConverter.GetBytes(_tokenExpiresMs));
+            }
+        }
+
+        private void WriteLogout()
+        {
+            byte[] none = Array.Empty<byte>();
+            Write(_secret, none, none, new byte[sizeof(long)], none);
+        }
 
         private void Write(params byte[][] parts) =>
             _storage?.Save(_item, string.Join(" ", parts.Select(part => Convert.ToBase64String(part))));
