@@ -92,6 +92,24 @@ class DeployIT
     }
 
     @Test
+    void shouldNeitherFinishATrialNorUndoARollbackAtAStart() throws IOException
+    {
+        final String first = StudioProject.versionIn(server.log());
+        project.write("web/public/index.html", "second page");
+        for (final String command : List.of("deploy counter --share 10%", "rollback"))
+        {
+            operator.run(command);
+            server.down();
+            assertTrue(server.start(options).awaitReady().log().contains(first + " stays current"), server::log);
+        }
+
+        server.down();
+        project.write("web/public/index.html", "corrected page");
+        server.start(options).awaitReady();
+        Await.until(Operator.COMMAND_S, server::log, () -> page("/").equals("corrected page"));
+    }
+
+    @Test
     void shouldFindTheChangeOfARecordedGameAndWithdrawATrialThatCrashes() throws IOException
     {
         operator.run("bots --game counter --players 1 --seconds 2");

@@ -2,6 +2,7 @@ package io.muster.server.release;
 
 import io.muster.codecs.Keyword;
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.version.VersionFile;
 
@@ -26,7 +27,8 @@ public record StartDeployment(Cluster cluster, Path bundle, Path history)
         final List<String> own = new ArrayList<>(Files.exists(history) ? Files.readAllLines(history) : List.of());
         final String current = Release.currentOf(cluster).orElse(null);
         final boolean isNew = own.isEmpty() || !own.get(own.size() - 1).equals(version);
-        if (current != null && !current.equals(version) && !(isNew && own.contains(current)))
+        final boolean mayReplace = isNew && own.contains(current) && !isHeldBack(version, own);
+        if (current != null && !current.equals(version) && !mayReplace)
         {
             return "Version " + current + " stays current, since a command has chosen it. The project is " + version +
                 "; `muster deploy` releases it.";
@@ -39,5 +41,13 @@ public record StartDeployment(Cluster cluster, Path bundle, Path history)
         own.add(version);
         DurableFiles.write(history, String.join("\n", own) + "\n");
         return "Version " + version + " is current.";
+    }
+
+    /** True if a command has released the version only for a trial, or has taken the version back. */
+    private boolean isHeldBack(final String version, final List<String> own)
+    {
+        return cluster.items(ClusterCall.VERSIONS).stream()
+            .filter((row) -> row.path("version").asText().equals(version)).map((row) -> row.path("state").asText())
+            .anyMatch((state) -> state.matches("trial|withdrawn") || state.equals("former") && !own.contains(version));
     }
 }
