@@ -66,6 +66,8 @@ namespace Muster.Driver
 
             Login chosen = all.Open(Auth.Stored(email.Subject));
             Require(Convert.ToBase64String(chosen.Resume(0).Key) == email.Parts[1], "a hint chooses the player");
+            Require(!all.Open(Auth.Stored(recorded["name"].Subject)).HasToken, "a hint continues no other player");
+            Require(all.Open(Auth.Stored()).HasToken, "a refused hint ends no login");
             chosen.OnLogout();
             all.Open(Auth.Stored());
             all.Open(Auth.With(Credential.Name("Eve", "wrong")));

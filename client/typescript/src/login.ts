@@ -99,25 +99,26 @@ function load(storage: Storage | undefined, item: string): Identity | undefined 
  * Moves a login of release 0.3 to the item of the last login. That release has an item for each address and each name,
  * and does not note the last one. So only a hint chooses between several accounts. Its logout removes the key
  * and leaves the token, so an item without a key does not count. Other credentials already use the item of the last
- * login, but without `tokenExpiresMs`.
+ * login, but without `tokenExpiresMs`. Returns true if the hint names another account than a newer login.
  */
-function migrate(storage: Storage, item: string, hint: string | undefined): void {
+function migrate(storage: Storage, item: string, hint: string | undefined): boolean {
     const last = load(storage, `${item} account`);
-    // A logout leaves the item, so that the next start does not continue the older login of another player.
-    if (last && (!last.token || 'tokenExpiresMs' in last)) {
-        return;
-    }
     const keys = hint ? [`${item} email ${hint}`, `${item} name ${hint}`] : last?.key ? [] : Object.keys(storage);
     const logins = keys.flatMap(key => {
         const stored = load(storage, key);
         return stored?.key && key === `${item} ${stored.who}` && /^(email|name) /.test(stored.who) ? [stored] : [];
     });
+    // A logout leaves the item, so that the next start does not continue the older login of another player.
+    if (last && (!last.token || 'tokenExpiresMs' in last)) {
+        return !!hint && logins.some(it => it.accountId !== last.accountId);
+    }
     if (new Set(logins.map(it => it.accountId)).size === 1) {
         storage.setItem(`${item} account`, JSON.stringify({ ...logins[0], who: 'account', tokenExpiresMs: 0 }));
         logins.forEach(it => storage.setItem(`${item} ${it.who}`, ''));
     } else if (last) {
         storage.setItem(`${item} account`, last.key ? JSON.stringify({ ...last, tokenExpiresMs: 0 }) : '');
     }
+    return false;
 }
 
 export class Login {
@@ -133,14 +134,12 @@ export class Login {
     constructor(auth: AnyAuth, storage: Storage | undefined, item: string) {
         const who = 'visitor' in auth ? `visitor ${auth.visitor}` : 'guest' in auth ? 'guest' : 'account';
         const hasCredential = who === 'account' && !('stored' in auth);
-        if ('stored' in auth && storage) {
-            migrate(storage, item, auth.hint);
-        }
+        const isOther = 'stored' in auth && storage && migrate(storage, item, auth.hint);
         const stored = load(storage, `${item} ${who}`);
         this.#auth = auth;
         this.#identity = !hasCredential && stored?.who === who ? stored :
             { who, secret: toBase64(crypto.getRandomValues(new Uint8Array(32))) };
-        if ('stored' in auth && !this.#identity.token) {
+        if ('stored' in auth && (isOther || !this.#identity.token)) {
             throw new Refusal('TOKEN_EXPIRED', 'The storage has no login');
         }
 

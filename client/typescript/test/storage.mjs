@@ -112,3 +112,11 @@ test('a hint chooses between two players of 0.3, and after a logout neither cont
     equal(JSON.stringify(storage).includes(token), false);
     await rejects(proofs(STORED, storage), NO_LOGIN);
 });
+
+test('the hint of a second player of 0.3 does not continue the first player', async () => {
+    const storage = storageOf(email, name);
+    await proofs({ stored: true, hint: loginOf(email).who.split(' ')[1] }, storage);
+
+    await rejects(proofs({ stored: true, hint: loginOf(name).name }, storage), NO_LOGIN);
+    equal((await proofs(STORED, storage))[1], loginOf(email).token);
+});

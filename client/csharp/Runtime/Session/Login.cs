@@ -39,6 +39,10 @@ namespace Muster
             {
                 Migrate(options.StorageKey, needsHint: last != null);
             }
+            else if (_auth.IsStored && HintsAtAnother(options.StorageKey, last![3]))
+            {
+                _storage = null;
+            }
             else if (_auth.Credential == null)
             {
                 Restore(last);
@@ -208,6 +212,11 @@ namespace Muster
                 _storage = null;
             }
         }
+
+        /// <summary>True if the hint names a login of release 0.3 with another account than the last login.</summary>
+        private bool HintsAtAnother(string storageKey, byte[] accountId) =>
+            new[] { $"{storageKey} Email {_auth.Hint}", $"{storageKey} Name {_auth.Hint}" }.Select(Read)
+                .Any(parts => parts?[1].Length > 0 && !parts[3].SequenceEqual(accountId));
 
         /// <summary>Returns the parts that <see cref="Save"/> writes, or null for a missing or damaged item.</summary>
         private byte[][]? Read(string item)
