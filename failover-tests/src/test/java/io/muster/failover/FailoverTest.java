@@ -10,9 +10,11 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
+import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,30 @@ public abstract class FailoverTest
             assertTrue(cluster.probe(node, "/livez") && cluster.probe(node, "/startedz"), node::name));
 
         final List<LocalNode> killed = cluster.nodes().stream().filter((node) -> !node.isAlive()).toList();
+        killed.forEach(cluster::restart);
+        killed.forEach(cluster::awaitHealthy);
+        assertTrue(awaitVerdict().passed(), () -> players.result().verdict());
+    }
+
+    /** Without a quorum no election can end, so play that waited for a master would never get its output. */
+    @Test
+    void shouldCarryInputsAndOutputsWhileNoMasterLeads()
+    {
+        final List<LocalNode> killed = cluster.nodes(ProcessKind.MASTER).subList(0, 2);
+        final LocalNode last = cluster.nodes(ProcessKind.MASTER).get(2);
+        try (TestCluster client = new TestCluster(cluster))
+        {
+            final TestPlayer host = client.login("talker");
+            host.player().create("lobby", 0);
+            client.await(host::isSeated, host);
+
+            players.recordKill();
+            killed.forEach(cluster::kill);
+            client.await(() -> !cluster.probe(last, "/readyz"), host);
+            host.player().input(new UnsafeBuffer(new byte[]{ 'h', 'i' }), 0, 2);
+
+            client.await(() -> host.shown().equals("talker: hi"), host);
+        }
         killed.forEach(cluster::restart);
         killed.forEach(cluster::awaitHealthy);
         assertTrue(awaitVerdict().passed(), () -> players.result().verdict());
