@@ -52,6 +52,7 @@ final class GameProject
         write("muster.conf.txt", "muster.conf");
         write("gitignore.txt", ".gitignore");
         write(kind + "README.txt", "README.md");
+        write("package-info.txt", "src/main/java/" + path + "/package-info.java");
         write(kind + "Game.txt", "src/main/java/" + path + "/" + className + ".java");
         write(kind + "GameTest.txt", "src/test/java/" + path + "/" + className + "Test.java");
         if (isTyped)

@@ -45,6 +45,7 @@ public @interface Rules
     /**
      * The format of the state: 1 or 2, or 0 for the lower format that fits the declaration. Format 2 has more types and
      * higher limits, and its clients can tell a hidden field from zero. The SDKs of 25af58f2 read only format 1.
+     * A project with an {@link io.muster.game.Edition} has format 2.
      */
     int format() default 0;
 
@@ -54,7 +55,7 @@ public @interface Rules
     /** The view of spectators. They never see fields with {@link SeenBy}, unless they follow a seat. */
     enum Spectators
     {
-        /** As {@link #ALL}, with a warning of the compiler: a player could spectate to find the others. */
+        /** As {@link #NONE} with an edition. Otherwise as {@link #ALL}, with a warning of the compiler. */
         UNDECIDED,
 
         ALL,

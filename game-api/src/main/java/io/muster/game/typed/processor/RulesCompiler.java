@@ -1,26 +1,27 @@
 package io.muster.game.typed.processor;
 
 import io.muster.game.Config;
+import io.muster.game.Edition;
+import io.muster.game.Formerly;
 import io.muster.game.GameType;
 import io.muster.game.Saved;
 import io.muster.game.service.Service;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
+import io.muster.game.typed.TypedGameType;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.annotation.processing.AbstractProcessor;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic;
-import javax.tools.StandardLocation;
 
 /** Generates the game type of each class with {@link Rules}, and lists those types and the services. */
 public final class RulesCompiler extends AbstractProcessor
@@ -30,12 +31,22 @@ public final class RulesCompiler extends AbstractProcessor
     private final Set<String> generated = new TreeSet<>();
 
     private ServiceIndex services;
+    private EditionFile edition;
+
+    @Override
+    public synchronized void init(final ProcessingEnvironment environment)
+    {
+        super.init(environment);
+        services = new ServiceIndex(environment);
+        edition = new EditionFile(environment);
+    }
 
     @Override
     public Set<String> getSupportedAnnotationTypes()
     {
         return Set.of(Rules.class.getPackageName() + ".*", Config.class.getName(), Config.class.getName() + ".*",
-            Saved.class.getName(), Service.class.getPackageName() + ".*");
+            Saved.class.getName(), Service.class.getPackageName() + ".*", Edition.class.getName(),
+            Formerly.class.getName());
     }
 
     @Override
@@ -50,22 +61,20 @@ public final class RulesCompiler extends AbstractProcessor
         round.getElementsAnnotatedWith(Input.class).stream()
             .filter((method) -> method.getEnclosingElement().getAnnotation(Rules.class) == null)
             .forEach((method) -> report(new Mistake(method, "@Input is for a method of a class with @Rules")));
-        services = services == null ? new ServiceIndex(processingEnv) : services;
         try
         {
+            edition.add(round);
             services.add(round);
-            if (round.processingOver())
-            {
-                services.write();
-            }
             for (final TypeElement game : ElementFilter.typesIn(round.getElementsAnnotatedWith(Rules.class)))
             {
                 generate(game);
             }
 
-            if (round.processingOver() && !generated.isEmpty())
+            if (round.processingOver())
             {
+                services.write();
                 register();
+                edition.write();
             }
         }
         catch (final Mistake mistake)
@@ -82,7 +91,9 @@ public final class RulesCompiler extends AbstractProcessor
 
     private void generate(final TypeElement game) throws IOException
     {
-        final int format = game.getAnnotation(Rules.class).format();
+        final int declared = game.getAnnotation(Rules.class).format();
+        Mistake.unless(declared != 1 || !edition.isDeclared(), game, "the edition has format 2; remove format = 1");
+        final int format = edition.isDeclared() ? 2 : declared;
         Mistake mistake = generate(game, format == 2 ? 2 : 1);
         mistake = mistake != null && format == 0 ? generate(game, 2) : mistake;
         if (mistake != null)
@@ -96,7 +107,7 @@ public final class RulesCompiler extends AbstractProcessor
     {
         try
         {
-            final TypeSource type = new TypeSource(processingEnv, game, format);
+            final TypeSource type = new TypeSource(processingEnv, game, format, edition.isDeclared());
             final String source = type.generate();
             final String name = (type.packageName.isEmpty() ? "" : type.packageName + ".") + type.simpleName;
             try (Writer out = processingEnv.getFiler().createSourceFile(name, game).openWriter())
@@ -119,28 +130,25 @@ public final class RulesCompiler extends AbstractProcessor
     }
 
     /** Keeps the lines of an existing file, which may list games of bytes. */
-    private void register() throws IOException
+    private void register()
     {
-        final Set<String> lines = new LinkedHashSet<>();
-        final Path file =
-            Path.of(processingEnv.getFiler().getResource(StandardLocation.CLASS_OUTPUT, "", SERVICES).toUri());
-        if (Files.exists(file))
+        final OutputFile file = new OutputFile(processingEnv, SERVICES);
+        final Set<String> lines = new LinkedHashSet<>(file.lines());
+        lines.removeIf((line) -> typeOf(line) == null);
+        lines.forEach((line) -> Mistake.unless(!edition.isNew() || generated.contains(line) ||
+            !typeOf(line).getSuperclass().toString().startsWith(TypedGameType.class.getName()), null,
+            line + " has been generated without the edition; build the whole project again"));
+        if (!generated.isEmpty())
         {
-            Files.readAllLines(file).stream().filter(this::isCurrent).forEach(lines::add);
-        }
-
-        lines.addAll(generated);
-        try (Writer out = processingEnv.getFiler().createResource(StandardLocation.CLASS_OUTPUT, "", SERVICES)
-            .openWriter())
-        {
-            out.write(String.join("\n", lines) + "\n");
+            lines.addAll(generated);
+            file.write(lines);
         }
     }
 
-    /** False for the type of a game that has been renamed. */
-    private boolean isCurrent(final String line)
+    /** Returns null for the type of a game that has been renamed. */
+    private TypeElement typeOf(final String line)
     {
-        return processingEnv.getElementUtils().getTypeElement(line.split("#", -1)[0].strip().replace('$', '.')) != null;
+        return processingEnv.getElementUtils().getTypeElement(line.split("#", -1)[0].strip().replace('$', '.'));
     }
 
     private void report(final Mistake mistake)

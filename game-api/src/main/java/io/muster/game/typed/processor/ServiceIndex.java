@@ -10,11 +10,6 @@ import io.muster.game.service.Notice;
 import io.muster.game.service.On;
 import io.muster.game.service.Service;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,7 +21,6 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
-import javax.tools.StandardLocation;
 
 /** Lists the services of a jar, and the names of their parameters, which class files lack. */
 final class ServiceIndex
@@ -70,12 +64,11 @@ final class ServiceIndex
     }
 
     /** Writes the file if there is a method. It keeps the lines of classes that were not compiled again. */
-    void write() throws IOException
+    void write()
     {
-        final Path file =
-            Path.of(environment.getFiler().getResource(StandardLocation.CLASS_OUTPUT, "", ServiceSet.INDEX).toUri());
+        final OutputFile file = new OutputFile(environment, ServiceSet.INDEX);
         final Set<String> compiled = Set.copyOf(lines);
-        for (final String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
+        for (final String line : file.lines())
         {
             final String type = line.split(" ")[0];
             if (!compiled.contains(type) &&
@@ -84,14 +77,6 @@ final class ServiceIndex
                 lines.add(line);
             }
         }
-        Files.deleteIfExists(file);
-        if (lines.stream().anyMatch((it) -> it.contains(" ")))
-        {
-            try (OutputStream out = environment.getFiler()
-                .createResource(StandardLocation.CLASS_OUTPUT, "", ServiceSet.INDEX).openOutputStream())
-            {
-                out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
-            }
-        }
+        file.write(lines.stream().anyMatch((it) -> it.contains(" ")) ? lines : List.of());
     }
 }

@@ -59,13 +59,16 @@ final class TypeSource
     private final TypeMirror state;
     private final CodecSource source;
     private final Codecs codecs;
+    private final boolean hasEdition;
     private String shape;
 
     /** @throws Mistake if the class is no typed game. */
-    TypeSource(final ProcessingEnvironment environment, final TypeElement game, final int format)
+    TypeSource(
+        final ProcessingEnvironment environment, final TypeElement game, final int format, final boolean hasEdition)
     {
         this.environment = environment;
         this.game = game;
+        this.hasEdition = hasEdition;
         packageName = environment.getElementUtils().getPackageOf(game).getQualifiedName().toString();
         simpleName = game.getSimpleName() + "Type";
         rules = game.getAnnotation(Rules.class);
@@ -133,14 +136,14 @@ final class TypeSource
     {
         final Messager messager = environment.getMessager();
         final Shape declared = Shape.parse(shape).member("state").shape();
-        if (rules.spectatorsMax() > 0 && rules.spectatorsSee() == Rules.Spectators.UNDECIDED &&
+        if (rules.spectatorsMax() > 0 && spectatorsSee() == Rules.Spectators.UNDECIDED &&
             GameLimits.has(declared, "[0-9]+"))
         {
             messager.printMessage(Diagnostic.Kind.WARNING, "spectators see all entities with @Near, so a player can" +
                 " spectate to find them; decide with @Rules(spectatorsSee = ALL, NEAR or NONE)", game);
         }
 
-        if (rules.format() == 0 && (source.format == 2 || GameLimits.has(declared, "owner|team")))
+        if (!hasEdition && rules.format() == 0 && (source.format == 2 || GameLimits.has(declared, "owner|team")))
         {
             messager.printMessage(Diagnostic.Kind.NOTE, source.format == 2 ?
                 "the game has format 2, which the SDKs of 0.3 cannot read; confirm with @Rules(format = 2)" :
@@ -154,6 +157,12 @@ final class TypeSource
             .filter((it) -> !it.getModifiers().contains(Modifier.STATIC) && isCollection(it.asType()))
             .forEach((it) -> messager.printMessage(Diagnostic.Kind.NOTE, it + " is empty again after a move or a" +
             " takeover; to keep it, move it into the state with @SeenBy(NOBODY)", it));
+    }
+
+    private Rules.Spectators spectatorsSee()
+    {
+        return hasEdition && rules.spectatorsSee() == Rules.Spectators.UNDECIDED ?
+            Rules.Spectators.NONE : rules.spectatorsSee();
     }
 
     private void checkGame()
@@ -198,7 +207,7 @@ final class TypeSource
         add.accept("boolean wantsStandby", rules.wantsStandby());
         add.accept("boolean isDurable", rules.durable());
         final String spectators = Rules.Spectators.class.getCanonicalName();
-        add.accept(spectators + " spectatorsSee", spectators + "." + rules.spectatorsSee());
+        add.accept(spectators + " spectatorsSee", spectators + "." + spectatorsSee());
         add.accept("java.util.List<Class<?>> constantHolders", neighbours().filter(TypeSource::hasConstants)
             .map((it) -> it + ".class").sorted().collect(Collectors.joining(", ", "java.util.List.of(", ")")));
         final Map<String, String> lists = new TreeMap<>();

@@ -1,0 +1,54 @@
+package io.muster.game.typed.processor;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.tools.StandardLocation;
+
+/** A text file beside the compiled classes. The methods throw a {@link Mistake} if the disk fails. */
+record OutputFile(ProcessingEnvironment environment, String name)
+{
+    /** Returns the lines that an earlier build has left. */
+    List<String> lines()
+    {
+        try
+        {
+            return Files.exists(path()) ? Files.readAllLines(path()) : List.of();
+        }
+        catch (final IOException ex)
+        {
+            throw new Mistake(null, "cannot read " + name + ": " + ex);
+        }
+    }
+
+    /** Replaces the file, or deletes it if there are no lines. */
+    void write(final Collection<String> lines)
+    {
+        try
+        {
+            Files.deleteIfExists(path());
+            if (!lines.isEmpty())
+            {
+                try (OutputStream out =
+                    environment.getFiler().createResource(StandardLocation.CLASS_OUTPUT, "", name).openOutputStream())
+                {
+                    out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new Mistake(null, "cannot write " + name + ": " + ex);
+        }
+    }
+
+    private Path path() throws IOException
+    {
+        return Path.of(environment.getFiler().getResource(StandardLocation.CLASS_OUTPUT, "", name).toUri());
+    }
+}
