@@ -4871,6 +4871,8 @@
         <field name="callId" id="2" type="int64"/>
         <field name="version" id="3" type="Keyword" description="That has run"/>
         <field name="code" id="4" type="RefusalCode"/>
+        <field name="hasDrawn" id="20" type="BooleanType" sinceVersion="7" description="TRUE if the method may have used its random numbers"/>
+        <field name="nodeId" id="21" type="int32" offset="28" sinceVersion="7" description="The sender"/>
         <group name="effects" id="5" dimensionType="groupSizeEncoding" description="In their order">
             <field name="collection" id="6" type="Keyword"/>
             <field name="account" id="7" type="int64"/>
@@ -4880,6 +4882,12 @@
             <data name="contents" id="11" type="documentBytes"/>
         </group>
         <data name="text" id="12" type="valueString" description="The result, or the detail of a refusal"/>
+    </sbe:message>
+    <sbe:message name="CallFaulted" id="1019" semanticType="world>game" sinceVersion="7" description="Has a call listed as a crash that has not thrown, and waits for another release">
+        <field name="callId" id="1" type="int64"/>
+        <field name="code" id="2" type="RefusalCode"/>
+        <data name="label" id="3" type="keyString" description="Such as shop.buy"/>
+        <data name="detail" id="4" type="valueString"/>
     </sbe:message>
     <sbe:message name="SwitchHooks" id="1007" semanticType="world>master" sinceVersion="6" description="Says which hooks the services have">
         <field name="hasLogins" id="1" type="BooleanType" description="The feed needs LoginNoted"/>

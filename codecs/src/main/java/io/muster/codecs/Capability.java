@@ -43,6 +43,10 @@ public enum Capability
     NORMALIZED_PASSWORDS(6),
     /** Ids of the event stream that end with the time of the event. */
     TIMED_EVENT_IDS(6),
+    /** Inboxes for sends and hooks, and failed work that keeps its cause, is listed, and returns to its sender. */
+    WAITING_WORK(7),
+    /** The random numbers of a refused call are kept for its next attempt. */
+    KEPT_DRAWS(7),
     /** A requested change of the leader continues after an election that the wrong replica has won. */
     REPEATED_HANDOVERS(7);
 

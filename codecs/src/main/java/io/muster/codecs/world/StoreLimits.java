@@ -38,6 +38,8 @@ public final class StoreLimits
      * begins with a digit is work that waits, and the first 13 digits are the epoch time at which it is due.
      */
     public static final long SERVICES = Keyword.of(".muster");
+    /** The collection with the sends and hooks that an owner has received. Its names are those of waiting work. */
+    public static final long INBOX = Keyword.of(".muster.in");
     /** The list of an account with the notices from services. */
     public static final String NOTICES = "notices";
 
@@ -51,6 +53,6 @@ public final class StoreLimits
     /** True for a collection that operators and exports do not show as documents. */
     public static boolean isInternal(final long collection)
     {
-        return collection == FRIENDS || collection == SERVICES;
+        return collection == FRIENDS || collection == SERVICES || collection == INBOX;
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 public final class GameTypeValidator
 {
     /** The collections that only world nodes use. */
-    static final Set<String> MUSTER_COLLECTIONS = Set.of(".friends", ".muster");
+    static final Set<String> MUSTER_COLLECTIONS = Set.of(".friends", ".muster", ".muster.in");
 
     private GameTypeValidator()
     {

@@ -48,6 +48,7 @@ public final class RunningCall implements Call
     private final boolean isCheck;
 
     private int bytes;
+    private boolean hasDrawn;
 
     /** It is kept, so that a method cannot catch it and go on. */
     private Stop stop;
@@ -92,13 +93,13 @@ public final class RunningCall implements Call
         }
         if (stop == null && thrown == null)
         {
-            return new CallResult(CallResult.NONE, text, effects, null);
+            return new CallResult(CallResult.NONE, text, effects, null, hasDrawn);
         }
         effects.removeIf((it) -> it.kind().compareTo(Verb.READ_BALANCE) > 0);
-        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null) :
+        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null, hasDrawn) :
             thrown instanceof CallRefusal refusal ? new CallResult(CallResult.DECLINED, refusal.code(), effects, null) :
             new CallResult(thrown instanceof SavedDocuments.Unreadable ? "DOCUMENT_UNREADABLE" : "CALL_FAILED", "",
-            effects, thrown);
+            effects, thrown, hasDrawn);
     }
 
     /** Refuses the call with a code of the schema, unless a condition holds. */
@@ -132,6 +133,7 @@ public final class RunningCall implements Call
     @Override
     public GameRandom random()
     {
+        hasDrawn = true;
         return random;
     }
 

@@ -61,11 +61,13 @@ public final class CallMessages
     }
 
     /** Returns a CallRan. */
-    static byte[] encode(final long requestId, final long callId, final long version, final CallResult result)
+    static byte[] encode(
+        final int nodeId, final long requestId, final long callId, final long version, final CallResult result)
     {
         final CallRanEncoder message = new CallRanEncoder()
             .wrapAndApplyHeader(new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
-            .requestId(requestId).callId(callId).version(version).code(RefusalCode.valueOf(result.code()));
+            .requestId(requestId).callId(callId).version(version).code(RefusalCode.valueOf(result.code()))
+            .hasDrawn(result.hasDrawn() ? BooleanType.TRUE : BooleanType.FALSE).nodeId(nodeId);
         final CallRanEncoder.EffectsEncoder effects = message.effectsCount(result.effects().size());
         result.effects().forEach((it) -> effects.next()
             .collection(it.collection().isEmpty() ? Keyword.NONE : Keyword.of(it.collection())).account(it.account())

@@ -1,5 +1,6 @@
 package io.muster.game.call;
 
+import io.muster.codecs.CallFaultedDecoder;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.Keyword;
 import io.muster.game.report.HostListener;
@@ -112,6 +113,15 @@ public final class ServiceHost
         return version.file() == null ? tools.builtIn() : version.services();
     }
 
+    /** Lists a fault that a world node has found. That node limits the rate of equal faults. */
+    public void on(final CallFaultedDecoder packet)
+    {
+        final String label = packet.label();
+        final Throwable fault = new IllegalStateException(packet.code() + ": " + packet.detail());
+        fault.setStackTrace(new StackTraceElement[0]);
+        reports.onCallFailed(label, packet.callId(), fault);
+    }
+
     /** Sends replies and offers. Allocates nothing without them. @return work done. */
     public int poll(final long cycleNs, final MessageHandler toNodes)
     {
@@ -138,7 +148,7 @@ public final class ServiceHost
     {
         if (run.result != null)
         {
-            final byte[] reply = CallMessages.encode(
+            final byte[] reply = CallMessages.encode(tools.nodeId(),
                 run.requestId, run.input.id(), run.version == null ? Keyword.NONE : run.version.name, run.result);
             view.wrap(reply);
             toNodes.onMessage(run.nodeId, view, 0, reply.length);

@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.CallFaultedDecoder;
 import io.muster.codecs.EventsAppendedDecoder;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -129,6 +130,10 @@ final class PacketRouter implements FragmentHandler
         else if (FrameSchema.templateId(buffer, offset) == RunCallDecoder.TEMPLATE_ID)
         {
             services.onRunCall(buffer, offset, length);
+        }
+        else if (FrameSchema.templateId(buffer, offset) == CallFaultedDecoder.TEMPLATE_ID)
+        {
+            services.on(new CallFaultedDecoder().wrapAndApplyHeader(buffer, offset, header));
         }
         else
         {

@@ -1,5 +1,6 @@
 package io.muster.world.service;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
@@ -9,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The contents of a CallRan. */
-record Run(RefusalCode code, String text, List<Effect> effects)
+record Run(RefusalCode code, String text, List<Effect> effects, boolean hasDrawn, int nodeId)
 {
     /** An entry of the group, which {@link EffectKind} describes. */
     record Effect(EffectKind kind, long collection, String name, long account, long amount, byte[] contents)
@@ -20,9 +21,10 @@ record Run(RefusalCode code, String text, List<Effect> effects)
         }
     }
 
+    /** Returns a run without a reply. If its time has ended, its draw may be the cause. */
     static Run refused(final RefusalCode code)
     {
-        return new Run(code, "", List.of());
+        return new Run(code, "", List.of(), code == RefusalCode.SERVICES_AWAY, 0);
     }
 
     static Run of(final CallRanDecoder packet)
@@ -36,7 +38,7 @@ record Run(RefusalCode code, String text, List<Effect> effects)
             it.getContents(contents, 0, contents.length);
             effects.add(new Effect(it.kind(), it.collection(), name, it.account(), it.amount(), contents));
         }
-        return new Run(code, packet.text(), effects);
+        return new Run(code, packet.text(), effects, packet.hasDrawn() == BooleanType.TRUE, packet.nodeId());
     }
 
     List<Effect> all(final EffectKind kind)

@@ -32,7 +32,7 @@ final class CommitOperation extends Operation<CommitOutcome>
         this.holderLostAfterMs = holderLostAfterMs;
         formCode = commit.entries() > Commit.ENTRIES_MAX ?
             RefusalCode.PAYLOAD_TOO_LARGE : WriteDraft.checkForm(commit.changes());
-        changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && it.collection() != StoreLimits.SERVICES)
+        changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
             .map(Change::collection).collect(Collectors.toSet());
         final Commit.Receipt receipt = commit.receipt();
         append = receipt == null ? null :
