@@ -20,6 +20,11 @@
             <groupId>io.muster</groupId>
             <artifactId>muster-codecs</artifactId>
         </dependency>
+        <!-- Only for the reader of JSON, which the rehearsals of games need too. -->
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-game-api</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.aeron</groupId>
             <artifactId>aeron-cluster</artifactId>

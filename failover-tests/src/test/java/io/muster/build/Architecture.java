@@ -33,6 +33,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 final class Architecture
 {
     private static final String ENGINE = "io.muster.master.engine..";
+    /** Every module may use the reader of JSON. It is in game-api, which can depend on no other module. */
+    private static final String JSON = "io.muster.game.json";
 
     /**
      * A row of the table of modules in ARCHITECTURE.md: a module, its purpose, and the modules that it may use. The
@@ -74,7 +76,8 @@ final class Architecture
                 .toArray(String[]::new);
             final List<JavaClass> own = all.that(resideInAPackage("io.muster." + module + "..")).stream().toList();
             dependencies(Set.copyOf(own)::contains,
-                resideInAPackage("io.muster..").and(not(resideInAnyPackage(packages)))).forEach(errors::add);
+                resideInAPackage("io.muster..").and(not(resideInAnyPackage(packages))).and(not(resideInAPackage(JSON))))
+                .forEach(errors::add);
         });
         all.stream()
             .filter((type) -> !mayUse.containsKey(type.getPackageName().replaceAll("io\\.muster\\.(\\w+).*", "$1")))
@@ -134,7 +137,7 @@ final class Architecture
             classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner", "io.muster.game.service")
                 .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
-                    "io.muster.game", "io.muster.game.runner", "io.muster.game.service", "org.agrona..", "java..")
+                    "io.muster.game", "io.muster.game.runner", "io.muster.game.service", JSON, "org.agrona..", "java..")
                     .or(describe("arrays", JavaClass::isArray))),
             noClasses().that().resideInAPackage("io.muster.game.samples..")
                 .should().dependOnClassesThat(resideInAnyPackage("io.aeron..", "io.muster.node..")))

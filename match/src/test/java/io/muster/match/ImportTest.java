@@ -145,7 +145,7 @@ class ImportTest
     @Test
     void shouldRefuseNotANumberWithoutAdviceAboutTheParser()
     {
-        assertEquals("M0401 test:1:5: not JSON: Non-standard token 'NaN'",
+        assertEquals("M0401 test:1:2: not JSON: a value must follow, not NaN",
             assertThrows(CodedException.class, () -> json("[NaN]")).getMessage());
     }
 

@@ -49,7 +49,7 @@ public final class CallCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final JsonNode values = JsonArgument.objectOf("ARGUMENTS", arguments);
+        final JsonNode values = JsonArgument.argumentsOf(arguments);
         final ObjectNode request = account == null ? Cluster.arguments() : AccountArgument.resolve(options, account);
         request.put("method", method).set("arguments", values);
         final JsonNode reply = key.send(options, account == null ? WorldCall.CLUSTER_CALL : WorldCall.CALL, request);

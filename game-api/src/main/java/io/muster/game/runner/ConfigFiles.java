@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Config;
 import io.muster.game.GameType;
+import io.muster.game.json.JsonText;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +27,7 @@ public final class ConfigFiles
         {
             final String file = "config/" + nameOf(record) + ".json";
             ConfigTypes.check(file, record);
-            final ConfigReader reader = new ConfigReader(new ConfigText(file, textOf(record, file)));
+            final ConfigReader reader = new ConfigReader(JsonText.of(file, textOf(record, file)), Editions.of(record));
             return new Contents(reader.readFile(record), Collections.unmodifiableMap(reader.parts));
         }
     };

@@ -1,10 +1,13 @@
 package io.muster.game.runner;
 
+import io.muster.game.json.JsonText;
+
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,8 +26,6 @@ import java.util.stream.Stream;
 /** Creates the value of a record from the text of its file. The types have passed {@link ConfigTypes#check}. */
 final class ConfigReader
 {
-    private static final int DEPTH_MAX = 32;
-    private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
     private static final Pattern WORD = Pattern.compile("[\\w-]+");
 
@@ -33,22 +34,20 @@ final class ConfigReader
 
     /** Reflection creates the components anew at each call. */
     private final Map<Class<?>, RecordComponent[]> components = new HashMap<>();
-    private final ConfigText text;
-    private int depth;
+    private final JsonText text;
+    private final boolean refusesLeadingZeros;
 
-    ConfigReader(final ConfigText text)
+    /** @param edition of the project. A stored version without one may have a number such as 007, and must load. */
+    ConfigReader(final JsonText text, final int edition)
     {
         this.text = text;
+        refusesLeadingZeros = edition > 0;
     }
 
     Object readFile(final Class<?> record)
     {
         final Object value = read(record, "");
-        if (!text.token.isEmpty())
-        {
-            throw text.unexpected("the file must end after its object");
-        }
-
+        text.requireEnd();
         return value;
     }
 
@@ -67,14 +66,8 @@ final class ConfigReader
             return plain;
         }
 
-        if (++depth > DEPTH_MAX)
-        {
-            throw text.error(text.line, ConfigText.shortened(path) + " is nested deeper than " + DEPTH_MAX + " levels");
-        }
-
         final Object value = raw == List.class ? readList(type, path) :
             raw == Map.class ? readMap((ParameterizedType)type, path) : readRecord(raw, path);
-        depth--;
         parts.put(path, value);
         return value;
     }
@@ -83,19 +76,19 @@ final class ConfigReader
     {
         if (type == String.class)
         {
-            require(text.string != null, path, "a text in quotes");
-            return text.string;
+            require(text.string() != null, path, "a text in quotes");
+            return text.string();
         }
 
         if (type == boolean.class || type == Boolean.class)
         {
-            require(text.token.equals("true") || text.token.equals("false"), path, "true or false");
-            return Boolean.valueOf(text.token);
+            require(text.token().equals("true") || text.token().equals("false"), path, "true or false");
+            return Boolean.valueOf(text.token());
         }
 
         if (type.isEnum())
         {
-            return constant(type, path);
+            return constant(type, path, text.string(), text.line());
         }
 
         if (type == int.class || type == Integer.class)
@@ -108,54 +101,59 @@ final class ConfigReader
             return whole(path, Long.MAX_VALUE);
         }
 
-        require(NUMBER.matcher(text.token).matches(), path, "a number");
+        final String digits = digits(path, "a number");
         final boolean isFloat = type == float.class || type == Float.class;
-        final Number number = isFloat ? (Number)Float.valueOf(text.token) : (Number)Double.valueOf(text.token);
+        final Number number = isFloat ? (Number)Float.valueOf(digits) : (Number)Double.valueOf(digits);
         require(Double.isFinite(number.doubleValue()), path, "within the range of a " + (isFloat ? "float" : "double"));
         return number;
     }
 
     private long whole(final String path, final long max)
     {
-        require(WHOLE.matcher(text.token).matches(), path, "a whole number");
+        final String digits = digits(path, "a whole number");
+        require(!JsonText.mayHaveThousands(digits), path, "a whole number without a separator of thousands");
         try
         {
-            final long number = Long.parseLong(text.token);
-            if (number >= ~max && number <= max)
+            final BigDecimal number = new BigDecimal(digits);
+            if (number.compareTo(BigDecimal.valueOf(~max)) >= 0 && number.compareTo(BigDecimal.valueOf(max)) <= 0)
             {
-                return number;
+                return number.longValueExact();
             }
         }
-        catch (final NumberFormatException ignore)
+        catch (final ArithmeticException | NumberFormatException ex)
         {
-            // It is beyond a long.
+            throw text.unexpected(path + " must be a whole number");
         }
 
         throw text.unexpected(path + " must be from " + ~max + " to " + max);
     }
 
-    private Object constant(final Class<?> type, final String subject)
+    /** The export of a spreadsheet may put a number in quotes. */
+    private String digits(final String path, final String rule)
+    {
+        final String digits = text.string() == null ? text.token() : text.string();
+        require(NUMBER.matcher(digits).matches(), path, rule);
+        return refusesLeadingZeros && text.string() == null ? text.number() : digits;
+    }
+
+    private Object constant(final Class<?> type, final String subject, final String name, final int line)
     {
         final List<String> names = Stream.of(type.getEnumConstants()).map((it) -> ((Enum<?>)it).name()).toList();
-        if (text.string == null || !names.contains(text.string))
+        if (name == null || !names.contains(name))
         {
-            throw text.unexpected(subject + " must be one of \"" + String.join("\", \"", names) + "\"");
+            final String rule = subject + " must be one of \"" + String.join("\", \"", names) + "\"";
+            throw name == null ? text.unexpected(rule) :
+                text.error(line, rule + ", not " + JsonText.shortened(JsonText.quoted(name)));
         }
 
-        return type.getEnumConstants()[names.indexOf(text.string)];
+        return type.getEnumConstants()[names.indexOf(name)];
     }
 
     private List<Object> readList(final Type type, final String path)
     {
-        require(text.skip("["), path, "a list in [ ]");
         final List<Object> list = new ArrayList<>();
-        while (!text.skip("]"))
-        {
-            final String element = path + "[" + list.size() + "]";
-            list.add(read(ConfigTypes.elementOf(type), element));
-            skipComma(element, "]");
-        }
-
+        require(text.readList((index) -> list.add(read(ConfigTypes.elementOf(type), path + "[" + index + "]"))),
+            path, "a list in [ ]");
         return Collections.unmodifiableList(list);
     }
 
@@ -163,29 +161,33 @@ final class ConfigReader
     {
         final Class<?> keyType = ConfigTypes.rawOf(type.getActualTypeArguments()[0]);
         final Map<Object, Object> map = new LinkedHashMap<>();
-        readMembers(path, (member) ->
-        {
-            final Object key = keyType.isEnum() ? constant(keyType, "a key of " + path) : text.string;
-            map.put(key, readValue(ConfigTypes.elementOf(type), member));
-        });
+        readMembers(path, (name, line) -> map.put(
+            keyType.isEnum() ? constant(keyType, "a key of " + path, name, line) : name,
+            read(ConfigTypes.elementOf(type), memberOf(path, name))));
         return Collections.unmodifiableMap(map);
     }
 
     private Object readRecord(final Class<?> type, final String path)
     {
-        final int line = text.line;
+        final int line = text.line();
         final RecordComponent[] fields = components.computeIfAbsent(type, Class::getRecordComponents);
         final List<String> names = Stream.of(fields).map(RecordComponent::getName).toList();
         final Object[] values = new Object[fields.length];
-        readMembers(path, (member) ->
+        readMembers(path, (name, nameLine) ->
         {
-            final int index = names.indexOf(text.string);
-            if (index < 0)
+            final int index = names.indexOf(name);
+            if (index >= 0)
             {
-                throw text.error(text.line, member + " is unknown; " + adviceFor(text.string, names));
+                values[index] = read(fields[index].getGenericType(), memberOf(path, name));
             }
-
-            values[index] = readValue(fields[index].getGenericType(), member);
+            else if (path.isEmpty() && name.equals(JsonText.SCHEMA))
+            {
+                read(String.class, name);
+            }
+            else
+            {
+                throw text.error(nameLine, memberOf(path, name) + " is unknown; " + adviceFor(name, names));
+            }
         });
         for (int i = 0; i < values.length; i++)
         {
@@ -216,39 +218,19 @@ final class ConfigReader
         }
     }
 
-    /** @param onMember gets the path of each member while its name is the present token, and reads the member. */
-    private void readMembers(final String path, final Consumer<String> onMember)
+    private void readMembers(final String path, final ObjIntConsumer<String> onMember)
     {
-        require(text.skip("{"), path, "an object in { }");
         final Set<String> names = new HashSet<>();
-        while (!text.skip("}"))
+        require(text.token().equals("{"), path, "an object in { }");
+        text.readObject((name, line) ->
         {
-            if (text.string == null)
+            if (!names.add(name))
             {
-                throw text.unexpected(subjectOf(path) + " must go on with a name in quotes or with }");
+                throw text.error(line, memberOf(path, name) + " is there twice");
             }
 
-            final String member = memberOf(path, text.string);
-            if (!names.add(text.string))
-            {
-                throw text.error(text.line, member + " is there twice");
-            }
-
-            onMember.accept(member);
-            skipComma(member, "}");
-        }
-    }
-
-    private Object readValue(final Type type, final String member)
-    {
-        text.next();
-        require(text.skip(":"), member, "followed by a colon");
-        return read(type, member);
-    }
-
-    private void skipComma(final String path, final String end)
-    {
-        require(text.skip(",") || text.token.equals(end), path, "followed by a comma or " + end);
+            onMember.accept(name, line);
+        });
     }
 
     private void require(final boolean condition, final String path, final String rule)
@@ -266,7 +248,7 @@ final class ConfigReader
 
     private static String memberOf(final String path, final String name)
     {
-        return !WORD.matcher(name).matches() ? path + "[" + ConfigText.quoted(name) + "]" :
+        return !WORD.matcher(name).matches() ? path + "[" + JsonText.quoted(name) + "]" :
             path.isEmpty() ? name : path + "." + name;
     }
 

@@ -1,5 +1,7 @@
 package io.muster.game.runner;
 
+import io.muster.game.json.JsonText;
+
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -25,31 +27,31 @@ public final class Json
     /** @throws IllegalArgumentException if the text is not JSON; the message begins with the subject. */
     public static Object parse(final String subject, final String json)
     {
-        final ConfigText text = new ConfigText(subject, json);
+        final JsonText text = JsonText.ofMessage(subject, json);
         final Object tree = read(text, 1);
-        if (!text.token.isEmpty())
+        if (!text.token().isEmpty())
         {
             throw text.unexpected("the text must end after its value");
         }
         return tree;
     }
 
-    private static Object read(final ConfigText text, final int depth)
+    private static Object read(final JsonText text, final int depth)
     {
         if (depth > DEPTH_MAX)
         {
-            throw text.error(text.line, "the text is nested deeper than " + DEPTH_MAX + " levels");
+            throw text.error(text.line(), "the text is nested deeper than " + DEPTH_MAX + " levels");
         }
-        if (text.skip("["))
+        if (text.token().equals("["))
         {
             final List<Object> list = new ArrayList<>();
-            readUntil("]", text, () -> list.add(read(text, depth + 1)));
+            text.readList((index) -> list.add(read(text, depth + 1)));
             return list;
         }
-        if (text.skip("{"))
+        if (text.token().equals("{"))
         {
             final Map<String, Object> members = new LinkedHashMap<>();
-            readUntil("}", text, () -> members.put(nameOf(text), read(text, depth + 1)));
+            text.readObject((name, line) -> members.put(name, read(text, depth + 1)));
             return members;
         }
         final Object plain = plain(text);
@@ -57,44 +59,22 @@ public final class Json
         return plain;
     }
 
-    private static void readUntil(final String end, final ConfigText text, final Runnable readElement)
+    private static Object plain(final JsonText text)
     {
-        while (!text.skip(end))
+        if (text.string() != null || text.token().equals("null"))
         {
-            readElement.run();
-            if (!text.skip(",") && !text.token.equals(end))
-            {
-                throw text.unexpected("a comma or " + end + " must follow");
-            }
+            return text.string();
         }
-    }
-
-    private static String nameOf(final ConfigText text)
-    {
-        final String name = text.string;
-        if (name == null || !text.skip(text.token) || !text.skip(":"))
+        if (text.token().equals("true") || text.token().equals("false"))
         {
-            throw text.unexpected("a name in quotes and a colon must follow");
+            return Boolean.valueOf(text.token());
         }
-        return name;
-    }
-
-    private static Object plain(final ConfigText text)
-    {
-        if (text.string != null || text.token.equals("null"))
-        {
-            return text.string;
-        }
-        if (text.token.equals("true") || text.token.equals("false"))
-        {
-            return Boolean.valueOf(text.token);
-        }
-        final Long whole = wholeOf(text.token);
-        if (whole == null && !NUMBER.matcher(text.token).matches())
+        final Long whole = wholeOf(text.token());
+        if (whole == null && !NUMBER.matcher(text.token()).matches())
         {
             throw text.unexpected("a value must follow");
         }
-        return whole != null ? (Object)whole : (Object)Double.valueOf(text.token);
+        return whole != null ? (Object)whole : (Object)Double.valueOf(text.token());
     }
 
     /** Returns null unless a text is the digits of a long. */
@@ -116,7 +96,7 @@ public final class Json
             return members.entrySet().stream().map((it) -> print(it.getKey().toString()) + ":" + print(it.getValue()))
                 .collect(Collectors.joining(",", "{", "}"));
         }
-        return tree instanceof String text ? ConfigText.quoted(text) :
+        return tree instanceof String text ? JsonText.quoted(text) :
             tree instanceof Double || tree instanceof Float ? shortest((Number)tree) : String.valueOf(tree);
     }
 

@@ -1,5 +1,7 @@
 package io.muster.game.runner;
 
+import io.muster.game.json.JsonText;
+
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -130,7 +132,7 @@ public final class JsonValues
     {
         final Map<Object, Object> map = new LinkedHashMap<>();
         members.forEach((name, tree) -> map.put(valueOf(name, type.getActualTypeArguments()[0], "a key of " + path),
-            valueOf(tree, ConfigTypes.elementOf(type), path + "." + ConfigText.shortened((String)name))));
+            valueOf(tree, ConfigTypes.elementOf(type), path + "." + JsonText.shortened((String)name))));
         return Collections.unmodifiableMap(map);
     }
 
@@ -148,7 +150,7 @@ public final class JsonValues
     Object[] valuesOf(final Map<?, ?> members, final Map<String, Type> types, final String prefix)
     {
         members.keySet().forEach((name) ->
-            require(!isStrict || types.containsKey(name), prefix + ConfigText.shortened((String)name), "is unknown"));
+            require(!isStrict || types.containsKey(name), prefix + JsonText.shortened((String)name), "is unknown"));
         return types.entrySet().stream()
             .map((it) -> valueOf(members.get(it.getKey()), it.getValue(), prefix + it.getKey())).toArray();
     }

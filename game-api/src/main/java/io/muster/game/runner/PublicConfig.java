@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.Config;
+import io.muster.game.json.JsonText;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
@@ -61,15 +62,15 @@ final class PublicConfig
                 final String member = json(valueOf(it.field, value), it.isPublic);
                 if (!member.equals("null"))
                 {
-                    members.add(ConfigText.quoted(it.field.getName()) + ":" + member);
+                    members.add(JsonText.quoted(it.field.getName()) + ":" + member);
                 }
             }
 
             return members.toString();
         }
 
-        return value instanceof Enum<?> constant ? ConfigText.quoted(constant.name()) :
-            value instanceof String text ? ConfigText.quoted(text) :
+        return value instanceof Enum<?> constant ? JsonText.quoted(constant.name()) :
+            value instanceof String text ? JsonText.quoted(text) :
             value instanceof Number number && !Double.isFinite(number.doubleValue()) ? "null" : String.valueOf(value);
     }
 

@@ -3,6 +3,7 @@ package io.muster.game.runner;
 import io.muster.game.Config;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.json.JsonText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,12 +81,42 @@ class ConfigFilesTest
     }
 
     @Test
+    void shouldReadTheSpellingsOfExportsAndEditors()
+    {
+        for (final String price : List.of("45.0", "4.5e1", "4.50E+01", "\"45\"", "45# gems\n", "\u00A045\u200B"))
+        {
+            assertEquals(read(VALID), read(VALID.replace("45", price)), price);
+        }
+        assertEquals(read(VALID), read(VALID.replace("\"isOpen\"", "\"$schema\": \"a.json\", \"isOpen\"")));
+        assertError("45", "45.5", "5: packs[1].price must be a whole number, not 45.5");
+        assertError("45", "1e-999999999", "5: packs[1].price must be a whole number, not 1e-999999999");
+        assertError("45", "4.000",
+            "5: packs[1].price must be a whole number without a separator of thousands, not 4.000");
+    }
+
+    @Test
+    void shouldKeepTheValuesOfAStoredVersionThatTheEditionRefuses()
+    {
+        record Levels(List<Integer> levels)
+        {
+        }
+
+        final String json = "{\"levels\": [1,000, 2,500]}";
+
+        assertEquals(new Levels(List.of(1, 0, 2, 500)),
+            new ConfigReader(JsonText.of("a.json", json), 0).readFile(Levels.class));
+        assertTrue(assertThrows(IllegalArgumentException.class,
+            () -> new ConfigReader(JsonText.of("a.json", json), 1).readFile(Levels.class))
+            .getMessage().startsWith("a.json:1: 000 is no number of JSON"));
+    }
+
+    @Test
     void shouldNameTheLineAndTheFieldOfEachError()
     {
         assertError("45", "\"ten\"", "5: packs[1].price must be a whole number, not \"ten\"");
         assertError("45", "2147483648", "5: packs[1].price must be from -2147483648 to 2147483647, not 2147483648");
         assertError("45", "0", "5: packs[1] is invalid: a pack must cost something");
-        assertError("45,", "45", "5: packs[1].price must be followed by a comma or }, not \"chance\"");
+        assertError("45,", "45", "5: not JSON: a comma or } must follow, not \"chance\"");
         assertError("\"price\": 45,", "", "5: packs[1].price is missing");
         assertError("\"price\": 45", "\"prise\": 45", "5: packs[1].prise is unknown; did you mean price?");
         assertError("\"seed\"", "\"x\"", "2: x is unknown; the fields are isOpen, seed, packs, weights");
@@ -94,10 +125,10 @@ class ConfigFilesTest
         assertError("0.1", "1e39", "7: weights.RARE must be within the range of a float, not 1e39");
         assertError("true", "null", "2: isOpen must be true or false, not null");
         assertError("*/", "", "2: the comment has no end");
-        assertError("2 },\n}", "2 }}}", "7: the file must end after its object, not }");
+        assertError("2 },\n}", "2 }}}",
+            "7: text follows the end of the JSON value; look for a brace or bracket that closes early");
         assertError(VALID, "", "1: the file must be an object in { }, not the end of the file");
-        assertError("null", "{\"inner\":".repeat(99),
-            "5: packs[1].inner.inner.inner.inner.inner.i... is nested deeper than 32 levels");
+        assertError("null", "{\"inner\":".repeat(99), "5: the text is nested deeper than 32 levels");
     }
 
     @Test
@@ -155,6 +186,6 @@ class ConfigFilesTest
 
     private static ShopPrices read(final String json)
     {
-        return (ShopPrices)new ConfigReader(new ConfigText("prices.json", json)).readFile(ShopPrices.class);
+        return (ShopPrices)new ConfigReader(JsonText.of("prices.json", json), 1).readFile(ShopPrices.class);
     }
 }

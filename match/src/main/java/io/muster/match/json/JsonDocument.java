@@ -1,13 +1,10 @@
 package io.muster.match.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.muster.match.json.JsonValue.Origin;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.TextFile;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,8 +14,6 @@ import java.util.List;
  */
 public final class JsonDocument
 {
-    private static final JsonFactory STRICT = new JsonFactory();
-
     private final Notes notes = new Notes();
     private final JsonValue root;
 
@@ -33,17 +28,7 @@ public final class JsonDocument
 
     private JsonDocument(final String source, final String given)
     {
-        final boolean lacksBraces = JsonReader.lacksBraces(given);
-        final String text = lacksBraces ? "{" + given + "\n}" : given;
-        root = JsonReader.read(new Origin(source, notes), text);
-        if (lacksBraces)
-        {
-            root.note("the outer braces are missing; they were added");
-        }
-        if (!isStrict(text))
-        {
-            root.note("comments are not JSON, and neither are trailing commas; they were skipped");
-        }
+        root = JsonReader.readDocument(new Origin(source, notes), given);
     }
 
     public static JsonDocument of(final String source, final String text)
@@ -55,20 +40,6 @@ public final class JsonDocument
     public static JsonDocument of(final Path file)
     {
         return of(file.toString(), TextFile.read(file, JsonReader.CHARS_MAX, ErrorCode.JSON_MALFORMED));
-    }
-
-    private static boolean isStrict(final String text)
-    {
-        try (JsonParser parser = STRICT.createParser(text))
-        {
-            parser.nextToken();
-            parser.skipChildren();
-            return true;
-        }
-        catch (final IOException ex)
-        {
-            return false;
-        }
     }
 
     public JsonValue root()

@@ -1,17 +1,11 @@
 package io.muster.match.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.muster.game.json.JsonException;
+import io.muster.game.json.JsonText;
 import io.muster.match.json.JsonValue.Origin;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.JsonFile;
 import io.muster.node.text.TextFile;
 
 import java.io.BufferedReader;
@@ -25,25 +19,21 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Parses JSON into values that know their place. It limits what is in memory at once: a whole document, or one element
- * of a streamed list.
+ * Turns a {@link JsonText} into values that know their place. It limits what is in memory at once: a whole document, or
+ * one element of a streamed list.
  */
 public final class JsonReader
 {
     static final int CHARS_MAX = 8 << 20;
     private static final int VALUES_MAX = 100_000;
-    private static final int DEPTH_MAX = 32;
     private static final int START_CHARS = 256;
     private static final Pattern PROPERTY = Pattern.compile("\\s*\"\\w+\"\\s*:");
-    private static final JsonFactory LENIENT = JsonFactory.builder()
-        .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
-        .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(CHARS_MAX).build()).build();
 
     private final Origin origin;
     private final List<String> wrappers;
     /** Null if nothing is streamed. */
     private final Consumer<JsonValue> consumer;
-    private JsonParser parser;
+    private JsonText text;
     private long startChars;
     private int values;
 
@@ -58,6 +48,22 @@ public final class JsonReader
     static JsonValue read(final Origin origin, final String text)
     {
         return new JsonReader(origin, List.of(), null).parse(new StringReader(text));
+    }
+
+    /** Does the same for a whole document, with a note about each spelling that other programs would refuse. */
+    static JsonValue readDocument(final Origin origin, final String text)
+    {
+        final JsonReader reader = new JsonReader(origin, List.of(), null);
+        final JsonValue root = reader.parse(new StringReader(lacksBraces(text) ? "{" + text + "\n}" : text));
+        if (lacksBraces(text))
+        {
+            root.note("the outer braces are missing; they were added");
+        }
+        if (reader.text.hasExtras())
+        {
+            root.note("comments are not JSON, and neither are trailing commas; they were skipped");
+        }
+        return root;
     }
 
     /**
@@ -88,39 +94,35 @@ public final class JsonReader
     }
 
     /** True if a text starts with a property. PlayFab's documentation prints objects without their outer braces. */
-    static boolean lacksBraces(final CharSequence text)
+    private static boolean lacksBraces(final CharSequence text)
     {
         return PROPERTY.matcher(text).lookingAt();
     }
 
-    /** Returns the last value of a text, and closes it. */
-    private JsonValue parse(final Reader text)
+    /** Returns the last value of a text. */
+    private JsonValue parse(final Reader source)
     {
-        try (JsonParser opened = LENIENT.createParser(text))
+        try
         {
-            parser = opened;
-            JsonValue value = null;
-            while (parser.nextToken() != null)
-            {
-                require(value == null || consumer != null, "there is text after the end");
-                value = read(null, "", 0, consumer != null);
-                passOn(value);
-            }
-            if (value == null)
+            text = JsonText.of(origin.name(), source);
+            if (text.token().isEmpty())
             {
                 throw ErrorCode.JSON_MALFORMED.exception(origin.name() + " is empty");
             }
+            JsonValue value;
+            do
+            {
+                value = read(null, "", consumer != null);
+                passOn(value);
+            }
+            while (consumer != null && !text.token().isEmpty());
+            text.requireEnd();
             return value;
         }
-        catch (final JsonProcessingException ex)
+        catch (final JsonException ex)
         {
-            throw malformed(ex.getLocation() == null ? parser.currentLocation() : ex.getLocation(), "not JSON: " +
-                ex.getOriginalMessage().replaceAll("(?s) \\((start marker|for \\w+ starting).*|: enable `.*", "")
-                .replaceAll(", from `.*`", ""));
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.JSON_MALFORMED.exception(origin.name() + ": " + ex.getMessage());
+            throw ErrorCode.JSON_MALFORMED.exception(
+                origin.name() + ":" + ex.line + ":" + ex.column + ": " + ex.problem);
         }
     }
 
@@ -130,67 +132,30 @@ public final class JsonReader
         {
             consumer.accept(value);
             values = 0;
-            startChars = parser.currentLocation().getCharOffset();
+            startChars = text.offset();
         }
     }
 
-    private JsonValue read(final JsonValue parent, final Object key, final int depth, final boolean isStreamed)
-        throws IOException
+    private JsonValue read(final JsonValue parent, final Object key, final boolean isStreamed)
     {
-        final JsonLocation location = parser.currentTokenLocation();
-        require(depth <= DEPTH_MAX, "nested deeper than " + DEPTH_MAX + " levels");
-        require(++values <= VALUES_MAX && location.getCharOffset() - startChars <= CHARS_MAX,
-            "a rule set or a ticket has at most " + VALUES_MAX + " values and 8 MiB");
-        final JsonValue value =
-            new JsonValue(origin, parent, key, nodeOfToken(), location.getLineNr(), location.getColumnNr());
-        while (value.node().isObject() && parser.nextToken() != JsonToken.END_OBJECT)
+        if (++values > VALUES_MAX || text.offset() - startChars > CHARS_MAX)
         {
-            final String name = parser.currentName();
-            parser.nextToken();
-            value.add(read(value, name, depth + 1, isStreamed && parser.currentToken().isStructStart() &&
-                JsonValue.find(name, wrappers) != null));
+            throw text.error(text.line(), "a rule set or a ticket has at most " + VALUES_MAX + " values and 8 MiB");
         }
-        for (int i = 0; value.node().isArray() && parser.nextToken() != JsonToken.END_ARRAY; i++)
+        final JsonValue value = new JsonValue(origin, parent, key, JsonFile.nodeOf(text), text.line(), text.column());
+        final Consumer<JsonValue> onElement = isStreamed ? this::passOn : value::add;
+        final boolean isObject = text.readObject((name, line) ->
         {
-            final JsonValue element = read(value, i, depth + 1, isStreamed);
-            if (isStreamed)
+            final JsonValue member = read(value, name, isStreamed && JsonValue.find(name, wrappers) != null);
+            if (parent != null || !name.equals(JsonText.SCHEMA))
             {
-                passOn(element);
+                value.add(member);
             }
-            else
-            {
-                value.add(element);
-            }
+        });
+        if (!isObject && !text.readList((index) -> onElement.accept(read(value, index, isStreamed))))
+        {
+            text.next();
         }
         return value;
-    }
-
-    private JsonNode nodeOfToken() throws IOException
-    {
-        final JsonNodeFactory nodes = JsonNodeFactory.instance;
-        return switch (parser.currentToken())
-        {
-            case START_OBJECT -> nodes.objectNode();
-            case START_ARRAY -> nodes.arrayNode();
-            case VALUE_STRING -> nodes.textNode(parser.getText());
-            case VALUE_NUMBER_INT -> nodes.numberNode(parser.getBigIntegerValue());
-            case VALUE_NUMBER_FLOAT -> nodes.numberNode(parser.getDoubleValue());
-            case VALUE_NULL -> nodes.nullNode();
-            default -> nodes.booleanNode(parser.getBooleanValue());
-        };
-    }
-
-    private void require(final boolean holds, final String sentence)
-    {
-        if (!holds)
-        {
-            throw malformed(parser.currentTokenLocation(), sentence);
-        }
-    }
-
-    private CodedException malformed(final JsonLocation location, final String sentence)
-    {
-        return ErrorCode.JSON_MALFORMED.exception(
-            origin.name() + ":" + location.getLineNr() + ":" + location.getColumnNr() + ": " + sentence);
     }
 }

@@ -3,50 +3,44 @@ package io.muster.node.text;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.muster.game.json.JsonException;
+import io.muster.game.json.JsonText;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A JSON file that people write. Comments and trailing commas are read. Text after the end and a repeated key would
- * lose a part of the file, so they are refused. Each error is CONFIG_MALFORMED, with file, line and cause.
+ * A JSON file that people write, in the spellings of {@link JsonText}. A repeated key would lose a part of the file, so
+ * it is refused. Each error is CONFIG_MALFORMED, with file, line and cause.
  */
 public final class JsonFile
 {
-    private static final int DEPTH_MAX = 32;
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-        .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS)
-        .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-        .addModule(new SimpleModule().addDeserializer(int.class, new WholeNumbers()))
+    private static final ObjectMapper MAPPER = JsonMapper.builder().addModule(new SimpleModule()
+        .addDeserializer(int.class, new WholeNumbers(0)).addDeserializer(Integer.class, new WholeNumbers(null)))
         .build();
-    /** Strings and comments stay as they are. The groups are characters that come with a copy from a web page. */
-    private static final Pattern PASTED = Pattern.compile(
-        "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|(?:#|//).*|(?s:/\\*.*?(?:\\*/|\\z))" +
-        "|([\\p{Zs}\\u200B&&[^ ]])|(['\\u2018-\\u201F\\u00AB\\u00BB])|(```)");
 
-    private final Path file;
-    private final String text;
+    private final String file;
+    /** The text as plain JSON for the mapper. Unlike a tree it keeps the digits of a number such as 30.000. */
+    private final StringBuilder plain = new StringBuilder();
     private final Map<String, Value> values = new LinkedHashMap<>();
 
     /**
@@ -61,24 +55,26 @@ public final class JsonFile
     /** Checks the syntax of the text of a file. */
     public JsonFile(final Path file, final String given)
     {
+        this(file.toString(), given);
+    }
+
+    /** Checks the syntax of a text. @param file names the text in messages. */
+    public JsonFile(final String file, final String given)
+    {
         this.file = file;
-        text = PASTED.matcher(given).replaceAll((match) -> withoutPasted(given, match));
-        try (JsonParser parser = MAPPER.createParser(text))
+        try
         {
-            readValues(parser);
+            final JsonText text = JsonText.of(file, given);
+            if (text.token().isEmpty())
+            {
+                throw ErrorCode.CONFIG_MALFORMED.exception(file + " is empty");
+            }
+            read(text, "");
+            text.requireEnd();
         }
-        catch (final JsonEOFException ex)
+        catch (final JsonException ex)
         {
-            throw malformed(text.lines().count(), "the file ends too early; a closing brace or bracket is missing");
-        }
-        catch (final JsonProcessingException ex)
-        {
-            throw malformed(ex.getLocation() == null ? 1 : ex.getLocation().getLineNr(), "not JSON: " +
-                ex.getOriginalMessage().replaceAll("(?s) \\((start marker|for \\w+ starting).*|[:,] \\w+ `.*", ""));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
+            throw ErrorCode.CONFIG_MALFORMED.exception(ex.getMessage(), ex);
         }
     }
 
@@ -88,59 +84,55 @@ public final class JsonFile
         return new JsonFile(file, TextFile.read(file, bytesMax, ErrorCode.CONFIG_MISSING));
     }
 
-    private String withoutPasted(final String given, final MatchResult match)
+    private void read(final JsonText text, final String pointer)
     {
-        if (match.group(2) != null || match.group(3) != null)
+        final Value value = new Value(
+            pointer, nodeOf(text).asToken(), text.string() == null ? text.token() : text.string(), text.line());
+        final Value earlier = values.put(pointer, value);
+        if (earlier != null)
         {
-            throw malformed(given.substring(0, match.end()).lines().count(), match.group(2) == null ?
-                "a code fence of Markdown is not JSON; delete this line" :
-                "single and typographic quotes do not enclose a text in JSON; replace them by \"");
+            throw text.error(value.line, nameOf(pointer) + " is given twice; see also line " + earlier.line);
         }
-        return match.group(1) == null ? "$0" : " ";
+        plain.append(text.string() == null ? text.token() : JsonText.quoted(text.string()));
+        if (text.readList((index) -> readElement(text, "", pointer + "/" + index)))
+        {
+            plain.append(']');
+        }
+        else if (text.readObject((name, line) -> readElement(
+            text, JsonText.quoted(name) + ":", pointer + "/" + name.replace("~", "~0").replace("/", "~1"))))
+        {
+            plain.append('}');
+        }
+        else
+        {
+            text.next();
+        }
     }
 
-    private void readValues(final JsonParser parser) throws IOException
+    private void readElement(final JsonText text, final String label, final String pointer)
     {
-        do
+        if (pointer.equals("/" + JsonText.SCHEMA) && text.string() != null)
         {
-            final JsonToken token = parser.nextToken();
-            if (token == null)
-            {
-                throw ErrorCode.CONFIG_MALFORMED.exception(file + " is empty");
-            }
-            final int line = parser.currentTokenLocation().getLineNr();
-            if (parser.getParsingContext().getNestingDepth() > DEPTH_MAX)
-            {
-                throw malformed(line, "values are nested deeper than " + DEPTH_MAX + " levels");
-            }
-            if (token.isScalarValue() || token.isStructStart())
-            {
-                final String pointer = parser.getParsingContext().pathAsPointer().toString();
-                final Value earlier = values.put(pointer, new Value(pointer, token, parser.getText(), line));
-                if (earlier != null)
-                {
-                    throw malformed(line, nameOf(pointer) + " is given twice; see also line " + earlier.line);
-                }
-            }
+            text.next();
+            return;
         }
-        while (!parser.getParsingContext().inRoot());
-        requireEnd(parser);
+        plain.append("[{".indexOf(plain.charAt(plain.length() - 1)) < 0 ? "," : "").append(label);
+        read(text, pointer);
     }
 
-    private void requireEnd(final JsonParser parser) throws IOException
+    /** Returns the value of the present token, or an empty object or list at its start. */
+    public static JsonNode nodeOf(final JsonText text)
     {
-        final String cause = "text follows the end of the JSON value; look for a brace or bracket that closes early";
-        try
+        final JsonNodeFactory nodes = JsonNodeFactory.instance;
+        return text.string() != null ? nodes.textNode(text.string()) : switch (text.token())
         {
-            if (parser.nextToken() != null)
-            {
-                throw malformed(parser.currentTokenLocation().getLineNr(), cause);
-            }
-        }
-        catch (final JsonProcessingException ex)
-        {
-            throw malformed(parser.currentLocation().getLineNr(), cause);
-        }
+            case "{" -> nodes.objectNode();
+            case "[" -> nodes.arrayNode();
+            case "null" -> nodes.nullNode();
+            case "true", "false" -> nodes.booleanNode(text.token().equals("true"));
+            default -> text.number().chars().allMatch((c) -> c == '-' || Character.isDigit(c)) ?
+                nodes.numberNode(new BigInteger(text.token())) : nodes.numberNode(Double.parseDouble(text.token()));
+        };
     }
 
     /** Returns all values in the order of the file. */
@@ -154,7 +146,7 @@ public final class JsonFile
     {
         try
         {
-            final T contents = MAPPER.readValue(text, type);
+            final T contents = MAPPER.readValue(plain.toString(), type);
             if (contents == null)
             {
                 throw malformed("", "expected " + kindOf(type));
@@ -170,7 +162,7 @@ public final class JsonFile
         }
         catch (final JsonProcessingException ex)
         {
-            throw malformed(ex.getLocation().getLineNr(), "a number is too large");
+            throw malformed("", "a number or a name is too large");
         }
     }
 
@@ -196,7 +188,8 @@ public final class JsonFile
             return "one of " + MAPPER.valueToTree(type.getEnumConstants());
         }
         return type == String.class ? "a text in quotes" :
-            type.isPrimitive() ? "a whole number" : "an object in braces";
+            type == boolean.class || type == Boolean.class ? "true or false" :
+            type.isPrimitive() || Number.class.isAssignableFrom(type) ? "a whole number" : "an object in braces";
     }
 
     /** Refuses the file unless an object has each component of a record. Only a number may be null, which is 0. */
@@ -223,11 +216,6 @@ public final class JsonFile
     {
         return file + ":" + values.getOrDefault(pointer, values.get("")).line + ": " +
             (pointer.isEmpty() ? "" : nameOf(pointer) + ": ");
-    }
-
-    private CodedException malformed(final long line, final String cause)
-    {
-        return ErrorCode.CONFIG_MALFORMED.exception(file + ":" + line + ": " + cause);
     }
 
     private static String nameOf(final String pointer)
@@ -260,6 +248,13 @@ public final class JsonFile
     /** Reads a number as a setting is read. Jackson would cut 20.007 to 20, and read an empty text as 0. */
     private static final class WholeNumbers extends JsonDeserializer<Integer>
     {
+        private final Integer ofNull;
+
+        WholeNumbers(final Integer ofNull)
+        {
+            this.ofNull = ofNull;
+        }
+
         @Override
         public Integer deserialize(final JsonParser parser, final DeserializationContext context) throws IOException
         {
@@ -274,7 +269,7 @@ public final class JsonFile
         @Override
         public Integer getNullValue(final DeserializationContext context)
         {
-            return 0;
+            return ofNull;
         }
     }
 }
