@@ -1944,19 +1944,28 @@ namespace Muster.Protocol
 
     public sealed class ReadBalances : Message
     {
+        public bool TakesParts { get; set; }
+        public int Start { get; set; }
+        public long Version { get; set; }
         internal override int TemplateId => 374;
-        internal override int Length => 9;
+        internal override int Length => 22;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, CallId);
             block.PutNumber(8, 1, (long)Attempt);
+            block.PutNumber(9, 1, TakesParts ? 1 : 0);
+            block.PutNumber(10, 4, (long)Start);
+            block.PutNumber(14, 8, Version);
         }
 
         internal override void Read(Block block)
         {
             CallId = block.Number(0, 8);
             Attempt = (int)block.Number(8, 1);
+            TakesParts = block.Number(9, 1) == 1;
+            Start = (int)block.Number(10, 4);
+            Version = block.Number(14, 8);
         }
     }
 
@@ -1981,19 +1990,25 @@ namespace Muster.Protocol
 
     public sealed class BalancesRead : Message
     {
+        public long Version { get; set; }
+        public bool HasMore { get; set; }
         public List<BalancesReadBalancesEntry> Balances { get; set; } = new List<BalancesReadBalancesEntry>();
         internal override int TemplateId => 375;
-        internal override int Length => 8;
+        internal override int Length => 17;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, CallId);
+            block.PutNumber(8, 8, Version);
+            block.PutNumber(16, 1, HasMore ? 1 : 0);
             block.PutGroup(Balances, 65534, new BalancesReadBalancesEntry(), nameof(Balances));
         }
 
         internal override void Read(Block block)
         {
             CallId = block.Number(0, 8);
+            Version = block.Number(8, 8);
+            HasMore = block.Number(16, 1) == 1;
             block.Group(Balances, () => new BalancesReadBalancesEntry());
         }
     }
@@ -4912,10 +4927,12 @@ namespace Muster.Protocol
     {
         public long Writer { get; set; }
         public long Number { get; set; }
+        public bool TakesParts { get; set; }
+        public int Start { get; set; }
         public string Method { get; set; } = "";
         public string Arguments { get; set; } = "";
         internal override int TemplateId => 1000;
-        internal override int Length => 25;
+        internal override int Length => 30;
 
         internal override void Write(Block block)
         {
@@ -4923,6 +4940,8 @@ namespace Muster.Protocol
             block.PutNumber(8, 1, (long)Attempt);
             block.PutNumber(9, 8, Writer);
             block.PutNumber(17, 8, Number);
+            block.PutNumber(25, 1, TakesParts ? 1 : 0);
+            block.PutNumber(26, 4, (long)Start);
             block.PutData(Method, 48, nameof(Method));
             block.PutData(Arguments, 4096, nameof(Arguments));
         }
@@ -4933,6 +4952,8 @@ namespace Muster.Protocol
             Attempt = (int)block.Number(8, 1);
             Writer = block.Number(9, 8);
             Number = block.Number(17, 8);
+            TakesParts = block.Number(25, 1) == 1;
+            Start = (int)block.Number(26, 4);
             Method = block.Text();
             Arguments = block.Text();
         }
@@ -4941,14 +4962,16 @@ namespace Muster.Protocol
     public sealed class ServiceReplied : Message
     {
         public bool ChangesBalances { get; set; }
+        public int NextStart { get; set; }
         public string Result { get; set; } = "";
         internal override int TemplateId => 1001;
-        internal override int Length => 9;
+        internal override int Length => 13;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, CallId);
             block.PutNumber(8, 1, ChangesBalances ? 1 : 0);
+            block.PutNumber(9, 4, (long)NextStart);
             block.PutData(Result, 16000, nameof(Result));
         }
 
@@ -4956,6 +4979,7 @@ namespace Muster.Protocol
         {
             CallId = block.Number(0, 8);
             ChangesBalances = block.Number(8, 1) == 1;
+            NextStart = (int)block.Number(9, 4);
             Result = block.Text();
         }
     }

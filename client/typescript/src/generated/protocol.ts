@@ -114,8 +114,8 @@ export interface Messages {
     DocumentRead: { callId: number, version: number, totalBytes: number, part: Uint8Array };
     ListDocuments: { callId: number, attempt: number, collection: string, afterName: string };
     DocumentsListed: { callId: number, hasMore: boolean, documents: { version: number, totalBytes: number, name: string }[] };
-    ReadBalances: { callId: number, attempt: number };
-    BalancesRead: { callId: number, balances: { amount: number, asset: string }[] };
+    ReadBalances: { callId: number, attempt: number, takesParts: boolean, start: number, version: number };
+    BalancesRead: { callId: number, version: number, hasMore: boolean, balances: { amount: number, asset: string }[] };
     WriteDocument: { callId: number, attempt: number, writer: string, number: number, collection: string, expectedVersion: number, totalBytes: number, start: number, name: string, part: Uint8Array };
     DeleteDocument: { callId: number, attempt: number, writer: string, number: number, collection: string, expectedVersion: number, name: string };
     DocumentWritten: { callId: number, version: number };
@@ -201,8 +201,8 @@ export interface Messages {
     TypesAnnounced: { requestSeq: number, eventSeq: number, version: string, seatVersion: string, isFitting: boolean };
     ReadVersionFile: { queryId: number, version: string, partOffset: number, path: string };
     VersionFileRead: { queryId: number, fileLength: number, part: Uint8Array };
-    CallService: { callId: number, attempt: number, writer: string, number: number, method: string, arguments: string };
-    ServiceReplied: { callId: number, changesBalances: boolean, result: string };
+    CallService: { callId: number, attempt: number, writer: string, number: number, takesParts: boolean, start: number, method: string, arguments: string };
+    ServiceReplied: { callId: number, changesBalances: boolean, nextStart: number, result: string };
     ReadNotices: { callId: number, attempt: number, handled: string };
     NoticesRead: { callId: number, notices: { number: number, timeMs: number, sender: string, name: string, contents: string }[] };
     NearerNode: { nodeId: number };
@@ -261,8 +261,8 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     DocumentRead: [371, [[['callId', 8, 'int'], ['version', 8, 'int'], ['totalBytes', 4, 'int']], [], [['part', 16384, 0]]]],
     ListDocuments: [372, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['collection', 8, 'word']], [], [['afterName', 48, 1]]]],
     DocumentsListed: [373, [[['callId', 8, 'int'], ['hasMore', 1, 'bool']], [['documents', 65534, [[['version', 8, 'int'], ['totalBytes', 4, 'int']], [], [['name', 48, 1]]]]]]],
-    ReadBalances: [374, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]]],
-    BalancesRead: [375, [[['callId', 8, 'int']], [['balances', 65534, [[['amount', 8, 'int']], [], [['asset', 48, 1]]]]]]],
+    ReadBalances: [374, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['takesParts', 1, 'bool'], ['start', 4, 'int'], ['version', 8, 'int']]]],
+    BalancesRead: [375, [[['callId', 8, 'int'], ['version', 8, 'int'], ['hasMore', 1, 'bool']], [['balances', 65534, [[['amount', 8, 'int']], [], [['asset', 48, 1]]]]]]],
     WriteDocument: [376, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['collection', 8, 'word'], ['expectedVersion', 8, 'int'], ['totalBytes', 4, 'int'], ['start', 4, 'int']], [], [['name', 48, 1], ['part', 16384, 0]]]],
     DeleteDocument: [377, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['collection', 8, 'word'], ['expectedVersion', 8, 'int']], [], [['name', 48, 1]]]],
     DocumentWritten: [378, [[['callId', 8, 'int'], ['version', 8, 'int']]]],
@@ -348,8 +348,8 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     TypesAnnounced: [978, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['version', 8, 'word'], ['seatVersion', 8, 'word'], ['isFitting', 1, 'bool']]]],
     ReadVersionFile: [979, [[['queryId', 8, 'int'], ['version', 8, 'word'], ['partOffset', 4, 'int']], [], [['path', 248, 1]]]],
     VersionFileRead: [980, [[['queryId', 8, 'int'], ['fileLength', 4, 'int']], [], [['part', 30000, 0]]]],
-    CallService: [1000, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int']], [], [['method', 48, 1], ['arguments', 4096, 1]]]],
-    ServiceReplied: [1001, [[['callId', 8, 'int'], ['changesBalances', 1, 'bool']], [], [['result', 16000, 1]]]],
+    CallService: [1000, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['takesParts', 1, 'bool'], ['start', 4, 'int']], [], [['method', 48, 1], ['arguments', 4096, 1]]]],
+    ServiceReplied: [1001, [[['callId', 8, 'int'], ['changesBalances', 1, 'bool'], ['nextStart', 4, 'int']], [], [['result', 16000, 1]]]],
     ReadNotices: [1002, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['handled', 8, 'id']]]],
     NoticesRead: [1003, [[['callId', 8, 'int']], [['notices', 32, [[['number', 8, 'int'], ['timeMs', 8, 'int'], ['sender', 8, 'id']], [], [['name', 48, 1], ['contents', 16000, 1]]]]]]],
     NearerNode: [1014, [[['nodeId', 4, 'int']]]],

@@ -499,7 +499,7 @@
             <validValue name="CHAT" description="The check of a chat message">12</validValue>
         </enum>
         <enum name="EffectKind" encodingType="uint8" description="Something that a call of a service has read or wants done. Each kind names its fields">
-            <validValue name="WANT" description="The call must run again with the document of collection and name; with the whole collection if the name is empty">1</validValue>
+            <validValue name="WANT" description="The call must run again with the document of collection and name; with the whole collection if the name is empty. Without a collection it wants a balance, or all">1</validValue>
             <validValue name="READ" description="The call has read the document of collection and name; the whole collection if the name is empty">2</validValue>
             <validValue name="READ_BALANCE" description="The call has read the balance of name; all balances if the name is empty">3</validValue>
             <validValue name="PUT" description="Stores contents under collection and name">4</validValue>
@@ -3314,9 +3314,14 @@
     <sbe:message name="ReadBalances" id="374" semanticType="player>world" sinceVersion="5" description="Reads the player's own currencies and items. The reply is BalancesRead">
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
+        <field name="takesParts" id="70" type="BooleanType" sinceVersion="7" description="TRUE if the client follows hasMore. Otherwise balances that need several replies are refused with PAYLOAD_TOO_LARGE"/>
+        <field name="start" id="71" type="int32" sinceVersion="7" description="The number of balances that the client has received"/>
+        <field name="version" id="72" type="int64" sinceVersion="7" description="Of those balances"/>
     </sbe:message>
-    <sbe:message name="BalancesRead" id="375" semanticType="world>player" sinceVersion="5" description="All balances that are not zero">
+    <sbe:message name="BalancesRead" id="375" semanticType="world>player" sinceVersion="5" description="The balances that are not zero, in the order of their names">
         <field name="callId" id="1" type="int64"/>
+        <field name="version" id="70" type="int64" sinceVersion="7" description="If it differs from the version of the request, this reply begins again with the first balance"/>
+        <field name="hasMore" id="71" type="BooleanType" sinceVersion="7" description="If TRUE, read again with start and version"/>
         <group name="balances" id="2" dimensionType="groupSizeEncoding">
             <field name="amount" id="3" type="int64"/>
             <data name="asset" id="4" type="keyString" description="A currency or an item"/>
@@ -4807,12 +4812,15 @@
         <field name="attempt" id="2" type="uint8"/>
         <field name="writer" id="3" type="int64" description="As in WriteDocument"/>
         <field name="number" id="4" type="int64" description="As in WriteDocument"/>
+        <field name="takesParts" id="70" type="BooleanType" sinceVersion="7" description="TRUE if the client follows nextStart. Otherwise a call with a longer result is refused with PAYLOAD_TOO_LARGE"/>
+        <field name="start" id="71" type="int32" sinceVersion="7" description="0, or nextStart of the previous reply"/>
         <data name="method" id="5" type="keyString" description="Such as shop.buy"/>
         <data name="arguments" id="6" type="argumentsString" description="An object with the parameters by name"/>
     </sbe:message>
     <sbe:message name="ServiceReplied" id="1001" semanticType="world>player,session" sinceVersion="6" description="The effects of a call are in the store">
         <field name="callId" id="1" type="int64"/>
         <field name="changesBalances" id="3" type="BooleanType" description="If TRUE, the session node also sends BalancesChanged"/>
+        <field name="nextStart" id="70" type="int32" sinceVersion="7" description="If above 0, the result continues: repeat the call with this start and a new callId"/>
         <data name="result" id="2" type="valueString"/>
     </sbe:message>
     <sbe:message name="ReadNotices" id="1002" semanticType="player>world" sinceVersion="6" description="Marks notices as handled, and reads the next ones. BalancesChanged announces new notices. The reply is NoticesRead">
@@ -4849,6 +4857,8 @@
         <field name="timeMs" id="4" type="int64"/>
         <field name="nodeId" id="5" type="int32" description="The sender"/>
         <field name="trigger" id="6" type="Trigger"/>
+        <field name="resultBytesMax" id="70" type="int32" sinceVersion="7" description="What the caller can receive. 0 for a run with the rules of level 6"/>
+        <field name="lacksBalances" id="71" type="BooleanType" sinceVersion="7" description="TRUE if the group has only some balances, then also with the amount 0"/>
         <group name="balances" id="7" dimensionType="groupSizeEncoding">
             <field name="amount" id="8" type="int64"/>
             <data name="asset" id="9" type="keyString"/>
@@ -4882,6 +4892,19 @@
             <data name="contents" id="11" type="documentBytes"/>
         </group>
         <data name="text" id="12" type="valueString" description="The result, or the detail of a refusal"/>
+        <data name="longResult" id="70" type="longBytes" sinceVersion="7" description="In place of the text, a result that is too long for it"/>
+    </sbe:message>
+    <sbe:message name="PacketPart" id="1040" semanticType="world,game>world,game" sinceVersion="7" description="A part of an OwnerRead, a RunCall or a CallRan above 120 KiB. The reply is PacketPartTaken">
+        <field name="packetId" id="1" type="int64"/>
+        <field name="nodeId" id="2" type="int32" description="The sender"/>
+        <field name="totalBytes" id="3" type="int32"/>
+        <field name="start" id="4" type="int32"/>
+        <data name="part" id="5" type="documentBytes"/>
+    </sbe:message>
+    <sbe:message name="PacketPartTaken" id="1041" semanticType="world,game>world,game" sinceVersion="7" description="Asks for the next part of a packet">
+        <field name="packetId" id="1" type="int64"/>
+        <field name="nodeId" id="2" type="int32" description="The sender"/>
+        <field name="receivedBytes" id="3" type="int32"/>
     </sbe:message>
     <sbe:message name="CallFaulted" id="1019" semanticType="world>game" sinceVersion="7" description="Has a call listed as a crash that has not thrown, and waits for another release">
         <field name="callId" id="1" type="int64"/>

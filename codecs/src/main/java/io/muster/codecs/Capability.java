@@ -43,6 +43,9 @@ public enum Capability
     NORMALIZED_PASSWORDS(6),
     /** Ids of the event stream that end with the time of the event. */
     TIMED_EVENT_IDS(6),
+
+    /** Accounts with thousands of balances, which calls read on demand, and long calls and results. */
+    LARGE_ACCOUNTS(7),
     /** Inboxes for sends and hooks, and failed work that keeps its cause, is listed, and returns to its sender. */
     WAITING_WORK(7),
     /** The random numbers of a refused call are kept for its next attempt. */

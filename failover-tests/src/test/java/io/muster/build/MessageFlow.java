@@ -54,6 +54,9 @@ final class MessageFlow
     /** Converts the commands in logs of schema 1, and so encodes what nodes would send today. */
     private static final String CONVERTER = "Schema1Batch";
 
+    /** Is in the module {@code node}, since game nodes and world nodes both run it. */
+    private static final String LONG_PACKETS = "LongPackets";
+
     /** The spool of a game node stores writes as their messages, and reads them back. */
     private static final Pattern SPOOL =
         Pattern.compile("game (store\\.)?(OwnerWrites|EarlierWrites|WriteMessages).* \\S+WriteOwnerDecoder");
@@ -77,6 +80,7 @@ final class MessageFlow
             .filter((use) -> !EXEMPT.contains(use.module) && owners.containsKey(use.codec))
             .filter((use) -> !use.className.contains(PROBE) && !use.className.contains(CONVERTER))
             .filter((use) -> !SPOOL.matcher(use.module + " " + use.className + " " + use.codec).matches())
+            .map((use) -> use.className.contains(LONG_PACKETS) ? new CodecUse("game", use.className, use.codec) : use)
             .forEach(uses::add);
     }
 

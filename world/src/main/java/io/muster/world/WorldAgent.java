@@ -11,10 +11,12 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.SlotTable;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.ClusterRules;
 import io.muster.node.link.LinkListener;
+import io.muster.node.play.LongPackets;
 import io.muster.node.status.Counters;
 import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
@@ -22,6 +24,7 @@ import io.muster.world.sql.Schema;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.function.Function;
@@ -48,6 +51,8 @@ public final class WorldAgent implements Agent, LinkListener
     private final WorldFeatures features;
     private final WorldCounters counters;
     private final WorldBackend backend;
+    private final LongPackets longPackets;
+    private final MessageHandler toNodes;
 
     private boolean isLinked;
     private DatabaseIds offered;
@@ -74,6 +79,8 @@ public final class WorldAgent implements Agent, LinkListener
         this.features = features;
         this.counters = new WorldCounters(counters);
         backend = backendOf.apply(this);
+        longPackets = new LongPackets(nodeId, (to, packet, offset, length) -> backend.sendPacket(to, packet, length));
+        toNodes = longPackets::send;
     }
 
     /** True while the master knows this node and has accepted its store. Any thread may call this. */
@@ -104,9 +111,10 @@ public final class WorldAgent implements Agent, LinkListener
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
+        longPackets.poll(nowNs);
         counters.debts.setRelease(isShipper ? features.debts().poll(nowNs) : 0);
         return offerStore() + features.poll(nowNs) + features.services().poll(nowNs, isShipper) +
-            outbox.flush(backend) +
+            outbox.flush(backend, toNodes) +
             outbox.queries().flush(backend, nodeId, nowNs) + backend.poll(nowNs, packets);
     }
 
@@ -132,8 +140,16 @@ public final class WorldAgent implements Agent, LinkListener
      */
     private void onPacket(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (FRAMES.check(PACKETS, buffer, offset, length) != RefusalCode.NONE ||
-            acceptedStoreId != 0 && !features.onPacket(buffer, offset))
+        final boolean isWellFormed = FRAMES.check(PACKETS, buffer, offset, length) == RefusalCode.NONE;
+        if (isWellFormed && LongPackets.handles(FrameSchema.templateId(buffer, offset)))
+        {
+            final DirectBuffer whole = longPackets.receive(buffer, offset);
+            if (whole != null)
+            {
+                onPacket(whole, 0, whole.capacity());
+            }
+        }
+        else if (!isWellFormed || acceptedStoreId != 0 && !features.onPacket(buffer, offset))
         {
             counters.malformed.incrementRelease();
         }

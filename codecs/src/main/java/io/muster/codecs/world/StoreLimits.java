@@ -1,5 +1,6 @@
 package io.muster.codecs.world;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 
 /** The limits of the store, and the numbers with a fixed meaning in its messages. */
@@ -20,8 +21,17 @@ public final class StoreLimits
     public static final int OWNER_DOCUMENTS_MAX = 1_024;
     /** Bytes of all documents of one owner. */
     public static final int OWNER_BYTES_MAX = 1 << 20;
-    /** Balances of one owner that are not zero. */
+    /** Balances that are not zero: of a guild, and of any owner without {@link Capability#LARGE_ACCOUNTS}. */
     public static final int OWNER_BALANCES_MAX = 512;
+
+    /** Balances of one account that are not zero. */
+    public static final int ACCOUNT_BALANCES_MAX = 8_192;
+
+    /** Timers and offers of one owner. A call that adds one beyond it gets OWNER_FULL. */
+    public static final int OWNER_TIMERS_MAX = 256;
+
+    /** Bytes of the JSON of the result of a call. A call with a longer result is refused with PAYLOAD_TOO_LARGE. */
+    public static final int RESULT_BYTES_MAX = 512 * 1024;
     /** A balance, which JavaScript must hold exactly. A higher one is refused with BALANCE_TOO_HIGH. */
     public static final long BALANCE_MAX = (1L << 53) - 1;
     /** The expected version of a change that applies to any version. */

@@ -10,6 +10,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RunCallDecoder;
 import io.muster.codecs.ServicesOfferedEncoder;
 import io.muster.codecs.Trigger;
+import io.muster.codecs.ValueStringEncoder;
 import io.muster.game.Account;
 import io.muster.game.Document;
 import io.muster.game.GameRandom;
@@ -73,7 +74,9 @@ public final class CallMessages
             .collection(it.collection().isEmpty() ? Keyword.NONE : Keyword.of(it.collection())).account(it.account())
             .amount(it.amount()).kind(EffectKind.valueOf(it.kind().name())).name(it.name())
             .putContents(it.contents(), 0, it.contents().length));
-        message.text(textOf(result));
+        final byte[] text = textOf(result).getBytes(StandardCharsets.UTF_8);
+        final int shortBytes = text.length <= ValueStringEncoder.lengthMaxValue() ? text.length : 0;
+        message.putText(text, 0, shortBytes).putLongResult(text, 0, text.length - shortBytes);
         return Arrays.copyOf(message.buffer().byteArray(), message.limit());
     }
 

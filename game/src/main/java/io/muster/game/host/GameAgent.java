@@ -11,6 +11,7 @@ import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.game.version.VersionReports;
 import io.muster.game.worker.WorkerChannel;
+import io.muster.node.play.LongPackets;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -48,6 +49,8 @@ public final class GameAgent implements Agent
     private final BlockedSteps blockedSteps;
     private final AgentCommands commands;
     private final PacketRouter packets;
+    private final LongPackets longPackets;
+    private final MessageHandler toWorld;
     private final InputDeferral deferral;
     private final PlayPort players;
     private final MasterPort master;
@@ -65,6 +68,7 @@ public final class GameAgent implements Agent
 
     /** @param types whose attributes and tags are declared to the master. */
     GameAgent(
+        final int nodeId,
         final NanoClock clock,
         final List<WorkerChannel> channels,
         final List<GameType> types,
@@ -85,7 +89,9 @@ public final class GameAgent implements Agent
         blockedSteps = new BlockedSteps(workers, commands, settings.limits.standbyTimeoutNs());
         store = environment.store();
         events = environment.events();
-        packets = new PacketRouter(workers, store, events, services, counters);
+        longPackets = new LongPackets(nodeId, toPlayers);
+        toWorld = longPackets::send;
+        packets = new PacketRouter(workers, store, events, services, longPackets, counters);
         deferral = new InputDeferral(channels.stream().map(WorkerChannel::progress).toList(), clock.nanoTime());
         players = environment.players();
         saves = environment.saves();
@@ -178,7 +184,8 @@ public final class GameAgent implements Agent
         watchdog.check(nowNs);
         blockedSteps.check(nowNs);
         commands.versions.poll(nowNs);
-        return services.poll(nowNs, toPlayers) + sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
+        longPackets.poll(nowNs);
+        return services.poll(nowNs, toWorld) + sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
             players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs) +
             (stop.hasBegun() ? 0 : resume.poll(master, nowNs)) +
             stop.poll(master, maySaveGames(), nowNs);

@@ -68,8 +68,9 @@ public final class GameHost implements AutoCloseable
         }
         final VersionReports versions =
             new VersionReports(library, source, settings.types.isBlank(), environment.reports()::onError);
-        agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted),
-            stepLimits, versions, new ServiceHost(services, versions, environment.reports()));
+        agent = new GameAgent(services.nodeId(), clock, channels, types, settings, environment,
+            new HostCounters(counters, counted), stepLimits, versions,
+            new ServiceHost(services, versions, environment.reports()));
     }
 
     public GameAgent agent()

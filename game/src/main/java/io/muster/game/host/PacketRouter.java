@@ -19,6 +19,7 @@ import io.muster.game.standby.Standbys;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerChannel;
+import io.muster.node.play.LongPackets;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -53,6 +54,7 @@ final class PacketRouter implements FragmentHandler
     private final StoreChannel store;
     private final EventSender events;
     private final ServiceHost services;
+    private final LongPackets longPackets;
     private final HostCounters counters;
     private long packets;
 
@@ -61,9 +63,11 @@ final class PacketRouter implements FragmentHandler
         final StoreChannel store,
         final EventSender events,
         final ServiceHost services,
+        final LongPackets longPackets,
         final HostCounters counters)
     {
         this.services = services;
+        this.longPackets = longPackets;
         this.workers = workers;
         this.store = store;
         this.events = events;
@@ -134,6 +138,14 @@ final class PacketRouter implements FragmentHandler
         else if (FrameSchema.templateId(buffer, offset) == CallFaultedDecoder.TEMPLATE_ID)
         {
             services.on(new CallFaultedDecoder().wrapAndApplyHeader(buffer, offset, header));
+        }
+        else if (LongPackets.handles(FrameSchema.templateId(buffer, offset)))
+        {
+            final DirectBuffer whole = longPackets.receive(buffer, offset);
+            if (whole != null)
+            {
+                onOtherPacket(whole, 0, whole.capacity());
+            }
         }
         else
         {

@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.node.link.ClusterRules;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.MessageHandler;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -129,6 +130,12 @@ public final class Outbox
     /** Sends what waits. Only the agent calls this method. @return work done. */
     public int flush(final WorldBackend backend)
     {
+        return flush(backend, (nodeId, packet, offset, length) -> backend.sendPacket(nodeId, packet, length));
+    }
+
+    /** @param toNodes sends the packets in place of the backend, with the id of the node as their type. */
+    public int flush(final WorldBackend backend, final MessageHandler toNodes)
+    {
         int sent = 0;
         while (!commands.isEmpty() && backend.sendCommand(buffer, 0, commands.peek().encode(buffer, header)))
         {
@@ -138,7 +145,7 @@ public final class Outbox
         for (; sent < PACKETS_PER_CYCLE && !packets.isEmpty(); sent++)
         {
             final Packet packet = packets.remove();
-            backend.sendPacket(packet.nodeId, buffer, packet.message.encode(buffer, header));
+            toNodes.onMessage(packet.nodeId, buffer, 0, packet.message.encode(buffer, header));
         }
         return sent;
     }

@@ -38,7 +38,11 @@ record Run(RefusalCode code, String text, List<Effect> effects, boolean hasDrawn
             it.getContents(contents, 0, contents.length);
             effects.add(new Effect(it.kind(), it.collection(), name, it.account(), it.amount(), contents));
         }
-        return new Run(code, packet.text(), effects, packet.hasDrawn() == BooleanType.TRUE, packet.nodeId());
+        final String text = packet.text();
+        final byte[] longResult = new byte[packet.longResultLength()];
+        packet.getLongResult(longResult, 0, longResult.length);
+        return new Run(code, text + new String(longResult, StandardCharsets.UTF_8),
+            effects, packet.hasDrawn() == BooleanType.TRUE, packet.nodeId());
     }
 
     List<Effect> all(final EffectKind kind)
