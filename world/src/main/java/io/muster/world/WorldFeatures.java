@@ -194,7 +194,7 @@ public final class WorldFeatures
         mutes = new MuteCommands(outbox, events);
         reports = new ReportQueue(store, events);
         reportCalls = new ReportCalls(reports, chat, outbox);
-        nodeRequests = new NodeRequests(store, outbox, services::withWork, services::onStored);
+        nodeRequests = new NodeRequests(store, outbox, services::withWork, services::onStored, services::beforeSeat);
         playerReads = new PlayerReads(store, outbox, collections, accounts.profiles());
         ledgerReads = new LedgerReads(store, outbox);
         assets = new Assets(outbox);

@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -42,17 +44,21 @@ public final class NodeRequests
     private final Outbox outbox;
     private final UnaryOperator<Write> withWork;
     private final Consumer<Write> onStored;
+    private final LongFunction<CompletableFuture<?>> beforeSeat;
 
     /** Creates the requests of a node without services. */
     public NodeRequests(final Store store, final Outbox outbox)
     {
-        this(store, outbox, UnaryOperator.identity(), (write) -> {});
+        this(store, outbox, UnaryOperator.identity(), (write) -> {},
+            (owner) -> CompletableFuture.completedFuture(null));
     }
 
     /** @param withWork adds the work of a trade to a write, which {@code onStored} then does. */
     public NodeRequests(
-        final Store store, final Outbox outbox, final UnaryOperator<Write> withWork, final Consumer<Write> onStored)
+        final Store store, final Outbox outbox, final UnaryOperator<Write> withWork, final Consumer<Write> onStored,
+        final LongFunction<CompletableFuture<?>> beforeSeat)
     {
+        this.beforeSeat = beforeSeat;
         this.withWork = withWork;
         this.onStored = onStored;
         this.store = store;
@@ -120,12 +126,16 @@ public final class NodeRequests
     /** A watching seat leaves a mark with its fence, by which the store lets the player move assets out. */
     private CompletableFuture<OwnerState> read(final ReadOwnerDecoder packet, final Set<Long> collections)
     {
+        final long owner = packet.owner();
+        final long fence = packet.fence();
+        final Supplier<CompletableFuture<OwnerState>> read = () -> fence == 0 ? store.read(owner, 0, collections) :
+            beforeSeat.apply(owner).thenCompose((ignored) -> store.read(owner, fence, collections));
         if (packet.isWatching() != BooleanType.TRUE)
         {
-            return store.read(packet.owner(), packet.fence(), collections);
+            return read.get();
         }
-        return store.write(new Write(packet.owner(), Writers.ofWatchingSeats(), packet.fence(), 0, 0, false, List.of()))
-            .thenCombine(store.read(packet.owner(), packet.fence(), collections), (marked, state) ->
+        return store.write(new Write(owner, Writers.ofWatchingSeats(), fence, 0, 0, false, List.of()))
+            .thenCombine(read.get(), (marked, state) ->
             marked.result() == WriteResult.UNKNOWN ? OwnerState.refused(RefusalCode.STORE_AWAY) : state);
     }
 

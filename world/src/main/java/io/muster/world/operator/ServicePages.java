@@ -53,7 +53,7 @@ public record ServicePages(Services services, AccountOperations accounts, Store 
         }
         final boolean isOwn = reply.code() == RefusalCode.CALL_DECLINED;
         return result.put("outcome", "refused").put("code", isOwn ? reply.text() : reply.code().name())
-            .put("detail", isOwn ? "" : reply.text().isEmpty() ? RefusalSentences.of(reply.code()) : reply.text());
+            .put("detail", isOwn ? "" : reply.explanation());
     }
 
     private static void requireOutcome(final Reply reply)
@@ -64,7 +64,7 @@ public record ServicePages(Services services, AccountOperations accounts, Store 
             throw reply.code() == RefusalCode.OWNER_DELETED ? OperatorPages.errorOf(reply.code()) :
                 ErrorCode.KEY_REUSED.exception("the key belongs to another call; nothing was changed");
         }
-        if (reply.mayPass())
+        if (reply.mayPass() && !reply.isMisfit())
         {
             throw reply.isAway() ? ErrorCode.WORLD_DATABASE_AWAY.exception(cause) :
                 reply.code() == RefusalCode.CALL_FAILED ?

@@ -42,6 +42,16 @@ record Books(List<Document> documents)
         });
     }
 
+    /** Like {@link #read}, with the documents of the inbox, which may be many. */
+    static CompletableFuture<Books> readWithInbox(final Store store, final long owner)
+    {
+        return store.read(owner, 0, Set.of(StoreLimits.SERVICES, StoreLimits.INBOX)).thenApply((state) ->
+        {
+            Futures.requireUnlessDeleted(state.code());
+            return new Books(state.documents());
+        });
+    }
+
     static long ownerOf(final long accountId)
     {
         return accountId == 0 ? CLUSTER : accountId;
@@ -61,12 +71,12 @@ record Books(List<Document> documents)
     /** Returns the change that deletes a document unless it has changed. */
     static Change delete(final Document document)
     {
-        return Change.delete(StoreLimits.SERVICES, document.name(), document.version());
+        return Change.delete(document.collection(), document.name(), document.version());
     }
 
     static long dueMsOf(final Document document)
     {
-        return DueNames.dueMsOf(document.collection(), document.name());
+        return DueNames.dueMsOf(StoreLimits.SERVICES, document.name());
     }
 
     /** Returns a document, which has the version ABSENT if it does not exist. */
@@ -85,6 +95,12 @@ record Books(List<Document> documents)
     List<Document> waiting()
     {
         return documents.stream().filter((it) -> dueMsOf(it) != Long.MAX_VALUE).toList();
+    }
+
+    /** Returns the tasks without the alarms, in the order in which they are done. */
+    List<Work> work()
+    {
+        return waiting().stream().filter((it) -> !DueNames.isAlarm(it)).map(Work::of).sorted(Work.ORDER).toList();
     }
 
     /** Returns the waiting document with a key, or null. */

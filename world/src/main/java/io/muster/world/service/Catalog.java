@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ServicesOfferedDecoder;
 import io.muster.codecs.SwitchHooksEncoder;
 import io.muster.codecs.Trigger;
+import io.muster.codecs.match.TextHash;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.Change;
@@ -51,6 +52,7 @@ final class Catalog
     private CompletableFuture<?> access = Futures.DONE;
     private long accessNs;
     private volatile boolean isAccepted;
+    private volatile long release;
 
     /** @param name as in RunCall. */
     record Method(Trigger trigger, String name, String label, String schedule, String zone)
@@ -91,6 +93,18 @@ final class Catalog
     Method find(final Trigger trigger, final String name)
     {
         return methods().stream().filter((it) -> it.isFor(trigger, name)).findFirst().orElse(null);
+    }
+
+    /** Returns a number that changes with the code and the balance data that run. It is 0 without a game node. */
+    long release()
+    {
+        return release;
+    }
+
+    /** Returns the id of a game node that is up, or 0. */
+    int anyNode()
+    {
+        return live.keySet().stream().findFirst().orElse(0);
     }
 
     boolean has(final Trigger hook)
@@ -142,6 +156,7 @@ final class Catalog
         live = up;
         methods = offers.values().stream().flatMap((it) -> it.methods.stream()).distinct().toList();
         hooks = hooksOf(methods);
+        release = up.values().stream().mapToLong((it) -> TextHash.of(it.version + " " + it.methods)).distinct().sum();
     }
 
     /** Reads the stored catalog once, and stores and announces each change. */

@@ -5,7 +5,6 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportScoreEncoder;
-import io.muster.codecs.Trigger;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.debt.Debts;
@@ -27,6 +26,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Does the {@link Task} of each kind, and deletes its document. A future fails if the work must be done again. */
 final class Deliveries
@@ -59,7 +60,7 @@ final class Deliveries
         final CompletableFuture<Void> turn = new CompletableFuture<>();
         underWay.addAll(names);
         return Objects.requireNonNullElse(lastTurns.put(owner, turn), Futures.DONE)
-            .thenCompose((ignored) -> Futures.each(stored, (it) -> send(owner, Task.read(it.contents(), Task.class))))
+            .thenCompose((ignored) -> Futures.each(stored, (it) -> send(owner, taskOf(it))))
             .thenCompose((ignored) -> commit(Commit.of(owner, names.stream()
                 .map((it) -> Change.delete(StoreLimits.SERVICES, it, StoreLimits.ANY_VERSION)).toArray(Change[]::new))))
             .whenComplete((ignored, error) ->
@@ -82,37 +83,62 @@ final class Deliveries
     List<Change> unfinished(final Books books)
     {
         return books.waiting().stream()
-            .filter((it) -> DueNames.keyOf(it.name()).startsWith("w") && !underWay.contains(it.name()))
-            .filter((it) -> !Task.of(it).waits() && Task.of(it).delays() == 0)
+            .filter((it) -> DueNames.keyOf(it.name()).startsWith("w") && !underWay.contains(it.name())).map(Work::of)
+            .filter((it) -> !it.task().waits() && (it.task().delays() == 0 || it.task().kind() == Task.Sort.SEND))
+            .sorted(Work.ORDER).map(Work::document)
             .map((it) -> Change.put(it.collection(), it.name(), it.version(), it.contents())).toList();
     }
 
-    /** Returns the due work, without the work that {@link #deliverAll} has, and the work that must follow that. */
-    List<Document> due(final Books books)
+    /** Does new work after the {@link #unfinished} work. A send that was put off holds up only its own receiver. */
+    void deliverAfter(final long owner, final List<Change> unfinished, final List<Change> stored)
     {
-        final List<Document> due = new ArrayList<>();
+        final Set<Long> receivers = unfinished.isEmpty() ? Set.of() : stored.stream().map(Deliveries::taskOf)
+            .filter((it) -> it.kind() == Task.Sort.SEND).map(Task::account).collect(Collectors.toSet());
+        final Stream<Change> earlier =
+            unfinished.stream().filter((it) -> taskOf(it).delays() == 0 || receivers.contains(taskOf(it).account()));
+        deliverAll(owner, stored.isEmpty() ? stored : Stream.concat(earlier, stored.stream()).toList());
+    }
+
+    private static Task taskOf(final Change put)
+    {
+        return Task.read(put.contents(), Task.class);
+    }
+
+    /** Returns the work without that which {@link #deliverAll} has, and the work that must follow that. */
+    List<Work> idle(final Books books)
+    {
+        final List<Work> idle = new ArrayList<>();
         boolean isBehind = false;
-        for (final Document task : books.waiting())
+        for (final Work work : books.work())
         {
-            isBehind |= underWay.contains(task.name());
-            if (Books.dueMsOf(task) <= parts.nowMs() && (!isBehind || Task.of(task).waits()))
+            isBehind |= underWay.contains(work.document().name());
+            if (!isBehind || work.task().waits() || work.isInInbox())
             {
-                due.add(task);
+                idle.add(work);
             }
         }
 
-        return due;
+        return idle;
     }
 
+    /** Does stored work that is no call. */
     CompletableFuture<?> deliver(final long owner, final Document document)
     {
         final Task work = Task.of(document);
-        return switch (work.kind())
+        return work.kind() == Task.Sort.OFFER ? refund(owner, document, work) :
+            (work.kind() == Task.Sort.CREDIT && work.account() != owner ? payLate(owner, work) : send(owner, work))
+            .thenCompose((ignored) -> commit(Commit.of(owner, Books.delete(document))));
+    }
+
+    /** The receiver was checked before the commit, but may have been erased since. */
+    private CompletableFuture<?> payLate(final long owner, final Task credit)
+    {
+        return store.read(credit.account(), 0, Set.of()).thenCompose((receiver) ->
         {
-            case RUN -> run(owner, document, work);
-            case OFFER -> refund(owner, document, work);
-            default -> send(owner, work).thenCompose((ignored) -> commit(Commit.of(owner, Books.delete(document))));
-        };
+            Futures.requireUnlessDeleted(receiver.code());
+            return receiver.code() == RefusalCode.NONE ? send(owner, credit).thenApply((ignored) -> null) :
+                parts.inboxes.giveBack(owner, credit.account(), credit);
+        });
     }
 
     private CompletableFuture<?> send(final long owner, final Task work)
@@ -134,8 +160,8 @@ final class Deliveries
                 work.callId(),
                 EventType.unlessZero(Books.accountOf(owner)),
                 Task.read(work.text().getBytes(StandardCharsets.UTF_8), JsonNode.class));
-            default -> enqueue(Books.ownerOf(work.account()), new Task(Task.Sort.RUN, work.id(), 0, work.timeMs(), 0,
-                work.name(), work.text(), null, null, 0));
+            case RETURNED -> parts.inboxes.giveBack(owner, work.account(), work);
+            default -> parts.inboxes.send(owner, work);
         };
     }
 
@@ -174,37 +200,6 @@ final class Deliveries
                 RefusalCode.STORE_AWAY : RefusalCode.NONE);
             return null;
         });
-    }
-
-    /** Stores a call of an owner once, and starts it. The future completes when it is stored. */
-    CompletableFuture<Void> enqueue(final long owner, final Task run)
-    {
-        final Change put = run.put(parts.nowMs() + Plan.GRACE_MS);
-        return commit(Commit.of(owner, put).with(Request.receiptOf(Request.KEYS, run.id(), new byte[0])))
-            .thenRun(() -> Books.read(store, owner).thenAccept((books) ->
-            {
-                if (books.has(put.name()))
-                {
-                    deliver(owner, books.get(put.name()));
-                }
-            }));
-    }
-
-    /**
-     * A hook or a job that a version has dropped is dropped. A timer waits, since a later version may have it again.
-     */
-    private CompletableFuture<?> run(final long owner, final Document document, final Task work)
-    {
-        final String[] triggerAndName = work.name().split(" ", 2);
-        final Trigger trigger = Trigger.valueOf(triggerAndName[0]);
-        if (trigger != Trigger.TIMER && parts.catalog.isKnown() &&
-            parts.catalog.find(trigger, triggerAndName[1]) == null)
-        {
-            return commit(Commit.of(owner, Books.delete(document)));
-        }
-        return parts.lanes.submit(new Request(owner, trigger, triggerAndName[1], work.text(), null, 0, document))
-            .thenAccept((reply) -> Futures.require(
-            reply.mayPass() || reply.code() == RefusalCode.OWNER_DELETED ? reply.code() : RefusalCode.NONE));
     }
 
     /** One commit replaces the offer by its refund, so no call can accept it any more. */

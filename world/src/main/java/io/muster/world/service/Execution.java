@@ -11,10 +11,12 @@ import io.muster.world.link.RecordSearch;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.CommitOutcome;
+import io.muster.world.store.Document;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +41,9 @@ final class Execution
     private static final long SEAT_WAIT_MS = 3_000;
     private static final long PAUSE_MS = 50;
 
+    /** The reply for work that was done, replaced or cancelled since it was read. */
+    private static final Reply DONE_ELSEWHERE = new Reply(RefusalCode.NONE, "", 0, false, true);
+
     final Request request;
     final long id;
     final long timeMs;
@@ -49,10 +54,11 @@ final class Execution
     private final List<Run.Effect> wanted = new ArrayList<>();
     private final Set<Long> reserved = new TreeSet<>();
     private final ServiceParts parts;
-    private final byte[] key;
+    private final Draws draws;
 
     private List<Change> unfinished = List.of();
     private int runs;
+    private int runnerId;
     private boolean isUnseated;
     private boolean isCreationTried;
 
@@ -61,7 +67,7 @@ final class Execution
         this.parts = parts;
         this.request = request;
         id = parts.environment.nextId();
-        key = RunInput.newKey(parts.environment.secrets());
+        draws = new Draws(parts, request);
         timeMs = parts.nowMs();
         final Catalog.Method method = parts.catalog.find(request.trigger(), request.name());
         label = method == null ? CallStatistics.UNKNOWN : method.label();
@@ -101,10 +107,16 @@ final class Execution
             final Books books = Books.of(state);
             Futures.require(books.has(Books.CLOSED) && request.trigger() != Trigger.ACCOUNT_DELETED ?
                 RefusalCode.OWNER_DELETED : state.code());
-            if (request.work() != null ? books.get(request.work().name()).version() != request.work().version() :
-                request.trigger() == Trigger.ACCOUNT_CREATED && books.has(Books.CREATED))
+            final Document work = request.work();
+            if (work != null && !isOfInbox() && books.get(work.name()).version() != work.version())
             {
-                return Futures.of(Reply.of(RefusalCode.NONE));
+                return Futures.of(DONE_ELSEWHERE);
+            }
+            if (request.trigger() == Trigger.ACCOUNT_CREATED && books.has(Books.CREATED))
+            {
+                return work == null ? Futures.of(Reply.of(RefusalCode.NONE)) :
+                    parts.store.commit(Commit.of(request.owner(), Books.delete(work))).thenApply((outcome) ->
+                    outcome.code() == RefusalCode.VERSION_CONFLICT ? DONE_ELSEWHERE : Reply.of(outcome.code()));
             }
             if (!isCreationTried && !books.has(Books.CREATED) && parts.catalog.has(Trigger.ACCOUNT_CREATED))
             {
@@ -114,6 +126,7 @@ final class Execution
                     afterFailedCreation(created) : read());
             }
             unfinished = parts.deliveries.unfinished(books);
+            draws.load(books, label);
 
             return run(new RunInput(state, collections, wanted));
         });
@@ -131,9 +144,10 @@ final class Execution
     {
         if (++runs > RUNS_MAX || !input.fits(request.arguments()))
         {
-            return runs > RUNS_MAX && wanted.size() < RUNS_MAX / 2 ? Futures.of(Reply.of(RefusalCode.RATE_LIMITED)) :
+            return runs > RUNS_MAX && wanted.size() < RUNS_MAX / 2 ? keepingDraw(Reply.of(RefusalCode.RATE_LIMITED)) :
                 refuse(RefusalCode.PAYLOAD_TOO_LARGE, "the documents that the call reads are too many or too large");
         }
+        final byte[] key = draws.key();
         return parts.runners.run(request, (requestId) -> (buffer, header) -> input.encode(new RunCallEncoder()
             .wrapAndApplyHeader(buffer, 0, header).requestId(requestId).callId(id)
             .accountId(Books.accountOf(request.owner())).timeMs(timeMs).nodeId(parts.environment.nodeId())
@@ -142,6 +156,8 @@ final class Execution
 
     private CompletableFuture<Reply> onRan(final RunInput input, final Run run)
     {
+        runnerId = run.nodeId();
+        draws.onRan(run);
         if (!run.all(EffectKind.WANT).isEmpty())
         {
             wanted.addAll(run.all(EffectKind.WANT));
@@ -149,6 +165,15 @@ final class Execution
                 known.stream(), wanted.stream().map(Run.Effect::collection)).distinct().limit(LEARNT_MAX)
                 .collect(Collectors.toSet()));
             return read();
+        }
+        if (draws.skips(run))
+        {
+            runs--;
+            return run(input);
+        }
+        if (draws.limit() != RefusalCode.NONE)
+        {
+            return refuse(draws.limit(), "too many draws were refused; repeat a refused call, or wait an hour");
         }
         if (run.code() != RefusalCode.NONE || request.isCheck())
         {
@@ -178,8 +203,7 @@ final class Execution
             {
                 return Futures.of(freeing(Reply.of(outcome.earlier(), request.digest())));
             }
-            parts.deliveries.deliverAll(request.owner(),
-                plan.ready.isEmpty() ? plan.ready : Stream.concat(unfinished.stream(), plan.ready.stream()).toList());
+            parts.deliveries.deliverAfter(request.owner(), unfinished, plan.ready);
             return Futures.of(reply);
         });
     }
@@ -188,7 +212,7 @@ final class Execution
     {
         if (code == RefusalCode.VERSION_CONFLICT)
         {
-            return runs < 4 ? read() : parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> read());
+            return afterConflict();
         }
         if (code == RefusalCode.DOCUMENT_IN_PLAY && parts.nowMs() - timeMs < SEAT_WAIT_MS)
         {
@@ -203,6 +227,21 @@ final class Execution
             "a call changes balances at most " + Commit.ENTRIES_MAX + " times");
     }
 
+    /** A call does not read the inbox, which may be long. So an empty commit tests if its work is still there. */
+    private CompletableFuture<Reply> afterConflict()
+    {
+        final CompletableFuture<Boolean> isGone = !isOfInbox() ? Futures.of(false) : parts.store.commit(new Commit(
+            request.owner(), 0, new Commit.Reads(List.of(request.work()), Set.of(), Map.of(), false), List.of(), null,
+            false, false)).thenApply((outcome) -> outcome.code() == RefusalCode.VERSION_CONFLICT);
+        return isGone.thenCompose((is) -> is ? Futures.of(freeing(DONE_ELSEWHERE)) :
+            runs < 4 ? read() : parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> read()));
+    }
+
+    private boolean isOfInbox()
+    {
+        return request.work() != null && request.work().collection() == StoreLimits.INBOX;
+    }
+
     private CompletableFuture<Boolean> isSeated()
     {
         return parts.outbox.queries()
@@ -215,6 +254,16 @@ final class Execution
     private CompletableFuture<Reply> refuse(final RefusalCode code, final String text)
     {
         final Reply reply = new Reply(code, text, id, false, false);
+        if (runs > 0)
+        {
+            parts.faults.report(this, reply, runnerId);
+        }
+        if (request.trigger() == Trigger.ACCOUNT_CREATED && request.work() == null && reply.mayPass() &&
+            parts.keepsWork())
+        {
+            // Each login and each call tries the hook again. As work it also reaches a player who does neither.
+            parts.inboxes.add(request.owner(), Task.run(Inboxes.CREATION_ID, timeMs, request.trigger(), "", "null"));
+        }
         if (request.isCheck() || request.list() == null && reply.mayPass())
         {
             return Futures.of(freeing(reply));
@@ -222,11 +271,23 @@ final class Execution
         // A backend repeats its key until the call passes. So this commit only looks for an earlier reply.
         final boolean keepsKey = request.trigger() == Trigger.BACKEND ? reply.mayPass() :
             request.trigger() == Trigger.ACCOUNT_DELETED && reply.isAway();
-        return commit(keepsKey ? Commit.Reads.IMPOSSIBLE : Commit.Reads.NONE, List.of(), reply)
-            .thenApply((outcome) -> freeing(
-            outcome.earlier() != null ? Reply.of(outcome.earlier(), request.digest()) :
-            outcome.code() == RefusalCode.NONE || outcome.code() == RefusalCode.VERSION_CONFLICT ?
-            reply : Reply.of(outcome.code())));
+        return commit(keepsKey ? Commit.Reads.IMPOSSIBLE : Commit.Reads.NONE, List.of(), reply).thenCompose((outcome) ->
+        {
+            if (outcome.code() == RefusalCode.VERSION_CONFLICT)
+            {
+                return keepsKey ? keepingDraw(freeing(reply)) : afterConflict();
+            }
+            return Futures.of(freeing(outcome.earlier() != null ? Reply.of(outcome.earlier(), request.digest()) :
+                outcome.code() == RefusalCode.NONE ? reply : Reply.of(outcome.code())));
+        });
+    }
+
+    /** Keeps the draw of a refusal that has no receipt. */
+    private CompletableFuture<Reply> keepingDraw(final Reply reply)
+    {
+        final List<Change> changes = draws.changesFor(reply.code());
+        return changes.isEmpty() ? Futures.of(reply) :
+            parts.store.commit(Commit.of(request.owner(), changes.toArray(Change[]::new))).thenApply((it) -> reply);
     }
 
     /** No commit of this execution with effects is stored or under way. */
@@ -239,7 +300,7 @@ final class Execution
     private CompletableFuture<CommitOutcome> commit(
         final Commit.Reads reads, final List<Change> effects, final Reply reply)
     {
-        final List<Change> changes = new ArrayList<>();
+        final List<Change> changes = new ArrayList<>(draws.changesFor(reply.code()));
         if (request.work() != null)
         {
             changes.add(Books.delete(request.work()));
@@ -251,7 +312,7 @@ final class Execution
         if (request.trigger() == Trigger.JOB)
         {
             Optional.ofNullable(parts.catalog.find(Trigger.JOB, request.name()))
-                .ifPresent((job) -> changes.add(Jobs.next(job, parts.environment)));
+                .ifPresent((job) -> changes.add(Jobs.next(job, parts.environment, parts.nowMs())));
         }
         changes.addAll(effects);
         return parts.store.commit(new Commit(request.owner(), id, reads, changes, request.list() == null ? null :

@@ -29,12 +29,12 @@ public final class Hooks implements AccountHooks
     private static final long CREATION_WAIT_MS = 2_000;
 
     private final ServiceParts parts;
-    private final DueWork due;
+    private final Closings closings;
 
-    Hooks(final ServiceParts parts, final DueWork due)
+    Hooks(final ServiceParts parts, final Closings closings)
     {
         this.parts = parts;
-        this.due = due;
+        this.closings = closings;
     }
 
     /** True if the services have a hook. */
@@ -53,7 +53,7 @@ public final class Hooks implements AccountHooks
     @Override
     public CompletableFuture<Void> settle(final long accountId)
     {
-        return due.settle(accountId);
+        return closings.settle(accountId);
     }
 
     public CompletableFuture<Void> on(final FeedEntry entry, final LoginNotedDecoder login)
@@ -95,7 +95,8 @@ public final class Hooks implements AccountHooks
             return accountId <= 0 || parts.catalog.isKnown() ? Futures.DONE :
                 CompletableFuture.failedFuture(new ReadRefusal(RefusalCode.STORE_AWAY));
         }
-        return parts.deliveries.enqueue(accountId, Task.run(id, parts.nowMs(), hook, "", String.valueOf(value)));
+        return parts.inboxes.add(accountId, Task.run(id, parts.nowMs(), hook, "", String.valueOf(value)))
+            .thenApply((ignored) -> null);
     }
 
     @Override

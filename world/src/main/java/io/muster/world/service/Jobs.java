@@ -31,10 +31,9 @@ final class Jobs
     }
 
     /** Returns the change that stores the next timer of a job. Its value is the schedule, which shows a change. */
-    static Change next(final Catalog.Method job, final ServiceEnvironment environment)
+    static Change next(final Catalog.Method job, final ServiceEnvironment environment, final long afterMs)
     {
-        final long dueMs = ScheduleSpellings.parse(job.schedule(), job.zone())
-            .nextAfter(environment.clock().time());
+        final long dueMs = ScheduleSpellings.parse(job.schedule(), job.zone()).nextAfter(afterMs);
         return Task.run(environment.nextId(), dueMs, Trigger.JOB, job.name(), scheduleOf(job)).put(dueMs, keyOf(job));
     }
 
@@ -71,10 +70,12 @@ final class Jobs
         for (final Catalog.Method job : jobs)
         {
             final Document timer = books.waiting(keyOf(job));
-            if (timer == null || !Task.of(timer).text().equals(scheduleOf(job)))
+            // A run whose time has come is owed, and its commit stores the timer of the new schedule.
+            if (timer == null || Task.of(timer).timeMs() > parts.nowMs() &&
+                !Task.of(timer).text().equals(scheduleOf(job)))
             {
                 changes.addAll(timer == null ? List.of() : List.of(Books.delete(timer)));
-                changes.add(next(job, parts.environment));
+                changes.add(next(job, parts.environment, parts.nowMs()));
             }
         }
         changes.add(Change.put(StoreLimits.SERVICES, Books.FENCE, books.get(Books.FENCE).version(), new byte[0]));

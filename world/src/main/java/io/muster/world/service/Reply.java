@@ -1,6 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -52,11 +53,30 @@ public record Reply(RefusalCode code, String text, long callId, boolean changesB
     /** True if the call would have another outcome once the cluster or the code is repaired. */
     public boolean mayPass()
     {
+        return isAway() || isFault() || code == RefusalCode.STORE_REJECTED || code == RefusalCode.DOCUMENT_IN_PLAY ||
+            code == RefusalCode.OWNER_FULL;
+    }
+
+    /** True for a fault of a release, as opposed to a decision of its author or a state of the account. */
+    boolean isFault()
+    {
+        return isMisfit() || code == RefusalCode.CALL_FAILED || code == RefusalCode.METHOD_UNKNOWN ||
+            code == RefusalCode.DOCUMENT_UNREADABLE;
+    }
+
+    /** True if the arguments or the effects have a wrong form, or are beyond a limit. */
+    public boolean isMisfit()
+    {
         return switch (code)
         {
-            case STORE_AWAY, STORE_REJECTED, RATE_LIMITED, SERVICES_AWAY, DOCUMENT_IN_PLAY, CALL_FAILED, METHOD_UNKNOWN,
-                DOCUMENT_UNREADABLE, OWNER_FULL -> true;
+            case ARGUMENTS_INVALID, WRITE_MALFORMED, PAYLOAD_TOO_LARGE, DOCUMENT_TOO_LARGE, ACCOUNT_REQUIRED -> true;
             default -> false;
         };
+    }
+
+    /** Returns the detail of a refusal by Muster, or else the sentence of its code. */
+    public String explanation()
+    {
+        return text.isEmpty() ? RefusalSentences.of(code) : text;
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.world.service;
 
+import io.muster.codecs.Capability;
 import io.muster.world.debt.Debts;
 import io.muster.world.leaderboard.LeaderboardChanges;
 import io.muster.world.link.Outbox;
@@ -29,6 +30,10 @@ final class ServiceParts
     final Reservations reservations;
     final Deliveries deliveries;
     final CallLanes lanes = new CallLanes(this);
+    final Inboxes inboxes = new Inboxes(this);
+    final DueWork due = new DueWork(this);
+    final FailedWork failed = new FailedWork(this);
+    final FaultReports faults = new FaultReports(this);
 
     ServiceParts(
         final Store store,
@@ -48,6 +53,12 @@ final class ServiceParts
         receivers = new Receivers(store, profiles);
         reservations = new Reservations(store, environment.clock(), pauses);
         deliveries = new Deliveries(this, debts, scores);
+    }
+
+    /** True if all nodes know inboxes, and the causes of failed work. */
+    boolean keepsWork()
+    {
+        return outbox.rules().has(Capability.WAITING_WORK);
     }
 
     long nowMs()

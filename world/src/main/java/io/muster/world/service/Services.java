@@ -35,11 +35,11 @@ public final class Services
     private static final int SILENT_ATTEMPTS = 8;
 
     private final ServiceParts parts;
-    private final DueWork due;
     private final Jobs jobs;
     private final Hooks hooks;
 
     private boolean isAccepted;
+    private int failedCount;
 
     /** The other features that calls have effects on. */
     public record Neighbours(Profiles profiles, EventPublisher events, Debts debts, LeaderboardChanges scores)
@@ -55,14 +55,24 @@ public final class Services
     {
         parts = new ServiceParts(store, outbox, others.profiles, others.events, others.debts, others.scores,
             environment);
-        due = new DueWork(parts, warnings);
         jobs = new Jobs(parts);
-        hooks = new Hooks(parts, due);
+        hooks = new Hooks(parts, new Closings(parts, warnings));
     }
 
     public Hooks hooks()
     {
         return hooks;
+    }
+
+    public WorkOperations work()
+    {
+        return new WorkOperations(parts);
+    }
+
+    /** Returns the failed tasks of all owners on the node that searches, else 0. Only the agent calls this method. */
+    public int failedCount()
+    {
+        return failedCount;
     }
 
     public CallStatistics statistics()
@@ -91,9 +101,10 @@ public final class Services
         if (isAccepted && parts.outbox.rules().has(Capability.SERVICES))
         {
             parts.catalog.poll(nowNs);
+            failedCount = isSearcher && parts.keepsWork() ? parts.failed.poll(nowNs) : 0;
             if (isSearcher)
             {
-                due.poll(nowNs);
+                parts.due.poll(nowNs);
                 jobs.poll(nowNs);
             }
         }
@@ -192,6 +203,16 @@ public final class Services
     {
         parts.deliveries.deliverAll(write.owner(),
             write.changes().stream().filter((it) -> it.collection() == StoreLimits.SERVICES).toList());
+        if (write.isRelease() && !parts.catalog.methods().isEmpty())
+        {
+            parts.due.onSeatEnded(write.owner());
+        }
+    }
+
+    /** Completes, soon, when the next seat of an account may load its documents. */
+    public CompletableFuture<?> beforeSeat(final long accountId)
+    {
+        return parts.due.beforeSeat(accountId);
     }
 
     /** Returns the methods, with this node's counts. */

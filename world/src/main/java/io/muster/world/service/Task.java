@@ -22,6 +22,7 @@ import java.util.SortedMap;
  * @param account the other owner.
  * @param hold    of an offer or a key that a call has reserved; or null.
  * @param delays  the number of times that the work was put off.
+ * @param failure of the last attempt; or null.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record Task(
@@ -34,7 +35,8 @@ record Task(
     String text,
     Terms terms,
     Hold hold,
-    int delays)
+    int delays,
+    Failure failure)
 {
     static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -68,8 +70,17 @@ record Task(
         /** Becomes a RUN of the account. */
         SEND,
 
-        /** A call of the owner. The name is its trigger and its name with a space between them; the text its value. */
-        RUN
+        /**
+         * A call of the owner. The name is its trigger and its name with a space between them; the text its value. The
+         * account is the owner that has sent it, or 0.
+         */
+        RUN,
+
+        /** A SEND or a CREDIT that the account cannot get. It goes into the owner's inbox, and waits there. */
+        RETURNED,
+
+        /** Has the time of the earliest work in the owner's inbox. */
+        ALARM
     }
 
     /** The two sides of a trade, by asset. */
@@ -86,6 +97,14 @@ record Task(
     {
         name = name == null ? "" : name;
         text = text == null ? "" : text;
+    }
+
+    /** Creates work that has not failed. */
+    Task(
+        final Sort kind, final long id, final long callId, final long timeMs, final long account, final String name,
+        final String text, final Terms terms, final Hold hold, final int delays)
+    {
+        this(kind, id, callId, timeMs, account, name, text, terms, hold, delays, null);
     }
 
     static Task of(final Document document)
@@ -131,13 +150,30 @@ record Task(
 
     Task with(final Hold newHold, final int newDelays)
     {
-        return new Task(kind, id, callId, timeMs, account, name, text, terms, newHold, newDelays);
+        return new Task(kind, id, callId, timeMs, account, name, text, terms, newHold, newDelays, failure);
+    }
+
+    /** Returns this work as it is put off. */
+    Task after(final Failure newFailure)
+    {
+        return new Task(kind, id, callId, timeMs, account, name, text, terms, hold, delays + 1, newFailure);
+    }
+
+    /** Returns the same contents as new work for another owner. */
+    Task as(final Sort newKind, final long newId, final long other)
+    {
+        return new Task(newKind, newId, callId, timeMs, other, name, text, terms, null, 0);
+    }
+
+    String key()
+    {
+        return "w" + Long.toHexString(id);
     }
 
     /** True if the work waits for a time of its own. All other work follows its commit, in the order of the commits. */
     boolean waits()
     {
-        return kind == Sort.RUN || kind == Sort.OFFER;
+        return kind == Sort.RUN || kind == Sort.OFFER || kind == Sort.ALARM;
     }
 
     /** Returns the writer with which this work changes the balances of an account. */
@@ -149,11 +185,16 @@ record Task(
     /** Returns the change that stores this work under a key of its own. */
     Change put(final long dueMs)
     {
-        return put(dueMs, "w" + Long.toHexString(id));
+        return put(dueMs, key());
     }
 
     Change put(final long dueMs, final String key)
     {
-        return Change.put(StoreLimits.SERVICES, DueNames.of(dueMs, key), StoreLimits.ANY_VERSION, bytesOf(this));
+        return put(StoreLimits.SERVICES, dueMs, key);
+    }
+
+    Change put(final long collection, final long dueMs, final String key)
+    {
+        return Change.put(collection, DueNames.of(dueMs, key), StoreLimits.ANY_VERSION, bytesOf(this));
     }
 }

@@ -7,6 +7,9 @@ import java.util.Map;
 /** The names of the documents in {@link StoreLimits#SERVICES} that wait for a time. They sort by that time. */
 public final class DueNames
 {
+    /** The key of the document that stands for all work in {@link StoreLimits#INBOX}. */
+    public static final String ALARM = "w";
+
     private static final int DIGITS = 13;
 
     private DueNames()
@@ -31,6 +34,12 @@ public final class DueNames
     {
         return collection == StoreLimits.SERVICES && Character.isDigit(name.charAt(0)) ?
             Long.parseLong(name.substring(0, DIGITS)) : Long.MAX_VALUE;
+    }
+
+    /** True if a document with a due time is an alarm. */
+    public static boolean isAlarm(final Document document)
+    {
+        return keyOf(document.name()).equals(ALARM);
     }
 
     public static String keyOf(final String name)

@@ -51,10 +51,10 @@ class DeliveriesTest
     {
         commit(4);
         final Books books = books();
-        assertEquals(4, first.due(books).size());
+        assertEquals(4, first.idle(books).size());
         first.deliverAll(SENDER, earlier);
 
-        assertEquals(List.of(), first.due(books));
+        assertEquals(List.of(), first.idle(books));
         assertEquals(1, first.unfinished(books).size());
     }
 
@@ -69,7 +69,7 @@ class DeliveriesTest
         assertEquals(List.of("1"), notices());
         assertTrue(turn.isCompletedExceptionally());
         assertEquals(books().waiting().stream().map(Document::name).toList(),
-            first.due(books()).stream().map(Document::name).toList());
+            first.idle(books()).stream().map(Work::document).map(Document::name).toList());
     }
 
     private Deliveries node()

@@ -1,0 +1,71 @@
+package io.muster.world.service;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.Trigger;
+import io.muster.world.store.Commit;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Prepares the erasure of an account: stops its calls, runs its hook, and does the work that others wait for. */
+record Closings(ServiceParts parts, Consumer<String> warnings)
+{
+    /** The erasure waits so long for a hook that fails. The erasure is owed too, and the law may set it a term. */
+    private static final long HOOK_WAIT_MS = TimeUnit.DAYS.toMillis(7);
+
+    /** The future fails if this must be repeated. */
+    CompletableFuture<Void> settle(final long accountId)
+    {
+        return Books.readWithInbox(parts.store, accountId).thenCompose((first) ->
+        {
+            Futures.require(parts.catalog.isKnown() ? RefusalCode.NONE : RefusalCode.SERVICES_AWAY);
+            return first.waiting().isEmpty() && parts.catalog.methods().isEmpty() ? Futures.DONE :
+                close(accountId, first).thenCompose((ignored) -> runHook(accountId, first))
+                .thenCompose((ignored) -> Books.readWithInbox(parts.store, accountId))
+                .thenCompose((books) -> finish(accountId, books.work()));
+        });
+    }
+
+    private CompletableFuture<Void> close(final long accountId, final Books books)
+    {
+        return books.has(Books.CLOSED) ? Futures.DONE :
+            parts.deliveries.commit(Commit.of(accountId, Books.touch(Books.CLOSED), Books.touch(Books.FENCE)));
+    }
+
+    private CompletableFuture<Void> runHook(final long accountId, final Books books)
+    {
+        final Trigger hook = Trigger.ACCOUNT_DELETED;
+        if (!parts.catalog.has(hook) || books.work().stream().anyMatch((it) -> it.trigger() == hook))
+        {
+            return Futures.DONE;
+        }
+        if (parts.keepsWork())
+        {
+            return parts.inboxes.add(accountId, Task.run(Inboxes.DELETION_ID, parts.nowMs(), hook, "", "null"))
+                .thenCompose((ignored) -> parts.due.visit(accountId));
+        }
+        return parts.lanes.submit(new Request(accountId, hook, "", "null", Request.KEYS, Inboxes.DELETION_ID, null))
+            .thenAccept((reply) -> Futures.require(reply.isAway() ? reply.code() : RefusalCode.NONE));
+    }
+
+    private CompletableFuture<Void> finish(final long accountId, final List<Work> all)
+    {
+        return Futures.each(all, (it) -> it.trigger() == null || it.task().account() == 0 ? Futures.DONE :
+            parts.inboxes.giveBack(it.task().account(), accountId, it.task())
+            .thenCompose((ignored) -> parts.deliveries.commit(Commit.of(accountId, Books.delete(it.document())))))
+            .thenRun(() -> all.stream().filter((it) -> it.trigger() == Trigger.ACCOUNT_DELETED)
+            .forEach((hook) -> giveUp(accountId, hook)))
+            .thenCompose((ignored) -> Futures.each(all, (it) -> it.trigger() != null || it.isInInbox() ?
+            Futures.DONE : parts.deliveries.deliver(accountId, it.document())));
+    }
+
+    private void giveUp(final long accountId, final Work hook)
+    {
+        final boolean isHopeless = hook.cause() == RefusalCode.OWNER_FULL ||
+            hook.cause() != RefusalCode.NONE && parts.nowMs() - hook.task().failure().sinceMs() >= HOOK_WAIT_MS;
+        Futures.require(isHopeless ? RefusalCode.NONE : RefusalCode.SERVICES_AWAY);
+        warnings.accept("account " + accountId + " is erased although its hook ACCOUNT_DELETED gets " + hook.cause());
+    }
+}

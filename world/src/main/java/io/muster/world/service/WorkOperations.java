@@ -1,0 +1,195 @@
+package io.muster.world.service;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.Trigger;
+import io.muster.codecs.world.Owners;
+import io.muster.world.link.ReadRefusal;
+import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
+import io.muster.world.store.OwnerState;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Lets operators see, retry and cancel work. Any thread may call the methods. A future fails if the store is away. */
+public final class WorkOperations
+{
+    /** Attempts of a change while the work changes too. */
+    private static final int ATTEMPTS_MAX = 30;
+    private static final long PAUSE_MS = 100;
+
+    private final ServiceParts parts;
+
+    /** The end of a retry or a cancellation. */
+    public enum Outcome
+    {
+        DONE, WAITING, CANCELLED,
+
+        /** The account has no such work, or not any more. */
+        ABSENT,
+
+        /** A retry before the time of the work, or a cancellation of work that others rely on. */
+        REFUSED
+    }
+
+    WorkOperations(final ServiceParts parts)
+    {
+        this.parts = parts;
+    }
+
+    /** Returns a page of the failed work of all accounts, the oldest first. */
+    public CompletableFuture<ObjectNode> failed(final long after, final int limit)
+    {
+        return parts.failed.list(after, limit + 1).thenApply((all) ->
+        {
+            final ObjectNode page = pageOf(all.stream().limit(limit).map((it) -> jsonOf(it.owner(), it.work())));
+            return all.size() > limit ? page.put("next", Long.toString(all.get(limit - 1).entry().number())) : page;
+        });
+    }
+
+    /** Returns a page of all work of an account, which may be 0. */
+    public CompletableFuture<ObjectNode> of(final long accountId, final long after, final int limit)
+    {
+        final long owner = Books.ownerOf(accountId);
+        return Books.readWithInbox(parts.store, owner).thenApply(Books::work).thenApply((all) ->
+        {
+            final ObjectNode page = pageOf(all.stream().skip(after).limit(limit).map((it) -> jsonOf(owner, it)));
+            return all.size() - limit > after ? page.put("next", Long.toString(after + limit)) : page;
+        });
+    }
+
+    /** Returns the assets in the open offers of an account whose collection of services was read. */
+    public static Map<String, Long> offeredBy(final OwnerState account)
+    {
+        final Map<String, Long> sums = new TreeMap<>();
+        Books.of(account).work().stream().map(Work::task).filter((it) -> it.kind() == Task.Sort.OFFER)
+            .forEach((it) -> it.terms().given().forEach((asset, amount) -> sums.merge(asset, amount, Long::sum)));
+        return sums;
+    }
+
+    private static ObjectNode pageOf(final Stream<ObjectNode> items)
+    {
+        final ObjectNode page = Task.JSON.createObjectNode();
+        page.putArray("items").addAll(items.toList());
+        return page;
+    }
+
+    private static ObjectNode jsonOf(final long owner, final Work work)
+    {
+        final Task task = work.task();
+        final String kind = kindOf(work);
+        final ObjectNode json = Task.JSON.createObjectNode().put("id", idOf(work))
+            .put("accountId", Books.accountOf(owner)).put("kind", kind).put("name", switch (kind)
+            {
+                case "hook" -> work.trigger().name();
+                case "delivery" -> task.kind().name();
+                default -> task.terms() == null ? work.called() : task.text();
+            }).put("state", work.hasFailed() ? "failed" : task.delays() > 0 ? "delayed" : "scheduled")
+            .put("attempts", task.delays());
+        if (work.dueMs() != Work.NEVER_MS)
+        {
+            json.put("dueMs", work.dueMs());
+        }
+        if (kind.equals("timer") || kind.equals("offer"))
+        {
+            json.put("key", work.key().substring(1));
+        }
+        if (Owners.isAccount(task.account()))
+        {
+            json.put("otherId", task.account());
+        }
+        if (task.failure() != null)
+        {
+            final Failure it = task.failure();
+            json.put("code", it.code().name()).put("sinceMs", it.sinceMs()).put("callId", it.callId())
+                .put("detail", new Reply(it.code(), it.detail(), 0, false, false).explanation());
+        }
+        return json.put("value", task.terms() == null ? task.text() : Task.JSON.valueToTree(task.terms()).toString());
+    }
+
+    private static String idOf(final Work work)
+    {
+        return Long.toHexString(work.task().id());
+    }
+
+    private static String kindOf(final Work work)
+    {
+        if (work.trigger() == null)
+        {
+            return work.task().kind() == Task.Sort.OFFER ? "offer" : work.isInInbox() ? "returned" : "delivery";
+        }
+        return work.trigger() == Trigger.JOB ? "job" : work.trigger() != Trigger.TIMER ? "hook" :
+            work.isReceived() ? "send" : "timer";
+    }
+
+    /** Tries work again now. Returned work is applied to its sender. */
+    public CompletableFuture<Outcome> retry(final long accountId, final String id)
+    {
+        final long owner = Books.ownerOf(accountId);
+        return change(owner, id, 1, (work) -> work.task().delays() == 0 && work.dueMs() > parts.nowMs() ?
+            Futures.of(Outcome.REFUSED) : replace(owner, work, dueNow(owner, work))
+            .thenCompose((ignored) -> parts.due.visit(owner)).thenCompose((ignored) -> find(owner, id))
+            .thenApply((left) -> left.isEmpty() ? Outcome.DONE : Outcome.WAITING));
+    }
+
+    private List<Change> dueNow(final long owner, final Work work)
+    {
+        final Task task = work.task();
+        if (work.isInInbox() && task.terms() != null)
+        {
+            return List.of(task.credit(owner, task.terms().given()).put(parts.nowMs()));
+        }
+        return !work.isInInbox() ? List.of(work.put(task, parts.nowMs())) : List.of(Inboxes.alarm(0),
+            work.put(work.trigger() == null ? task.as(Task.Sort.RUN, task.id(), 0) : task, parts.nowMs()));
+    }
+
+    /** Drops work. An offer is refunded, and a job goes on at its next time. */
+    public CompletableFuture<Outcome> cancel(final long accountId, final String id)
+    {
+        final long owner = Books.ownerOf(accountId);
+        return change(owner, id, 1, (work) -> kindOf(work).equals("delivery") ? Futures.of(Outcome.REFUSED) :
+            (work.task().kind() == Task.Sort.OFFER ? parts.deliveries.deliver(owner, work.document()) :
+            replace(owner, work, successorsOf(work))).thenApply((ignored) -> Outcome.CANCELLED));
+    }
+
+    private List<Change> successorsOf(final Work work)
+    {
+        final Catalog.Method job =
+            work.trigger() == Trigger.JOB ? parts.catalog.find(Trigger.JOB, work.called()) : null;
+        return job != null ? List.of(Jobs.next(job, parts.environment, Math.max(parts.nowMs(), work.task().timeMs()))) :
+            work.trigger() == Trigger.ACCOUNT_CREATED ? List.of(Books.touch(Books.CREATED)) : List.of();
+    }
+
+    private CompletableFuture<Void> replace(final long owner, final Work work, final List<Change> successors)
+    {
+        return parts.deliveries.commit(Commit.of(owner,
+            Stream.concat(Stream.of(Books.delete(work.document())), successors.stream()).toArray(Change[]::new)));
+    }
+
+    /** An offer that was just accepted has the code OFFER_UNKNOWN. */
+    private CompletableFuture<Outcome> change(
+        final long owner, final String id, final int attempt, final Function<Work, CompletableFuture<Outcome>> step)
+    {
+        return find(owner, id).thenCompose((found) -> found.map(step).orElse(Futures.of(Outcome.ABSENT)))
+            .exceptionallyCompose((error) ->
+            {
+                final RefusalCode code = ReadRefusal.codeOf(error, RefusalCode.NONE);
+                return code == RefusalCode.OFFER_UNKNOWN ? Futures.of(Outcome.ABSENT) :
+                    code != RefusalCode.VERSION_CONFLICT || attempt == ATTEMPTS_MAX ?
+                    CompletableFuture.failedFuture(error) :
+                    parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> change(owner, id, attempt + 1, step));
+            });
+    }
+
+    private CompletableFuture<Optional<Work>> find(final long owner, final String id)
+    {
+        return Books.readWithInbox(parts.store, owner)
+            .thenApply((books) -> books.work().stream().filter((it) -> idOf(it).equals(id)).findFirst());
+    }
+}
