@@ -70,11 +70,14 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
         return SavedDocuments.read(record, document(SavedDocuments.collectionOf(record), name));
     }
 
-    /** Returns the change that saves a value, and keeps the fields of the loaded document that its record lacks. */
+    /**
+     * Returns the change that saves a value, and keeps the fields of the loaded document that its record lacks. With an
+     * {@link Edition}, a value that cannot be saved gives a change whose write is refused as malformed.
+     */
     public Change saving(final String name, final Record value)
     {
         final String collection = SavedDocuments.collectionOf(value.getClass());
-        return Change.store(collection, name, SavedDocuments.write(value, document(collection, name)));
+        return SavedDocuments.saving(name, value, document(collection, name));
     }
 
     /** Returns the documents of a collection in the order of their names. */

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Reads the files of {@link Config} records, once for each class. Any thread may call it. */
@@ -97,11 +96,10 @@ public final class ConfigFiles
         return name;
     }
 
-    /** Returns {@code loot-table} for the class {@code LootTable}. */
+    /** Returns {@code loot-table} for the class {@code LootTable}, also after its rename. */
     static String wordsOf(final Class<?> type)
     {
-        return type.getSimpleName()
-            .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|_", "-").toLowerCase(Locale.ROOT);
+        return Names.wordsOf(Names.of(type).get(0));
     }
 
     private static String textOf(final Class<?> record, final String file)

@@ -3,6 +3,7 @@ package io.muster.game.runner;
 import io.muster.game.json.JsonText;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -139,14 +140,15 @@ final class ConfigReader
     private Object constant(final Class<?> type, final String subject, final String name, final int line)
     {
         final List<String> names = Stream.of(type.getEnumConstants()).map((it) -> ((Enum<?>)it).name()).toList();
-        if (name == null || !names.contains(name))
+        final String present = Spellings.constantOf(type, name);
+        if (present == null)
         {
             final String rule = subject + " must be one of \"" + String.join("\", \"", names) + "\"";
             throw name == null ? text.unexpected(rule) :
                 text.error(line, rule + ", not " + JsonText.shortened(JsonText.quoted(name)));
         }
 
-        return type.getEnumConstants()[names.indexOf(name)];
+        return type.getEnumConstants()[names.indexOf(present)];
     }
 
     private List<Object> readList(final Type type, final String path)
@@ -161,9 +163,9 @@ final class ConfigReader
     {
         final Class<?> keyType = ConfigTypes.rawOf(type.getActualTypeArguments()[0]);
         final Map<Object, Object> map = new LinkedHashMap<>();
-        readMembers(path, (name, line) -> map.put(
+        readMembers(path, (name, line) -> requireOnce(map.put(
             keyType.isEnum() ? constant(keyType, "a key of " + path, name, line) : name,
-            read(ConfigTypes.elementOf(type), memberOf(path, name))));
+            read(ConfigTypes.elementOf(type), memberOf(path, name))) == null, memberOf(path, name), line));
         return Collections.unmodifiableMap(map);
     }
 
@@ -175,10 +177,12 @@ final class ConfigReader
         final Object[] values = new Object[fields.length];
         readMembers(path, (name, nameLine) ->
         {
-            final int index = names.indexOf(name);
+            final int index = names.indexOf(JsonValues.formOf(type).presentOf(name));
             if (index >= 0)
             {
+                requireOnce(values[index] == null, memberOf(path, name), nameLine);
                 values[index] = read(fields[index].getGenericType(), memberOf(path, name));
+                checkLimits(values[index], JsonValues.formOf(type).fields.get(names.get(index)), path, nameLine);
             }
             else if (path.isEmpty() && name.equals(JsonText.SCHEMA))
             {
@@ -215,6 +219,29 @@ final class ConfigReader
                 text.error(line, subjectOf(path) + " is invalid: " + (isSentence ? cause.getMessage() : cause));
             error.initCause(cause);
             throw error;
+        }
+    }
+
+    private void requireOnce(final boolean isFirst, final String member, final int line)
+    {
+        if (!isFirst)
+        {
+            throw text.error(line, member + " is there under two names");
+        }
+    }
+
+    private void checkLimits(final Object value, final Field field, final String path, final int line)
+    {
+        try
+        {
+            if (Editions.of(field.getDeclaringClass()) > 0)
+            {
+                ValueLimits.check(value, field, field.getDeclaringClass(), memberOf(path, field.getName()));
+            }
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw text.error(line, ex.getMessage());
         }
     }
 

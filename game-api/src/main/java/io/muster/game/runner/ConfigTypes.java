@@ -77,10 +77,15 @@ final class ConfigTypes
             raw : Object.class;
     }
 
-    /** Returns the type of the values in a List, a Map or an Optional. */
+    /** Returns the type of the values in a List, a Map or an Optional, and Object for any other type. */
     static Type elementOf(final Type type)
     {
-        final Type[] arguments = ((ParameterizedType)type).getActualTypeArguments();
-        return arguments[arguments.length - 1];
+        return type instanceof ParameterizedType generic ?
+            generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1] : Object.class;
+    }
+
+    static Type keyOf(final Type map)
+    {
+        return map instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,10 +20,10 @@ import java.util.stream.Stream;
 public final class JsonValues
 {
     /** Reads what a client has sent: a missing or an unknown field is an error. */
-    static final JsonValues STRICT = new JsonValues(true);
+    static final JsonValues STRICT = new JsonValues(true, false, null);
 
     /** Reads what another version has stored: a missing field has its default, and an unknown field is passed over. */
-    static final JsonValues LENIENT = new JsonValues(false);
+    static final JsonValues LENIENT = new JsonValues(false, false, null);
 
     /** Reflection creates the components anew at each call. They are kept in their class, which can so be unloaded. */
     private static final ClassValue<RecordForm> FORMS = new ClassValue<>()
@@ -35,10 +36,49 @@ public final class JsonValues
     };
 
     private final boolean isStrict;
+    private final boolean hidesUnknown;
+    private final Map<Object, Map<?, ?>> origins;
 
-    private JsonValues(final boolean isStrict)
+    private JsonValues(final boolean isStrict, final boolean hidesUnknown, final Map<Object, Map<?, ?>> origins)
     {
         this.isStrict = isStrict;
+        this.hidesUnknown = hidesUnknown;
+        this.origins = origins;
+    }
+
+    /**
+     * Returns a lenient reader.
+     *
+     * @param hidesUnknown true to hide {@link UnknownConstants}, and false to reject them.
+     * @param origins      gets the tree of each record that is read; may be null.
+     */
+    static JsonValues ofStore(final boolean hidesUnknown, final Map<Object, Map<?, ?>> origins)
+    {
+        return new JsonValues(false, hidesUnknown, origins);
+    }
+
+    /** Returns the stored members of a record as its author sees them: with defaults, and without unknown parts. */
+    static Map<String, Object> seenOf(final Map<?, ?> members, final Class<?> record)
+    {
+        return membersOf(treeOf(ofStore(true, null).valueOf(members, record, record.getSimpleName())));
+    }
+
+    @SuppressWarnings("unchecked")
+    static Map<String, Object> membersOf(final Object tree)
+    {
+        return (Map<String, Object>)tree;
+    }
+
+    /**
+     * Returns the JSON of a result or a notice.
+     *
+     * @param project      a class of the project.
+     * @param isForPlayers false for the backend, which gets each long as a number.
+     */
+    static String forClients(final Object value, final Type type, final Class<?> project, final boolean isForPlayers)
+    {
+        ValueLimits.checkOwn(value, project, ConfigTypes.rawOf(type).getSimpleName());
+        return Json.print(Spellings.forClients(treeOf(value), type, isForPlayers && Editions.of(project) > 0));
     }
 
     static RecordForm formOf(final Class<?> record)
@@ -55,22 +95,30 @@ public final class JsonValues
     /** Returns the tree of a value. @throws IllegalArgumentException for null, NaN or a type that JSON lacks. */
     public static Object treeOf(final Object value)
     {
+        return treeOf(value, (record, members) -> {});
+    }
+
+    /** @param onRecord gets each record with its tree. */
+    static Object treeOf(final Object value, final BiConsumer<Record, Object> onRecord)
+    {
         if (value instanceof Optional<?> optional)
         {
-            return optional.map(JsonValues::treeOf).orElse(null);
+            return optional.map((it) -> treeOf(it, onRecord)).orElse(null);
         }
         if (value instanceof List<?> list)
         {
-            return list.stream().map(JsonValues::treeOf).collect(Collectors.toCollection(ArrayList::new));
+            return list.stream().map((it) -> treeOf(it, onRecord)).collect(Collectors.toCollection(ArrayList::new));
         }
         if (value instanceof Record record)
         {
-            return treeOfMembers(formOf(record.getClass()).valuesOf(record));
+            final Object members = treeOfMembers(formOf(record.getClass()).valuesOf(record), onRecord);
+            onRecord.accept(record, members);
+            return members;
         }
         if (value instanceof Map<?, ?> map)
         {
             // Map.of has another order in each process, and a replay must give the same text.
-            return treeOfMembers(map instanceof LinkedHashMap ? map : new TreeMap<>(map));
+            return treeOfMembers(map instanceof LinkedHashMap ? map : new TreeMap<>(map), onRecord);
         }
         if (value instanceof String || value instanceof Boolean ||
             value instanceof Number number && Double.isFinite(number.doubleValue()))
@@ -85,10 +133,10 @@ public final class JsonValues
             value + " cannot be sent or saved" + (value == null ? "; use an Optional" : ""));
     }
 
-    private static Map<String, Object> treeOfMembers(final Map<?, ?> values)
+    private static Map<String, Object> treeOfMembers(final Map<?, ?> values, final BiConsumer<Record, Object> onRecord)
     {
         final Map<String, Object> members = new LinkedHashMap<>();
-        values.forEach((name, value) -> members.compute(treeOf(name).toString(), (same, none) -> treeOf(value)));
+        values.forEach((name, it) -> members.compute(treeOf(name).toString(), (same, none) -> treeOf(it, onRecord)));
         return members;
     }
 
@@ -98,7 +146,8 @@ public final class JsonValues
         final Class<?> raw = ConfigTypes.rawOf(type);
         if (raw == Optional.class)
         {
-            return Optional.ofNullable(tree).map((it) -> valueOf(it, ConfigTypes.elementOf(type), path));
+            return Optional.ofNullable(tree).filter((it) -> shows(it, type))
+                .map((it) -> valueOf(it, ConfigTypes.elementOf(type), path));
         }
         if (tree == null)
         {
@@ -109,7 +158,7 @@ public final class JsonValues
         {
             require(tree instanceof List, path, "must be a list");
             final List<?> list = (List<?>)tree;
-            return IntStream.range(0, list.size())
+            return IntStream.range(0, list.size()).filter((i) -> shows(list.get(i), type))
                 .mapToObj((i) -> valueOf(list.get(i), ConfigTypes.elementOf(type), path + "[" + i + "]")).toList();
         }
         if (raw == Map.class || raw.isRecord())
@@ -119,6 +168,11 @@ public final class JsonValues
                 recordOf((Map<?, ?>)tree, formOf(raw), path);
         }
         return plainOf(tree, raw, path);
+    }
+
+    private boolean shows(final Object element, final Type container)
+    {
+        return !hidesUnknown || !UnknownConstants.hides(element, container);
     }
 
     private static Object emptyTreeOf(final Class<?> type)
@@ -131,7 +185,9 @@ public final class JsonValues
     private Map<Object, Object> mapOf(final Map<?, ?> members, final ParameterizedType type, final String path)
     {
         final Map<Object, Object> map = new LinkedHashMap<>();
-        members.forEach((name, tree) -> map.put(valueOf(name, type.getActualTypeArguments()[0], "a key of " + path),
+        final Map<?, ?> shown = new LinkedHashMap<>(members);
+        shown.entrySet().removeIf((it) -> hidesUnknown && UnknownConstants.hidesEntry(it, type));
+        shown.forEach((name, tree) -> map.put(valueOf(name, type.getActualTypeArguments()[0], "a key of " + path),
             valueOf(tree, ConfigTypes.elementOf(type), path + "." + JsonText.shortened((String)name))));
         return Collections.unmodifiableMap(map);
     }
@@ -139,11 +195,20 @@ public final class JsonValues
     private Object recordOf(final Map<?, ?> members, final RecordForm form, final String path)
     {
         final Map<Object, Object> all = new LinkedHashMap<>(members);
-        if (!isStrict && !members.keySet().containsAll(form.types.keySet()))
+        all.entrySet().removeIf((it) -> hidesUnknown && it.getValue() instanceof String &&
+            UnknownConstants.isUnknown(it.getValue(), form.types.get(it.getKey())));
+        if (!isStrict && !all.keySet().containsAll(form.types.keySet()))
         {
-            form.initial().forEach((name, value) -> all.computeIfAbsent(name, (same) -> treeOf(value)));
+            form.initial().forEach((name, value) -> all.computeIfAbsent(name, (same) ->
+                form.isOptional(name) && members.containsKey(name) && Editions.isRecompiled(form.record) ?
+                null : treeOf(value)));
         }
-        return form.create(valuesOf(all, form.types, path + "."), path);
+        final Object value = form.create(valuesOf(all, form.types, path + "."), path);
+        if (origins != null)
+        {
+            origins.put(value, members);
+        }
+        return value;
     }
 
     /** Returns the values of some members, in the order of their types. */
@@ -186,7 +251,7 @@ public final class JsonValues
         return isFloat ? (Object)((Number)tree).floatValue() : (Object)((Number)tree).doubleValue();
     }
 
-    private static void require(final boolean condition, final String path, final String rule)
+    static void require(final boolean condition, final String path, final String rule)
     {
         if (!condition)
         {

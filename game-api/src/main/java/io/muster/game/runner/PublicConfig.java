@@ -19,19 +19,21 @@ final class PublicConfig
 {
     /** By the class of a record, and by whether it is inside something public. */
     private final Map<List<?>, List<Shown>> shown = new HashMap<>();
+    private final boolean keepsDigits;
 
     /** @param isPublic true if the value is public unless its own records say otherwise. */
     private record Shown(Field field, boolean isPublic)
     {
     }
 
-    private PublicConfig()
+    private PublicConfig(final boolean keepsDigits)
     {
+        this.keepsDigits = keepsDigits;
     }
 
     static String jsonOf(final Object record)
     {
-        return new PublicConfig().json(record, false);
+        return new PublicConfig(Editions.of(record.getClass()) > 0).json(record, false);
     }
 
     /** @param isPublic true inside a record or a component with the annotation. */
@@ -62,7 +64,8 @@ final class PublicConfig
                 final String member = json(valueOf(it.field, value), it.isPublic);
                 if (!member.equals("null"))
                 {
-                    members.add(JsonText.quoted(it.field.getName()) + ":" + member);
+                    Names.of(it.field, it.field.getName())
+                        .forEach((name) -> members.add(JsonText.quoted(name) + ":" + member));
                 }
             }
 
@@ -70,7 +73,7 @@ final class PublicConfig
         }
 
         return value instanceof Enum<?> constant ? JsonText.quoted(constant.name()) :
-            value instanceof String text ? JsonText.quoted(text) :
+            value instanceof String || keepsDigits && Spellings.isRounded(value) ? JsonText.quoted(value.toString()) :
             value instanceof Number number && !Double.isFinite(number.doubleValue()) ? "null" : String.valueOf(value);
     }
 

@@ -37,6 +37,8 @@ public final class RunningCall implements Call
     /** The name of a row has 13 digits for its time. */
     private static final long TIME_MS_MAX = 9_999_999_999_999L;
 
+    final StoredValues stored = new StoredValues();
+
     private final List<CallEffect> effects = new ArrayList<>();
     private final Set<List<Object>> reads = new HashSet<>();
     private final Map<String, Long> balances;
@@ -181,7 +183,7 @@ public final class RunningCall implements Call
     @Override
     public <T extends Record> T load(final Class<T> record, final String name)
     {
-        return SavedDocuments.read(record, document(SavedDocuments.collectionOf(record), name));
+        return stored.read(record, document(SavedDocuments.collectionOf(record), name));
     }
 
     @Override
@@ -191,7 +193,7 @@ public final class RunningCall implements Call
         readDocuments(collection, "");
         final Map<String, T> values = new TreeMap<>();
         collection(collection).values().stream().filter(Objects::nonNull)
-            .forEach((it) -> values.put(it.name(), SavedDocuments.read(record, it)));
+            .forEach((it) -> values.put(it.name(), stored.read(record, it)));
         return values;
     }
 
@@ -199,7 +201,7 @@ public final class RunningCall implements Call
     public void save(final String name, final Record value)
     {
         final String collection = SavedDocuments.collectionOf(value.getClass());
-        store(collection, name, new UnsafeBuffer(utf8(SavedDocuments.write(value, document(collection, name)))));
+        store(collection, name, new UnsafeBuffer(utf8(stored.write(value, document(collection, name)))));
     }
 
     @Override
@@ -303,7 +305,7 @@ public final class RunningCall implements Call
         {
             throw new IllegalArgumentException(notice.getClass().getName() + " must have @Notice");
         }
-        add(Verb.NOTIFY, named(notice.getClass().getSimpleName()), account(accountId), 0, jsonOf(notice));
+        add(Verb.NOTIFY, named(Names.of(notice.getClass()).get(0)), account(accountId), 0, jsonOf(notice));
     }
 
     @Override
@@ -341,12 +343,12 @@ public final class RunningCall implements Call
 
     private String messageOf(final Record value)
     {
-        return named(value.getClass().getSimpleName()) + " " + jsonOf(value);
+        return named(Names.of(value.getClass()).get(0)) + " " + within(stored.writeTimer(value));
     }
 
     private String jsonOf(final Record value)
     {
-        return within(Json.print(JsonValues.treeOf(value)));
+        return within(JsonValues.forClients(value, value.getClass(), value.getClass(), true));
     }
 
     private String within(final String json)

@@ -9,6 +9,7 @@ import io.muster.game.service.On;
 import io.muster.game.service.SeasonRank;
 import io.muster.game.service.Ticket;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
     {
         final String label = service + "." + method.getName();
         final Type[] types = method.getGenericParameterTypes();
-        require(label.matches("[\\w.-]{1,48}"), label, "must have a name of at most 48 letters and digits");
+        checkName(label);
         require(types.length > 0 && types[0] == Call.class, label, "must have a Call as its first parameter");
         require(annotationsOf(method) == 1, label, "must have only one of @Callable, @On and @Job");
         final Map<String, Type> parameters = new LinkedHashMap<>();
@@ -62,8 +63,35 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
         {
             checkSignature(label, method, hook);
         }
-        return new ServiceMethod(label, trigger, hook == Hook.TIMER ? method.getParameterTypes()[1].getSimpleName() :
-            hook == null ? label : "", parameters, Reflection.opened(method));
+        return new ServiceMethod(label, trigger, callable != null ? label : namesOf(label, method).get(0), parameters,
+            Reflection.opened(method));
+    }
+
+    /** Returns the oldest name first. The store keeps a timer and a job under that name. */
+    private static List<String> namesOf(final String label, final Method method)
+    {
+        final On on = method.getAnnotation(On.class);
+        if (on != null)
+        {
+            return on.value() == Hook.TIMER ? Names.of(method.getParameterTypes()[1]) : List.of("");
+        }
+        final List<String> names = Names.of(method.getDeclaringClass(), label.substring(0, label.indexOf('.'))).stream()
+            .flatMap((service) -> Names.of(method, method.getName()).stream()
+            .map((it) -> Names.wordsOf(service) + "." + it)).toList();
+        names.forEach(ServiceMethod::checkName);
+        return names;
+    }
+
+    private static void checkName(final String label)
+    {
+        require(label.matches("[\\w.-]{1,48}"), label, "must have a name of at most 48 letters and digits");
+    }
+
+    /** Returns this method once for each name by which it can be called. A job must have only one timer. */
+    List<ServiceMethod> underAllNames()
+    {
+        return trigger.equals(JOB) ? List.of(this) : namesOf(label, method).stream().distinct()
+            .map((it) -> new ServiceMethod(label, trigger, it, parameters, method)).toList();
     }
 
     static long annotationsOf(final Method method)
@@ -120,12 +148,17 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
             final Object[] arguments = Stream.concat(Stream.of(call), Stream.of(argumentsOf(input, call))).toArray();
             final Object result = Reflection.call(
                 () -> method.invoke(Reflection.constructorOf(method.getDeclaringClass()).newInstance(), arguments));
-            return method.getReturnType() == void.class ? "null" : Json.print(JsonValues.treeOf(result));
+            return method.getReturnType() == void.class ? "null" : JsonValues.forClients(
+                result, method.getGenericReturnType(), method.getDeclaringClass(), input.trigger().equals(PLAYER));
         });
     }
 
     private Object[] argumentsOf(final CallInput input, final RunningCall call)
     {
+        if (trigger.equals(Hook.TIMER.name()))
+        {
+            return new Object[]{ call.stored.readTimer(method.getParameterTypes()[1], input.arguments()) };
+        }
         if (!isCallable())
         {
             return parameters.values().stream()
@@ -135,7 +168,7 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
         {
             if (Json.parse("the arguments", input.arguments()) instanceof Map<?, ?> members)
             {
-                return JsonValues.STRICT.valuesOf(members, parameters, "");
+                return valuesOf(JsonValues.membersOf(members));
             }
             throw new IllegalArgumentException("the arguments must be an object");
         }
@@ -144,5 +177,23 @@ public record ServiceMethod(String label, String trigger, String name, Map<Strin
             call.refuseUnless(false, "ARGUMENTS_INVALID", ex.getMessage());
             throw ex;
         }
+    }
+
+    /** Reads the arguments under any of their names, and checks their limits. */
+    private Object[] valuesOf(final Map<String, Object> members)
+    {
+        final List<String> present = List.copyOf(parameters.keySet());
+        final AnnotatedElement[] declared = method.getParameters();
+        for (int i = 0; i < present.size(); i++)
+        {
+            final List<String> names = Names.of(declared[i + 1], present.get(i));
+            final Object tree = members.get(Spellings.newestIn(members, names));
+            names.forEach(members::remove);
+            members.put(present.get(i), Spellings.present(tree, parameters.get(present.get(i))));
+        }
+        final Object[] values = JsonValues.STRICT.valuesOf(members, parameters, "");
+        IntStream.range(0, values.length)
+            .forEach((i) -> ValueLimits.check(values[i], declared[i + 1], method.getDeclaringClass(), present.get(i)));
+        return values;
     }
 }

@@ -10,7 +10,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,16 +43,18 @@ public final class ServiceSet
             final String service = nameOf(type);
             Reflection.constructorOf(type);
             Stream.of(type.getDeclaredMethods()).filter((it) -> ServiceMethod.annotationsOf(it) > 0)
-                .forEach((it) -> add(ServiceMethod.of(service, it, namesOf(it, parameterNames))));
+                .map((it) -> ServiceMethod.of(service, it, namesOf(it, parameterNames)))
+                .forEach((method) -> method.underAllNames().forEach((it) -> add(it.name(), method)));
         }
         with(Notice.class).forEach((record) -> ConfigTypes.check("@Notice", record));
         with(Saved.class).forEach(SavedDocuments::collectionOf);
     }
 
-    /** Returns the services of some classes, for a test. Parameters have their names only with {@code -parameters}. */
+    /** Returns the services of some classes, for a test. */
     public static ServiceSet of(final Class<?>... services)
     {
-        return new ServiceSet(List.of(services), Map.of());
+        return new ServiceSet(List.of(services), parameterNamesIn(Stream.of(services).map(Class::getClassLoader)
+            .distinct().flatMap((it) -> Editions.linesOf(it, INDEX).stream()).toList()));
     }
 
     /**
@@ -63,29 +65,25 @@ public final class ServiceSet
      */
     public static ServiceSet load(final ClassLoader loader, final List<String> index)
     {
-        final List<Class<?>> classes = new ArrayList<>();
-        final Map<String, List<String>> parameterNames = new HashMap<>();
-        for (final String line : index)
-        {
-            final List<String> words = List.of(line.split(" "));
-            if (words.size() == 1)
-            {
-                classes.add((Class<?>)Reflection.call(() -> Class.forName(line, true, loader)));
-            }
-            else
-            {
-                parameterNames.put(words.get(0) + " " + words.get(1), words.subList(2, words.size()));
-            }
-        }
-        final ServiceSet services = new ServiceSet(classes, parameterNames);
+        final List<Class<?>> classes = index.stream().filter((line) -> !line.contains(" "))
+            .<Class<?>>map((line) -> (Class<?>)Reflection.call(() -> Class.forName(line, true, loader))).toList();
+        final ServiceSet services = new ServiceSet(classes, parameterNamesIn(index));
         ConfigFiles.check(services.with(Config.class));
         return services;
+    }
+
+    private static Map<String, List<String>> parameterNamesIn(final List<String> index)
+    {
+        final Map<String, List<String>> names = new HashMap<>();
+        index.stream().map((line) -> List.of(line.split(" "))).filter((words) -> words.size() > 1)
+            .forEach((words) -> names.put(words.get(0) + " " + words.get(1), words.subList(2, words.size())));
+        return names;
     }
 
     private static String nameOf(final Class<?> service)
     {
         final String given = service.getAnnotation(Service.class).value();
-        final String name = given.isEmpty() ? ConfigFiles.wordsOf(service) : given;
+        final String name = given.isEmpty() ? Names.wordsOf(service.getSimpleName()) : given;
         if (!name.matches("[a-z][a-z0-9-]{0,15}"))
         {
             throw new IllegalArgumentException(
@@ -101,9 +99,9 @@ public final class ServiceSet
             Stream.of(method.getParameters()).skip(1).map(Parameter::getName).toList();
     }
 
-    private void add(final ServiceMethod method)
+    private void add(final String name, final ServiceMethod method)
     {
-        final ServiceMethod other = methods.put(keyOf(method.trigger(), method.name()), method);
+        final ServiceMethod other = methods.put(keyOf(method.trigger(), name), method);
         if (other != null || methods.size() > METHODS_MAX)
         {
             throw new IllegalArgumentException(other == null ? "a jar has at most " + METHODS_MAX + " such methods" :
@@ -126,7 +124,14 @@ public final class ServiceSet
     /** Returns all methods, in the order of their triggers and names. */
     public List<ServiceMethod> methods()
     {
-        return List.copyOf(methods.values());
+        return methods.values().stream().distinct().toList();
+    }
+
+    /** Returns each method once for each of its present and former names. */
+    public List<ServiceMethod> offered()
+    {
+        return methods().stream().flatMap((it) -> it.underAllNames().stream())
+            .sorted(Comparator.comparing((it) -> keyOf(it.trigger(), it.name()))).toList();
     }
 
     /** Returns the method for a trigger and a name, or null. It may be one that players must not call. */

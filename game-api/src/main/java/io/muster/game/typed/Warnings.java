@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Tells the author of a game about a field, once in a process: in a test, in {@code dev}, and in the log of a node. */
-final class Warnings
+public final class Warnings
 {
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
@@ -18,7 +18,8 @@ final class Warnings
         return WARNED.contains(field);
     }
 
-    static void add(final String field, final String problem)
+    /** Prints the warning M1110. The method is for the runner of games. */
+    public static void add(final String field, final String problem)
     {
         if (WARNED.add(field))
         {

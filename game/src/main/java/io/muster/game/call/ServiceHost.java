@@ -197,7 +197,7 @@ public final class ServiceHost
         {
             offered = serving;
             offer = CallMessages.encodeOffer(tools.nodeId(), serving.isEmpty() ? Keyword.NONE : serving.get(0).name,
-                versions.servesCurrent(), serving.stream().flatMap((it) -> servicesOf(it).methods().stream()).toList());
+                versions.servesCurrent(), serving.stream().flatMap((it) -> servicesOf(it).offered().stream()).toList());
             offerNs = nowNs;
             offerPauseNs = OFFER_NS_MIN;
         }

@@ -1,5 +1,6 @@
 package io.muster.game.stub;
 
+import io.muster.game.runner.Names;
 import io.muster.game.runner.ServiceMethod;
 
 import java.lang.reflect.Type;
@@ -55,7 +56,7 @@ record CSharpStubs(ServiceStubs all)
             "public enum " + name + " { @" + String.join(", @", ServiceStubs.constantsOf(type)) + " }\n"));
         members.add("/// <summary>Returns the record of a notice, or null for a type of a later version.</summary>\n" +
             "public static object? Read(Muster.Notice notice) => notice.Type switch\n{\n" + all.notices.stream()
-            .map((it) -> "    \"" + it.getSimpleName() + "\" => " + read(it, "Json_.Parse(notice.Json)", 0) + ",\n")
+            .map((it) -> "    \"" + Names.of(it).get(0) + "\" => " + read(it, "Json_.Parse(notice.Json)", 0) + ",\n")
             .collect(Collectors.joining()) + "    _ => (object?)null,\n};\n");
         all.services.forEach((name, methods) -> members.add(String.format(Locale.ROOT, SERVICE,
             ServiceStubs.pascalOf(name), methods.stream().map(this::methodOf).collect(Collectors.joining()))));
@@ -120,7 +121,8 @@ record CSharpStubs(ServiceStubs all)
             case "Optional" -> "Json_.AsOptional<" + typeOf(type) + ">(" + tree + ", " + part.apply(0) + ")";
             case "List" -> "Json_.AsList(" + tree + ", " + part.apply(0) + ")";
             case "Map" -> "Json_.AsMap(" + tree + ", " + part.apply(0) + ", " + part.apply(1) + ")";
-            case "int", "long" -> "(" + typeOf(type) + ")(" + tree + " as long? ?? 0)";
+            case "int" -> "(int)(" + tree + " as long? ?? 0)";
+            case "long" -> "System.Convert.ToInt64(" + tree + ", System.Globalization.CultureInfo.InvariantCulture)";
             default -> "(" + typeOf(type) + ")System.Convert.ToDouble(" + tree + ")";
         };
     }

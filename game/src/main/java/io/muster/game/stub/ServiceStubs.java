@@ -2,6 +2,7 @@ package io.muster.game.stub;
 
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
+import io.muster.game.runner.Editions;
 import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Notice;
@@ -31,11 +32,15 @@ public final class ServiceStubs
     final Map<String, List<ServiceMethod>> services;
     final List<Class<?>> notices;
 
+    /** True if a long beyond 2^53 arrives as a text. */
+    final boolean keepsDigits;
+
     /** The records and enums, each with a name that no other has. */
     final Map<Class<?>, String> names = new LinkedHashMap<>();
 
-    private ServiceStubs(final ServiceSet set)
+    private ServiceStubs(final ServiceSet set, final int edition)
     {
+        keepsDigits = edition > 0;
         services = set.methods().stream().filter(ServiceMethod::isForPlayers).collect(Collectors.groupingBy(
             (it) -> it.label().substring(0, it.label().indexOf('.')), TreeMap::new, Collectors.toList()));
         notices = set.with(Notice.class);
@@ -67,7 +72,7 @@ public final class ServiceStubs
         }
         try (JarVersion version = JarVersion.of(new GameJar(jar).types().get(0)))
         {
-            final ServiceStubs stubs = new ServiceStubs(version.services());
+            final ServiceStubs stubs = new ServiceStubs(version.services(), Editions.of(version));
             return stubs.services.isEmpty() && stubs.notices.isEmpty() ? "" : switch (language)
             {
                 case "TypeScript" -> new TypeScriptStubs(stubs).source();
@@ -85,8 +90,9 @@ public final class ServiceStubs
         }
         else if (type instanceof Class<?> named && (named.isRecord() || named.isEnum()) && !names.containsKey(named))
         {
+            final List<String> taken = services.keySet().stream().map((it) -> pascalOf(it) + "Service").toList();
             String name = named.getSimpleName();
-            while (names.containsValue(name) ||
+            while (names.containsValue(name) || taken.contains(name) ||
                 name.matches("Notices?|Services|Caller|Record|Partial|Promise|List|Map|Task"))
             {
                 name += "_";

@@ -1,5 +1,6 @@
 package io.muster.game.stub;
 
+import io.muster.game.runner.Names;
 import io.muster.game.runner.ServiceMethod;
 
 import java.lang.reflect.Type;
@@ -21,7 +22,7 @@ record TypeScriptStubs(ServiceStubs all)
             ServiceStubs.join(ServiceStubs.fieldsOf(type), "", (field, it) -> "    readonly " + field +
             (all.kindOf(it).equals("Optional") ? "?: " : ": ") + typeOf(it) + ";\n") + "}\n"));
         text.append("\nexport interface Notices {\n");
-        all.notices.forEach((it) -> text.append("    " + it.getSimpleName() + ": " + all.names.get(it) + ";\n"));
+        all.notices.forEach((it) -> text.append("    " + Names.of(it).get(0) + ": " + all.names.get(it) + ";\n"));
         text.append("}\n");
         all.services.forEach((name, methods) -> text.append("\nexport const " + ServiceStubs.pascalOf(name) +
             " = (call: Caller) => ({\n" + methods.stream().map(this::functionOf)
@@ -36,7 +37,7 @@ record TypeScriptStubs(ServiceStubs all)
             method.parameters(), ", ", (name, type) -> name.matches(RESERVED) ? name + ": " + name + "_" : name);
         return "    " + method.method().getName() + ": (" + ServiceStubs.join(method.parameters(), ", ", (name, type) ->
             name + (name.matches(RESERVED) ? "_: " : ": ") + typeOf(type) +
-                (all.kindOf(type).equals("long") ? " | string" : "")) +
+                (all.kindOf(type).equals("long") && !all.keepsDigits ? " | string" : "")) +
             ") => call<" + typeOf(method.method().getGenericReturnType()) + ">('" + method.label() + "'" +
             (values.isEmpty() ? "" : ", { " + values + " }") + "),\n";
     }
@@ -47,6 +48,7 @@ record TypeScriptStubs(ServiceStubs all)
         {
             case "" -> all.names.get(type);
             case "void", "boolean" -> all.kindOf(type);
+            case "long" -> all.keepsDigits ? "number | string" : "number";
             case "String" -> "string";
             case "Optional" -> typeOf(ServiceStubs.argumentOf(type, 0)) + " | null";
             case "List" -> "ReadonlyArray<" + typeOf(ServiceStubs.argumentOf(type, 0)) + ">";

@@ -1,0 +1,130 @@
+package io.muster.game.runner;
+
+import io.muster.game.Document;
+
+import java.lang.reflect.Type;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads and writes the documents and timers of one run of a call. It remembers the tree of each record that it has
+ * read, so an item keeps its unknown fields when it moves to another document or account. Not thread-safe.
+ */
+final class StoredValues
+{
+    private final Map<Object, Map<?, ?>> origins = new IdentityHashMap<>();
+
+    /** As {@link SavedDocuments#read}. */
+    <T> T read(final Class<T> record, final Document document)
+    {
+        final String path = SavedDocuments.collectionOf(record);
+        try
+        {
+            return record.cast(JsonValues.ofStore(Editions.of(record) > 0, document == null ? null : origins)
+                .valueOf(UpgradeSteps.fieldsOf(record, document), record, path));
+        }
+        catch (final RuntimeException ex)
+        {
+            throw document != null ? new SavedDocuments.Unreadable(document, "read", ex) :
+                !(ex instanceof IllegalArgumentException) ? ex : new IllegalArgumentException(ex.getMessage() +
+                "; a missing document needs valid defaults from static " + record.getSimpleName() + " initial()", ex);
+        }
+    }
+
+    /** As {@link SavedDocuments#write}. */
+    String write(final Record value, final Document replaced)
+    {
+        final Class<?> record = value.getClass();
+        ValueLimits.checkOwn(value, record, SavedDocuments.collectionOf(record));
+        final Map<?, ?> old =
+            replaced == null ? UpgradeSteps.fieldsOf(record, null) : origins.remove(read(record, replaced));
+        final Map<String, Object> fields = Spellings.stored(Editions.isRecompiled(record) ?
+            merged(value, old, replaced) : ReleasedMerge.merged(JsonValues.treeOf(value), old, record), record);
+        UpgradeSteps.mark(record, fields);
+        return Json.print(fields);
+    }
+
+    /** Returns the JSON of the value of a timer. */
+    String writeTimer(final Record value)
+    {
+        final Class<?> record = value.getClass();
+        ValueLimits.checkOwn(value, record, record.getSimpleName());
+        final Map<String, Object> fields = JsonValues.membersOf(
+            Editions.isRecompiled(record) ? merged(value, Map.of(), null) : JsonValues.treeOf(value));
+        RecordNode.allIn(fields, record).forEach((it) -> it.members.keySet().removeAll(UpgradeSteps.MARKS));
+        return Json.print(Spellings.stored(fields, record));
+    }
+
+    /**
+     * Returns the value of a timer. A timer fires once, so a field that it passes over is lost for good.
+     *
+     * @throws IllegalArgumentException if the value has been written for a record with other fields.
+     */
+    Object readTimer(final Class<?> record, final String json)
+    {
+        final Object tree = Spellings.present(Json.parse(record.getSimpleName(), json), record);
+        for (final RecordNode node : RecordNode.allIn(Editions.isRecompiled(record) ? tree : null, record))
+        {
+            node.members.remove(Spellings.HINTS);
+            final List<String> unknown = node.unknownFields();
+            final List<String> missing = node.form.types.keySet().stream().filter((name) ->
+                !node.members.containsKey(name) && !node.form.isOptional(name) && node.form.initial().isEmpty())
+                .toList();
+            JsonValues.require(Editions.of(record) == 0 ? missing.isEmpty() || unknown.isEmpty() :
+                missing.isEmpty() && (unknown.isEmpty() || node.parent != null), "the timer's " + node.path(),
+                "has the fields " + node.members.keySet() + ", but its record has " + node.form.types.keySet() +
+                "; mark a renamed field with @Formerly, and give a new field its default in initial()");
+        }
+        return JsonValues.ofStore(false, origins).valueOf(tree, record, record.getSimpleName());
+    }
+
+    /** Returns the tree of a value, in which each record has the unknown parts of the record that it continues. */
+    private Object merged(final Record value, final Map<?, ?> old, final Document replaced)
+    {
+        final Map<Object, Map<?, ?>> loaded = new IdentityHashMap<>();
+        final Object tree =
+            JsonValues.treeOf(value, (record, members) -> loaded.compute(members, (same, none) -> origins.get(record)));
+        final List<RecordNode> nodes = RecordNode.allIn(tree, value.getClass());
+        final boolean isOfLaterVersion = UpgradeSteps.isLater(value.getClass(), old);
+        try
+        {
+            final RecordPairs pairs = new RecordPairs(RecordNode.allIn(old, value.getClass()), nodes, loaded);
+            for (final RecordNode node : nodes)
+            {
+                Optional.ofNullable(pairs.sourceOf(node)).ifPresent((source) -> keep(source, node));
+                // An empty Optional is left out, unless a reader would take the gap for a default or for a rename.
+                node.form.types.keySet().stream().filter((name) -> !node.members.containsKey(name) &&
+                    (isOfLaterVersion && node.parent == null ||
+                    node.form.initial().get(name) instanceof Optional<?> initial && initial.isPresent()))
+                    .forEach((name) -> node.members.put(name, null));
+            }
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw replaced == null ? ex : new SavedDocuments.Unreadable(replaced, "replaced", ex);
+        }
+        // The value may have arrived in a timer or inside another document, where it has no version.
+        UpgradeSteps.MARKS.stream().filter(old::containsKey)
+            .forEach((name) -> nodes.get(0).members.putIfAbsent(name, old.get(name)));
+        return tree;
+    }
+
+    private static void keep(final Map<?, ?> source, final RecordNode node)
+    {
+        JsonValues.membersOf(source).forEach((name, old) ->
+        {
+            final Type type = node.form.types.get(name);
+            if (type == null && (node.parent == null || !UpgradeSteps.MARKS.contains(name)))
+            {
+                node.members.put(name, old);
+            }
+            else if (type != null && UnknownConstants.occurIn(old, type))
+            {
+                node.members.put(name, UnknownConstants.restore(node.members.get(name), old,
+                    JsonValues.seenOf(source, node.type).get(name), type, node.path() + "." + name));
+            }
+        });
+    }
+}
