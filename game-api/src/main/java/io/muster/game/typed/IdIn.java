@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
  * </pre>
  * A field that would make a class contain itself needs no mark if the state has only one such {@link Entities}.
  */
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 @Target(ElementType.FIELD)
 public @interface IdIn
 {

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * entities, and those in the nine cells of a grid around its {@link TypedGame#lookAt point of view}. The game decides
  * what {@link Rules#spectatorsSee spectators see}.
  */
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 @Target(ElementType.FIELD)
 public @interface Near
 {

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
  * Hides a field of the state. Other players and spectators are never sent it. In {@link Rules#format format} 2 they
  * can tell that; in format 1 they see zero, false or nothing.
  */
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 @Target(ElementType.FIELD)
 public @interface SeenBy
 {

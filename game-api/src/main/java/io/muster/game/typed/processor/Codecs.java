@@ -5,6 +5,7 @@ import io.muster.game.typed.Max;
 import io.muster.game.typed.Range;
 import io.muster.game.typed.wire.Shape;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,11 +25,13 @@ import static io.muster.game.typed.processor.CodecSource.UNLESS_NULL;
 /** Checks the types of one game, and generates a writer and a reader for each use of a type. */
 final class Codecs
 {
-    private static final int TEXT_BYTES = 32;
+    static final int TEXT_BYTES = 32;
     private static final Map<String, String> UNBOXED = Map.of(
         "java.lang.Boolean", "boolean", "java.lang.Byte", "byte", "java.lang.Short", "short",
         "java.lang.Integer", "int", "java.lang.Long", "long", "java.lang.Float", "float", "java.lang.Double", "double");
 
+    /** The fields, parameters and constants that have a codec. */
+    final List<Site> sites = new ArrayList<>();
     final CodecSource source;
     final ProcessingEnvironment environment;
     final ReferenceCodecs references;
@@ -52,6 +55,7 @@ final class Codecs
     Codec of(final VariableElement variable, final Site.Use use)
     {
         final Site site = new Site(variable, use, true);
+        sites.add(site);
         final Codec codec = of(variable.asType(), site);
         final String text = codec.text().replaceFirst("^(optional )+", "");
         site.require(variable.getAnnotation(Range.class) == null || text.matches("(int|float) .*"),
@@ -168,6 +172,7 @@ final class Codecs
         final List<String> names = type.getEnclosedElements().stream()
             .filter((it) -> it.getKind() == ElementKind.ENUM_CONSTANT).map(Object::toString).toList();
         Mistake.unless(!names.isEmpty(), type, "the enum needs a constant");
+        ValueUses.membersOf(type).forEach((it) -> sites.add(new Site(it, site.use(), false)));
         return source.add(site, type, source.named(type, "enum " + names.size() + " " + String.join(" ", names)),
             "if (!Fields.isMissing(v, " + site.label() + ")) s[at] = v.ordinal();",
             "return " + source.constant(type + "[]", type + ".values()") + "[s[at]];");

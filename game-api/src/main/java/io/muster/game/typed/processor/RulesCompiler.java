@@ -5,6 +5,7 @@ import io.muster.game.Edition;
 import io.muster.game.Formerly;
 import io.muster.game.GameType;
 import io.muster.game.Saved;
+import io.muster.game.runner.Editions;
 import io.muster.game.service.Service;
 import io.muster.game.typed.Input;
 import io.muster.game.typed.Rules;
@@ -12,7 +13,9 @@ import io.muster.game.typed.TypedGameType;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.annotation.processing.AbstractProcessor;
@@ -23,15 +26,18 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic;
 
-/** Generates the game type of each class with {@link Rules}, and lists those types and the services. */
+/** Generates the game type of each class with {@link Rules}, lists those types and the services, and checks them. */
 public final class RulesCompiler extends AbstractProcessor
 {
     private static final String SERVICES = "META-INF/services/" + GameType.class.getName();
 
     private final Set<String> generated = new TreeSet<>();
+    private final Set<String> classes = new TreeSet<>();
+    private final List<Site> sites = new ArrayList<>();
 
     private ServiceIndex services;
     private EditionFile edition;
+    private boolean hasFailed;
 
     @Override
     public synchronized void init(final ProcessingEnvironment environment)
@@ -70,8 +76,15 @@ public final class RulesCompiler extends AbstractProcessor
                 generate(game);
             }
 
+            // Later rounds have only generated sources.
+            if (classes.isEmpty() && !hasFailed)
+            {
+                check(new ProjectSources(processingEnv, round, classesFile().lines()));
+            }
+
             if (round.processingOver())
             {
+                classesFile().write(hasFailed ? classesFile().lines() : classes);
                 services.write();
                 register();
                 edition.write();
@@ -87,6 +100,23 @@ public final class RulesCompiler extends AbstractProcessor
         }
 
         return true;
+    }
+
+    private OutputFile classesFile()
+    {
+        return new OutputFile(processingEnv, Editions.CLASSES);
+    }
+
+    private void check(final ProjectSources project)
+    {
+        project.topLevel.forEach((it) -> classes.add(it.toString()));
+        final Findings findings = new Findings(processingEnv.getMessager(), edition.isDeclared());
+        final ValueUses uses = new ValueUses(project);
+        sites.forEach(uses::addTyped);
+        new AnnotationUses(project, uses, findings).check();
+        new SharedNames(project, uses, findings).check();
+        new ServiceChecks(project, uses, findings).check();
+        new OutsideState(project, findings).check();
     }
 
     private void generate(final TypeElement game) throws IOException
@@ -116,6 +146,7 @@ public final class RulesCompiler extends AbstractProcessor
             }
 
             generated.add(name);
+            sites.addAll(type.codecs.sites);
             type.advise();
             return null;
         }
@@ -153,6 +184,7 @@ public final class RulesCompiler extends AbstractProcessor
 
     private void report(final Mistake mistake)
     {
+        hasFailed = true;
         processingEnv.getMessager().printMessage(Diagnostic.Kind.ERROR, mistake.getMessage(), mistake.element);
     }
 }

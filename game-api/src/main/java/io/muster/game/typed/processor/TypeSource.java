@@ -50,6 +50,7 @@ final class TypeSource
 
     final String packageName;
     final String simpleName;
+    final Codecs codecs;
 
     private final StringBuilder inputCalls = new StringBuilder();
     private final StringBuilder eventWrites = new StringBuilder();
@@ -58,7 +59,6 @@ final class TypeSource
     private final Rules rules;
     private final TypeMirror state;
     private final CodecSource source;
-    private final Codecs codecs;
     private final boolean hasEdition;
     private String shape;
 

@@ -1,0 +1,93 @@
+package io.muster.game.typed.processor;
+
+import io.muster.game.Config;
+import io.muster.game.Saved;
+import io.muster.game.service.Callable;
+import io.muster.game.service.Job;
+import io.muster.game.service.On;
+import io.muster.game.service.Service;
+import io.muster.game.typed.processor.ValueUses.Purpose;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+
+/** Reports the declarations of services and documents that load, but do not do what they appear to do. */
+record ServiceChecks(ProjectSources project, ValueUses uses, Findings findings)
+{
+    void check()
+    {
+        ElementFilter.typesIn(project.with(Service.class)).forEach(this::checkService);
+        ElementFilter.typesIn(project.elements).stream()
+            .filter((it) -> it.getKind() == ElementKind.RECORD && uses.has(it, Purpose.STORED))
+            .forEach(this::checkStored);
+        if (!findings.hasEdition())
+        {
+            checkLongs();
+        }
+    }
+
+    private void checkService(final TypeElement service)
+    {
+        findings.unless(!service.getModifiers().contains(Modifier.ABSTRACT), service,
+            "the service " + service.getSimpleName() + " must not be abstract, since each call creates an object");
+        final List<String> own = calledIn(service).map(Object::toString).toList();
+        OutsideState.lineageOf(service).flatMap(ServiceChecks::calledIn).forEach((it) -> findings.unless(
+            own.contains(it.toString()), service, service.getSimpleName() + " does not offer the inherited " +
+            Findings.nameOf(it) + "; declare the method with its annotation in the service itself"));
+    }
+
+    private static Stream<? extends Element> calledIn(final TypeElement type)
+    {
+        return type.getEnclosedElements().stream().filter((member) ->
+            Stream.of(Callable.class, On.class, Job.class).anyMatch((it) -> member.getAnnotation(it) != null));
+    }
+
+    private void checkStored(final TypeElement record)
+    {
+        final Saved saved = record.getAnnotation(Saved.class);
+        for (final ExecutableElement method : ElementFilter.methodsIn(record.getEnclosedElements()))
+        {
+            final boolean isStatic = method.getModifiers().contains(Modifier.STATIC);
+            findings.unless(!method.toString().startsWith("upgrade(int,java.util.Map") ||
+                isStatic && saved != null && saved.version() > 1, method, Findings.nameOf(method) +
+                " is never called: it must be static, in a record with @Saved(version = 2) or higher");
+            findings.unless(!method.toString().equals("initial()") || isStatic ||
+                !method.getReturnType().equals(record.asType()), method, Findings.nameOf(method) + " must be static");
+        }
+    }
+
+    /** One warning names all places, since most of them have times and amounts, which are small enough. */
+    private void checkLongs()
+    {
+        final Set<Element> shown = new LinkedHashSet<>();
+        ElementFilter.typesIn(project.elements).stream().filter(AnnotationUses::hasPublic)
+            .forEach((it) -> addPublic(it, shown));
+        final List<Element> longs = Stream.concat(shown.stream(), project.elements.stream().filter((it) ->
+            it.getAnnotation(Callable.class) != null ? ValueUses.isForPlayers(it) :
+            it.getKind() == ElementKind.FIELD && uses.has(it, Purpose.SENT_TO_PLAYERS)))
+            .filter((it) -> AnnotationUses.kindsOf(it instanceof ExecutableElement method ? method.getReturnType() :
+            it.asType()).stream().anyMatch("long"::equalsIgnoreCase)).toList();
+        longs.stream().limit(1).forEach((first) -> findings.warnUnless(false, first, "without @Edition(1), TypeScript" +
+            " rounds a long beyond 2^53 in " + String.join(", ", longs.stream().map(Findings::nameOf).toList())));
+    }
+
+    private static void addPublic(final TypeElement type, final Set<Element> shown)
+    {
+        final boolean isWhole = type.getAnnotation(Config.Public.class) != null || !AnnotationUses.hasPublic(type);
+        for (final Element component : type.getRecordComponents())
+        {
+            if ((isWhole || component.getAnnotation(Config.Public.class) != null) && shown.add(component))
+            {
+                ValueUses.declaredIn(component.asType()).forEach((it) -> addPublic((TypeElement)it, shown));
+            }
+        }
+    }
+}
