@@ -3,6 +3,7 @@ package io.muster.game.crash;
 import io.muster.codecs.CrashKind;
 import io.muster.codecs.crash.CrashLimits;
 import io.muster.game.runner.GameRunner;
+import io.muster.node.log.LogText;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,11 @@ public record Crash(long instanceId, String gameType, long tick, CrashKind kind,
         {
             if (i > 0)
             {
-                trace.add("Caused by: " + chain.get(i));
+                trace.add("Caused by: " + LogText.lineOf(chain.get(i)));
             }
             addFrames(trace, chain.get(i).getStackTrace(), framesMax);
         }
-        return new Crash(instanceId, gameType, tick, kind, String.valueOf(thrown), trace);
+        return new Crash(instanceId, gameType, tick, kind, LogText.lineOf(thrown), trace);
     }
 
     /** Returns this crash with a further line below its stack trace. */

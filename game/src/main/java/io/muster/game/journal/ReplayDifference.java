@@ -1,5 +1,7 @@
 package io.muster.game.journal;
 
+import io.muster.node.log.LogText;
+
 /**
  * The first difference between the live run of a game and its replay.
  *
@@ -13,6 +15,6 @@ public record ReplayDifference(long step, long tick, String call, String what)
     @Override
     public String toString()
     {
-        return "tick " + tick + " (step " + step + "), " + call + ": " + what;
+        return LogText.escaped("tick " + tick + " (step " + step + "), " + call + ": " + what);
     }
 }

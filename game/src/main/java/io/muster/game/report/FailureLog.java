@@ -1,5 +1,6 @@
 package io.muster.game.report;
 
+import io.muster.node.log.LogText;
 import io.muster.node.log.NodeLog;
 import org.agrona.ErrorHandler;
 
@@ -31,6 +32,7 @@ public final class FailureLog implements ErrorHandler
         final StackTraceElement[] stack = thrown.getStackTrace();
         final String location = thrown.getClass().getName() + (stack.length == 0 ? "" : stack[0].toString());
         final boolean isFirst = locations.size() < LOCATIONS_MAX && locations.add(location);
-        out.println(isFirst ? NodeLog.withTrace(failure.getMessage(), thrown) : failure.getMessage());
+        final String line = LogText.lineOf(failure.getMessage());
+        out.println(isFirst ? NodeLog.withTrace(line, thrown) : line);
     }
 }

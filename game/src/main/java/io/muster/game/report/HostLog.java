@@ -7,6 +7,7 @@ import io.muster.game.crash.CrashQueue;
 import io.muster.game.instance.GameFailure;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.LogText;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -72,9 +73,8 @@ public final class HostLog implements HostListener
     @Override
     public void onCallFailed(final String method, final long callId, final Throwable thrown)
     {
-        failures.onError(new IllegalStateException(
-            "muster: " + ErrorCode.CALL_FAILED.code() + " call " + callId + " of " + method + " has failed: " + thrown,
-                thrown));
+        failures.onError(new IllegalStateException("muster: " + ErrorCode.CALL_FAILED.code() + " call " + callId +
+            " of " + method + " has failed: " + LogText.lineOf(thrown), thrown));
         crashes.add(Crash.of(callId, method.substring(0, method.indexOf('.')), 0, CrashKind.THREW, thrown));
     }
 

@@ -24,6 +24,7 @@ import io.muster.game.journal.CopiedState;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.SeatOffer;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.LogText;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -265,7 +266,8 @@ final class Follower
         }
         context.host.failures().onError(ErrorCode.STANDBY_DIFFERS.exception("the standby of instance " + instanceId +
             " of the game " + primary.gameType() + " differs from its primary since tick " + divergedTick + ": " +
-            (difference == null ? "the outputs or the seats differ, but not the snapshots" : difference)));
+            (difference == null ? "the outputs or the seats differ, but not the snapshots" :
+            LogText.lineOf(difference))));
         return RefusalCode.STANDBY_DIVERGED;
     }
 

@@ -5,6 +5,7 @@ import io.muster.game.instance.Instance;
 import io.muster.game.saved.SaveClient;
 import io.muster.game.saved.SavedGame;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.LogText;
 import io.muster.node.log.NodeLog;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -216,7 +217,8 @@ final class ResumingGames
     {
         final Follower follower = game.copy.follower;
         final String sentence = ErrorCode.GAME_NOT_RESUMED.code() + " instance " + game.saved.instanceId +
-            (follower.wheel == null ? "" : " of " + follower.wheel.type().name()) + " does not resume, since " + cause;
+            (follower.wheel == null ? "" : " of " + follower.wheel.type().name()) + " does not resume, since " +
+            LogText.lineOf(cause);
         context.host.counters().instancesNotResumed.increment();
         saves.channel.log(follower.failure() == null ? sentence : NodeLog.withTrace(sentence, follower.failure()));
     }

@@ -123,11 +123,30 @@ public final class NodeLog
         ThreadContext.remove("code");
     }
 
-    /** Returns a message with a stack trace below it, so that both are one event. */
+    /**
+     * Returns a message with a stack trace below it, so that both are one event. An exception may quote a player, so
+     * each exception of the trace is one {@linkplain LogText#lineOf line}.
+     */
     public static String withTrace(final String message, final Throwable thrown)
     {
         final StringWriter trace = new StringWriter();
-        thrown.printStackTrace(new PrintWriter(trace));
+        try
+        {
+            thrown.printStackTrace(new PrintWriter(trace)
+            {
+                @Override
+                public void println(final Object line)
+                {
+                    final String text = line instanceof String words ? words : LogText.lineOf(line);
+                    final int tabs = (int)text.chars().takeWhile((it) -> it == '\t').count();
+                    println(text.substring(0, tabs) + LogText.lineOf(text.substring(tabs)));
+                }
+            });
+        }
+        catch (final RuntimeException | StackOverflowError ex)
+        {
+            trace.write("\t... the message of a cause has thrown " + ex.getClass().getName());
+        }
         return message + System.lineSeparator() + trace.toString().stripTrailing();
     }
 

@@ -8,7 +8,6 @@ import io.muster.node.ExitCall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
-import io.muster.replay.text.ValueText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,11 +22,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static io.muster.node.text.PlainJson.JSON;
-import static java.util.regex.Matcher.quoteReplacement;
 
 /** The command {@code replay instance}. */
 @Command(
@@ -48,7 +45,6 @@ public final class InstanceCommand implements Callable<Integer>
 {
     /** The heap that the report gets after an OutOfMemoryError. */
     private static final int RESERVE_BYTES = 4 << 20;
-    private static final Pattern WITHIN_LINE = Pattern.compile("[^\\t\\n]+");
 
     private final List<String> storeSteps = new ArrayList<>();
     private final ArrayNode movesJson = JSON.createArrayNode();
@@ -235,8 +231,7 @@ public final class InstanceCommand implements Callable<Integer>
             final String trace = NodeLog.withTrace(
                 "the game threw" + (replay.difference() == null ? ", as in the live run, in tick " + rerun.tick() +
                 ", " + rerun.call() : " in this replay") + ":", replay.failure());
-            // The message of an exception may quote a player.
-            out.println(WITHIN_LINE.matcher(trace).replaceAll((it) -> quoteReplacement(ValueText.escaped(it.group()))));
+            out.println(trace);
         }
         if (replay.difference() == null)
         {

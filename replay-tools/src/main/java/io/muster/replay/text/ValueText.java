@@ -1,7 +1,8 @@
 package io.muster.replay.text;
 
+import io.muster.node.log.LogText;
+
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -9,9 +10,6 @@ import java.util.regex.Pattern;
 public final class ValueText
 {
     private static final Pattern WORD = Pattern.compile("(?!(null|true|false)$)[\\p{L}_$][\\p{L}\\p{N}_$]*");
-    /** Characters with which a player's text could control a terminal, break the line, or reorder the line. */
-    private static final Pattern CONTROL =
-        Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069]");
 
     private ValueText()
     {
@@ -66,7 +64,6 @@ public final class ValueText
     /** Replaces each control character by its escape in JSON. */
     public static String escaped(final String words)
     {
-        return CONTROL.matcher(words).replaceAll((it) ->
-            it.group().equals("\n") ? "\\\\n" : String.format(Locale.ROOT, "\\\\u%04x", (int)it.group().charAt(0)));
+        return LogText.escaped(words);
     }
 }
