@@ -24,8 +24,8 @@ import org.agrona.MutableDirectBuffer;
  * a captured instance can be replayed. A game that must read files implements {@link LoadingGame}.
  * <p>
  * <b>Failures.</b> An exception thrown by any method ends this instance and no other. So does an
- * {@link AssertionError}, a missing class, or an infinite recursion ({@link StackOverflowError}). Other JVM errors,
- * such as {@link OutOfMemoryError}, terminate the game node.
+ * {@link AssertionError}, a missing class, or an infinite recursion ({@link StackOverflowError}). So does an
+ * {@link OutOfMemoryError}, unless the heap stays full. Other JVM errors terminate the game node.
  * <p>
  * <b>Garbage.</b> A game that reuses its own send buffers and creates no objects in its methods allocates nothing while
  * it runs. The sample games work this way.

@@ -9,10 +9,11 @@ import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -188,9 +189,10 @@ public final class Puppet implements Game
             case "end" -> stage.end();
             case "throw" -> throw new IllegalStateException(rest);
             case "spin" -> spin();
-            case "quit" -> System.exit(0);
-            case "exit" -> IntStream.of(0).forEach(System::exit);
-            case "hoard" -> Collections.nCopies(Integer.MAX_VALUE, 4096).stream().map(ByteBuffer::allocate)
+            case "quit" -> IntStream.of(0).forEach(System::exit);
+            case "exit" -> exit();
+            // This stream has no checks, so the node cannot stop it.
+            case "hoard" -> Character.toString(4096).repeat(1 << 22).chars().mapToObj(ByteBuffer::allocate)
                 .forEach(HOARD::add);
             case "decline" -> declineText = rest;
             case "accept" -> declineText = null;
@@ -202,6 +204,20 @@ public final class Puppet implements Game
             case "rank" -> stage.result(Arrays.stream(rest.split(" ")).map((it) -> it.split("=")).collect(
                 Collectors.toMap((it) -> new Player(Long.parseLong(it[0]), ""), (it) -> Integer.valueOf(it[1]))));
             default -> announce(verb.isEmpty() ? null : "unknown " + verb);
+        }
+    }
+
+    /** The node does not guard a method handle that is looked up, so this ends the process. */
+    private static void exit()
+    {
+        try
+        {
+            MethodHandles.lookup().findStatic(System.class, "exit", MethodType.methodType(void.class, int.class))
+                .invoke(0);
+        }
+        catch (final Throwable ex)
+        {
+            throw new IllegalStateException(ex);
         }
     }
 

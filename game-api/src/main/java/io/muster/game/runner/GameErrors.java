@@ -1,8 +1,12 @@
 package io.muster.game.runner;
 
+import java.util.regex.Pattern;
+
 /** Separates failures of a game, which end its instance, from fatal errors of the JVM. */
 final class GameErrors
 {
+    private static final Pattern OUTSIDE_HEAP = Pattern.compile("(?i)Metaspace|class space|native|direct|allocate \\d");
+
     private GameErrors()
     {
     }
@@ -14,32 +18,46 @@ final class GameErrors
     static void load()
     {
         rethrowIfFatal(new StackOverflowError());
-        isOneLargeRequest(new OutOfMemoryError());
+        isOnlyTheGames(new OutOfMemoryError());
     }
 
     /**
      * Returns a throwable that ends only the instance. That includes a StackOverflowError: it is caused by an infinite
-     * recursion of the game, and the stack has been unwound where it is caught. It also includes an array that is
-     * larger than the heap.
+     * recursion of the game, and the stack has been unwound where it is caught. It also includes a lack of heap
+     * that has ended with the call.
      *
      * @throws VirtualMachineError the given one, when the process is no longer reliable.
      */
     static Throwable rethrowIfFatal(final Throwable thrown)
     {
         if (thrown instanceof final VirtualMachineError fatal && !(thrown instanceof StackOverflowError) &&
-            !isOneLargeRequest(fatal))
+            !isOnlyTheGames(fatal))
         {
             throw fatal;
         }
         return thrown;
     }
 
-    /** The JVM has collected all garbage before this error. If much is free, no other allocation has failed. */
-    private static boolean isOneLargeRequest(final VirtualMachineError error)
+    /**
+     * True if the process can go on. The JDK also throws this error for a length that no array can have. Half an array
+     * of arrays, or the list of a method that has thrown, is garbage by now, so a collection decides.
+     */
+    private static boolean isOnlyTheGames(final VirtualMachineError error)
+    {
+        if (!(error instanceof OutOfMemoryError))
+        {
+            return false;
+        }
+        if (isHeapFull())
+        {
+            System.gc();
+        }
+        return !isHeapFull() && !OUTSIDE_HEAP.matcher(String.valueOf(error.getMessage())).find();
+    }
+
+    private static boolean isHeapFull()
     {
         final Runtime heap = Runtime.getRuntime();
-        final boolean isOfHeap = "Java heap space".equals(error.getMessage()) ||
-            "Requested array size exceeds VM limit".equals(error.getMessage());
-        return heap.totalMemory() - heap.freeMemory() < heap.maxMemory() / 8 * 7 && isOfHeap;
+        return heap.totalMemory() - heap.freeMemory() > heap.maxMemory() / 16 * 15;
     }
 }

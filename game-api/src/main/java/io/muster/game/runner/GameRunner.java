@@ -32,7 +32,7 @@ import java.util.function.ObjLongConsumer;
  * While a method of the game runs, the thread's context class loader is that of the game.
  * <p>
  * A game that has thrown is not called any more; {@link #failure} returns the cause. Errors of the JVM are rethrown,
- * except a {@link StackOverflowError} and an {@link OutOfMemoryError} for one large array.
+ * except a {@link StackOverflowError} and an {@link OutOfMemoryError} after which the heap has room again.
  */
 public final class GameRunner
 {

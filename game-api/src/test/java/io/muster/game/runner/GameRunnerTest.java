@@ -122,7 +122,7 @@ class GameRunnerTest
     @Test
     void shouldRethrowErrorsOfTheJvm()
     {
-        onTick = (stage) -> throwUnchecked(new OutOfMemoryError("planted"));
+        onTick = (stage) -> throwUnchecked(new OutOfMemoryError("Metaspace"));
 
         assertThrows(OutOfMemoryError.class, () -> tick(1));
     }

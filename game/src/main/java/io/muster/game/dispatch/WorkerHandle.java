@@ -30,6 +30,8 @@ public final class WorkerHandle
     public final WorkerChannel channel;
     /** True while the worker is blocked in a game. */
     public boolean isStuck;
+    /** True while a step has lasted from one check of the watchdog to the next. */
+    public boolean isInLongStep;
 
     private final ExpandableRingBuffer waiting = new ExpandableRingBuffer(0, WAITING_BYTES_MAX, false);
     private final ExpandableRingBuffer.MessageConsumer toRing = this::sendWaiting;
@@ -54,6 +56,12 @@ public final class WorkerHandle
     boolean hasRoom()
     {
         return waiting.size() < WAITING_BYTES_HIGH;
+    }
+
+    /** Returns a rank that rises with the time for which a new instance would wait. */
+    int delay()
+    {
+        return isStuck ? 2 : isInLongStep ? 1 : 0;
     }
 
     boolean hasWaiting()

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * All workers of this node, from the game agent's point of view, and the worker of each instance. A new instance is
- * assigned by a hash of its id, which spreads instances evenly. If that worker is stuck, the next one is used.
+ * assigned by a hash of its id, which spreads instances evenly. If that worker is held up, the next one is used.
  */
 public final class WorkerPool
 {
@@ -53,12 +53,13 @@ public final class WorkerPool
         WorkerHandle worker = byInstance.get(instanceId);
         if (worker == null)
         {
-            int index = indexOf(instanceId);
-            for (int i = 0; i < workers.length && workers[index].isStuck; i++)
-            {
-                index = (index + 1) % workers.length;
-            }
+            final int index = indexOf(instanceId);
             worker = workers[index];
+            for (int i = 1; i < workers.length; i++)
+            {
+                final WorkerHandle next = workers[(index + i) % workers.length];
+                worker = next.delay() < worker.delay() ? next : worker;
+            }
             worker.add(instanceId);
             byInstance.put(instanceId, worker);
         }

@@ -1,10 +1,16 @@
 package io.muster.game.guard;
 
 import com.sun.management.ThreadMXBean;
+import io.muster.game.Player;
+import io.muster.game.runner.Editions;
 
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A thread that calls games, and stops a step that is beyond its budget. On other threads no check has an effect.
@@ -14,8 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GameThread extends Thread
 {
-    static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-
+    private static final long LARGE_BYTES = HeapRoom.LARGE_BYTES;
     private static final int FIRST_STRIDE = 8;
     private static final int STRIDE_MAX = 64;
     private static final long SLOW_STRIDE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -23,10 +28,11 @@ public final class GameThread extends Thread
     private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
-    private final StepBudget budget;
+    private final Object interruption = new Object();
     /** The context class loader while no method of a game runs. */
     private final ClassLoader hostLoader = getContextClassLoader();
 
+    private StepBudget budget;
     private int countdown = FIRST_STRIDE;
     /** 0 until the first sample of a step. */
     private int stride;
@@ -40,6 +46,13 @@ public final class GameThread extends Thread
     private long askNs;
     /** The allocated bytes of the thread at which the step may have filled the heap. */
     private long suspectBytes;
+    private long startBytes;
+    /** The array that is being allocated. It exists at the next check. */
+    private long reservedBytes;
+    /** The sender of the input that the game is handling, or null. */
+    private Player player;
+    private volatile boolean mayBeInterrupted;
+    private boolean hasInterrupt;
 
     public GameThread(final Runnable work, final StepBudget budget)
     {
@@ -56,6 +69,25 @@ public final class GameThread extends Thread
             thread.stride = 0;
             thread.hasStandby = false;
             thread.stop = null;
+        }
+    }
+
+    /** Begins a step of the calling thread, and replaces the thread's budget. */
+    public static void beginStep(final StepBudget newBudget)
+    {
+        if (currentThread() instanceof GameThread thread)
+        {
+            thread.budget = newBudget;
+        }
+        beginStep();
+    }
+
+    /** Notes the sender of the input that the game gets next; null after the inputs. */
+    public static void noteInput(final Player sender)
+    {
+        if (currentThread() instanceof GameThread thread)
+        {
+            thread.player = sender;
         }
     }
 
@@ -89,37 +121,163 @@ public final class GameThread extends Thread
         }
     }
 
-    /** Called by the classes of games instead of {@link System#exit}. */
-    public static void exit(final int status)
+    /** Called by the classes of games before they allocate. @throws OutOfMemoryError if the heap would be full. */
+    public static void reserve(final long bytes)
     {
-        final StepStopped exit = new StepStopped("the game has called exit(" + status + ")");
-        if (currentThread() instanceof GameThread thread)
+        if (bytes >= LARGE_BYTES && currentThread() instanceof GameThread thread && thread.isInGame())
         {
-            thread.stop = exit;
+            thread.releaseHeap();
             thread.countdown = 0;
+            if (HeapRoom.reserve(bytes))
+            {
+                thread.reservedBytes = bytes;
+            }
+            else if (!thread.isInitializingAClass())
+            {
+                throw fromCaller(new OutOfMemoryError("the heap has no room for " + (bytes >> 20) + " MiB"));
+            }
         }
-        throw exit;
     }
 
-    /** Called by the classes of games instead of {@link Runtime#exit} and {@link Runtime#halt}. */
-    public static void exit(final Runtime runtime, final int status)
+    /** Returns the error that the caller must throw. Each further check of the step throws it again. */
+    static StepStopped stopStep(final String reason)
     {
-        exit(status);
+        final StepStopped error = fromCaller(new StepStopped(reason));
+        if (currentThread() instanceof GameThread thread)
+        {
+            thread.stop = error;
+            thread.countdown = 0;
+        }
+        return error;
+    }
+
+    /** Logs tell failures apart by their first frames, so these must be the game's. */
+    private static <T extends Error> T fromCaller(final T error)
+    {
+        error.setStackTrace(Stream.of(error.getStackTrace())
+            .dropWhile((it) -> it.getClassName().startsWith(GameThread.class.getPackageName()))
+            .toArray(StackTraceElement[]::new));
+        return error;
+    }
+
+    /**
+     * Stops and interrupts a game that sleeps or waits beyond its budget. Another thread calls this method. With the
+     * edition, the whole time of such a step counts as processor time.
+     *
+     * @param elapsedNs  the duration of the step so far.
+     * @param isSameStep false once this thread has begun another step.
+     */
+    public void stopIfWaiting(final long elapsedNs, final BooleanSupplier isSameStep)
+    {
+        synchronized (interruption)
+        {
+            // From here on, this thread cannot leave its game without the lock.
+            mayBeInterrupted = true;
+            final State state = getState();
+            final ClassLoader loader = getContextClassLoader();
+            if (state != State.WAITING && state != State.TIMED_WAITING || loader == hostLoader || loader == null ||
+                !isSameStep.getAsBoolean())
+            {
+                return;
+            }
+            final StackTraceElement[] stack = getStackTrace();
+            if (stop == null && Stream.of(stack).noneMatch((it) -> it.getMethodName().equals("<clinit>")) &&
+                budget.isUsedUp(entryOf(stack, loader), hasStandby, hasEdition(loader) ? elapsedNs : 0, elapsedNs))
+            {
+                final StepStopped error = new StepStopped(tooLong(elapsedNs));
+                error.setStackTrace(stack);
+                stop = error;
+            }
+            if (stop != null)
+            {
+                countdown = 0;
+                hasInterrupt = true;
+                interrupt();
+            }
+        }
+    }
+
+    /** The copy of a jar may have been deleted under its loader, which must not end the node. */
+    private static boolean hasEdition(final ClassLoader loader)
+    {
+        try
+        {
+            return Editions.of(loader) > 0;
+        }
+        catch (final UncheckedIOException ex)
+        {
+            return false;
+        }
+    }
+
+    private static String entryOf(final StackTraceElement[] stack, final ClassLoader loader)
+    {
+        return Stream.of(stack)
+            .filter((it) -> it.getModuleName() == null && Objects.equals(it.getClassLoaderName(), loader.getName()))
+            .reduce((inner, outer) -> outer).map((it) -> it.getClassName() + "." + it.getMethodName()).orElse("");
+    }
+
+    /** Tells the budget that this thread is stuck in its step, or has returned. Another thread calls this method. */
+    public void setStuck(final boolean isStuck)
+    {
+        budget.onHeld(this, isStuck ? player : null);
+    }
+
+    /** Notices the return from a game. An interrupt that was meant for the game would end the node's agent. */
+    @Override
+    public void setContextClassLoader(final ClassLoader loader)
+    {
+        super.setContextClassLoader(loader);
+        if (loader == hostLoader)
+        {
+            releaseHeap();
+            if (mayBeInterrupted)
+            {
+                clearInterrupt();
+            }
+        }
+    }
+
+    private void clearInterrupt()
+    {
+        synchronized (interruption)
+        {
+            if (hasInterrupt)
+            {
+                interrupted();
+            }
+            hasInterrupt = false;
+            mayBeInterrupted = false;
+        }
+    }
+
+    private void releaseHeap()
+    {
+        if (reservedBytes != 0)
+        {
+            HeapRoom.release(reservedBytes);
+            reservedBytes = 0;
+        }
+    }
+
+    private boolean isInGame()
+    {
+        return getContextClassLoader() != hostLoader;
     }
 
     /** The node itself calls methods of a game type, and is not prepared for an error there. */
     private void sample()
     {
         countdown = 0;
-        if (getContextClassLoader() == hostLoader)
+        releaseHeap();
+        if (!isInGame())
         {
             return;
         }
         final String reason = stop == null ? measure() : null;
         if (reason != null && !isInitializingAClass())
         {
-            stop = new StepStopped(reason);
-            countdown = 0;
+            throw stopStep(reason);
         }
         if (stop != null)
         {
@@ -136,7 +294,8 @@ public final class GameThread extends Thread
         {
             startNs = nowNs;
             askNs = nowNs + StepBudget.ASKED_AFTER_NS;
-            suspectBytes = bytes + HEAP_BYTES / 8;
+            startBytes = bytes;
+            suspectBytes = bytes + LARGE_BYTES;
             entry = null;
         }
         final boolean isFast = nowNs - sampledNs < SLOW_STRIDE_NS && bytes - sampledBytes < LARGE_STRIDE_BYTES;
@@ -149,22 +308,10 @@ public final class GameThread extends Thread
             nowNs - askNs >= 0 ? ask(nowNs) : null;
     }
 
-    /** Much garbage is no fault, so a collection decides. */
     private boolean fillsHeap()
     {
-        suspectBytes = sampledBytes + HEAP_BYTES / 64;
-        if (isHeapFull())
-        {
-            System.gc();
-            suspectBytes = sampledBytes + HEAP_BYTES / 16;
-            return isHeapFull();
-        }
-        return false;
-    }
-
-    static boolean isHeapFull()
-    {
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() > HEAP_BYTES / 4 * 3;
+        suspectBytes = sampledBytes + LARGE_BYTES;
+        return HeapRoom.isFilledBy(sampledBytes - startBytes);
     }
 
     private String ask(final long nowNs)
@@ -178,8 +325,12 @@ public final class GameThread extends Thread
         }
         final long processorNs = THREADS.getCurrentThreadCpuTime() - startProcessorNs;
 
-        return !budget.isUsedUp(entry, hasStandby, processorNs, nowNs - startNs) ? null :
-            "the step has not ended after " + TimeUnit.NANOSECONDS.toMillis(nowNs - startNs) + " ms";
+        return budget.isUsedUp(entry, hasStandby, processorNs, nowNs - startNs) ? tooLong(nowNs - startNs) : null;
+    }
+
+    private static String tooLong(final long elapsedNs)
+    {
+        return "the step has not ended after " + TimeUnit.NANOSECONDS.toMillis(elapsedNs) + " ms";
     }
 
     /** A class whose initializer has thrown is unusable for all instances. */

@@ -20,7 +20,7 @@ public final class LeakWatch
 
     public LeakWatch()
     {
-        this(GameThread.HEAP_BYTES, GameThread::isHeapFull);
+        this(HeapRoom.HEAP_BYTES, HeapRoom::isFull);
     }
 
     LeakWatch(final long heapBytes, final BooleanSupplier isHeapFull)

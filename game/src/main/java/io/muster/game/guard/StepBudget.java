@@ -1,5 +1,7 @@
 package io.muster.game.guard;
 
+import io.muster.game.Player;
+
 /** Decides if a long step may go on. The thread of the step asks, a hundred times a second at most. */
 public interface StepBudget
 {
@@ -15,4 +17,9 @@ public interface StepBudget
      * @param elapsedNs   the time by the clock.
      */
     boolean isUsedUp(String entry, boolean hasStandby, long processorNs, long elapsedNs);
+
+    /** Notes the player in whose input a thread is stuck; null if there is no such player any more. */
+    default void onHeld(final Thread thread, final Player player)
+    {
+    }
 }

@@ -4,47 +4,36 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * Adds calls of {@link GameThread#check} to a class: to each loop, to each {@code catch}, and to the start of each
- * method that may be part of a recursion or the body of a stream. Calls that end the process become
- * {@link GameThread#exit}. No added call changes the operand stack, so frames and line numbers stay valid.
+ * method that may be part of a recursion or the body of a stream. It also adds the {@link CallGuards}. The added code
+ * has no jumps and leaves the operand stack as it was, so frames and line numbers stay valid.
  */
 public final class StepChecks
 {
-    private static final String THREAD = Type.getInternalName(GameThread.class);
-    private static final Set<String> EXITS =
-        Set.of("java/lang/System.exit(I)V", "java/lang/Runtime.exit(I)V", "java/lang/Runtime.halt(I)V");
+    static final String THREAD = Type.getInternalName(GameThread.class);
 
     private StepChecks()
     {
     }
 
-    /** Returns the class with the checks; or unchanged, if ASM cannot read it or a method would get too long. */
+    /** Returns the class with the checks; or unchanged, if ASM cannot read it. */
     public static byte[] addTo(final byte[] classFile)
     {
         try
         {
             final ClassReader reader = new ClassReader(classFile);
-            final Set<String> callers = callersIn(reader);
-            final ClassWriter writer = new ClassWriter(reader, 0);
-            reader.accept(new ClassVisitor(Opcodes.ASM9, writer)
-            {
-                @Override
-                public MethodVisitor visitMethod(
-                    final int access, final String name, final String type, final String generic, final String[] thrown)
-                {
-                    return new CheckedMethod(super.visitMethod(access, name, type, generic, thrown),
-                        callers.contains(name + type) || (access & Opcodes.ACC_SYNTHETIC) != 0);
-                }
-            }, 0);
-            return writer.toByteArray();
+            return addTo(reader, outlinesOf(reader));
         }
         catch (final IllegalArgumentException | IndexOutOfBoundsException ex)
         {
@@ -52,28 +41,78 @@ public final class StepChecks
         }
     }
 
-    /** Returns the methods that call a method. The others, such as getters, end by themselves unless they loop. */
-    private static Set<String> callersIn(final ClassReader reader)
+    /** A method that would get too long goes without the guards of its arrays, and then without its checks. */
+    private static byte[] addTo(final ClassReader reader, final Map<String, Outline> outlines)
     {
-        final Set<String> callers = new HashSet<>();
+        final ClassWriter writer = new ClassWriter(reader, 0);
+        reader.accept(new ClassVisitor(Opcodes.ASM9, writer)
+        {
+            @Override
+            public MethodVisitor visitMethod(
+                final int access, final String name, final String type, final String generic, final String[] thrown)
+            {
+                final Outline outline = outlines.get(name + type);
+                final MethodVisitor guarded = new CallGuards(
+                    super.visitMethod(access, name, type, generic, thrown), outline.locals, outline.overflows == 0);
+                return outline.overflows > 1 ? guarded :
+                    new CheckedMethod(guarded, outline.hasCalls || (access & Opcodes.ACC_SYNTHETIC) != 0);
+            }
+        }, 0);
+        try
+        {
+            return writer.toByteArray();
+        }
+        catch (final MethodTooLargeException ex)
+        {
+            if (outlines.get(ex.getMethodName() + ex.getDescriptor()).overflows++ > 1)
+            {
+                throw ex;
+            }
+            return addTo(reader, outlines);
+        }
+    }
+
+    private static Map<String, Outline> outlinesOf(final ClassReader reader)
+    {
+        final Map<String, Outline> outlines = new HashMap<>();
         reader.accept(new ClassVisitor(Opcodes.ASM9)
         {
             @Override
             public MethodVisitor visitMethod(
                 final int access, final String name, final String type, final String generic, final String[] thrown)
             {
-                return new MethodVisitor(Opcodes.ASM9)
-                {
-                    @Override
-                    public void visitMethodInsn(
-                        final int opcode, final String owner, final String called, final String of, final boolean isApi)
-                    {
-                        callers.add(name + type);
-                    }
-                };
+                return outlines.computeIfAbsent(name + type, (same) -> new Outline());
             }
         }, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return callers;
+        return outlines;
+    }
+
+    /** The facts about a method that must be known before its first instruction is written. */
+    private static final class Outline extends MethodVisitor
+    {
+        /** A method without calls, such as a getter, ends by itself unless it loops. */
+        boolean hasCalls;
+        int locals;
+        /** The attempts in which the method has become too long. */
+        int overflows;
+
+        Outline()
+        {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visitMethodInsn(
+            final int opcode, final String owner, final String name, final String type, final boolean isInterface)
+        {
+            hasCalls = true;
+        }
+
+        @Override
+        public void visitMaxs(final int stackMax, final int localsMax)
+        {
+            locals = localsMax;
+        }
     }
 
     private static final class CheckedMethod extends MethodVisitor
@@ -128,21 +167,6 @@ public final class StepChecks
         {
             checkIf(passed.contains(target));
             super.visitJumpInsn(opcode, target);
-        }
-
-        @Override
-        public void visitMethodInsn(
-            final int opcode, final String owner, final String name, final String type, final boolean isInterface)
-        {
-            if (EXITS.contains(owner + "." + name + type))
-            {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, THREAD, "exit",
-                    opcode == Opcodes.INVOKESTATIC ? "(I)V" : "(Ljava/lang/Runtime;I)V", false);
-            }
-            else
-            {
-                super.visitMethodInsn(opcode, owner, name, type, isInterface);
-            }
         }
 
         private void checkIf(final boolean isDue)

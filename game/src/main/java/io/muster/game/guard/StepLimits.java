@@ -3,6 +3,7 @@ package io.muster.game.guard;
 import io.muster.game.Player;
 import org.agrona.concurrent.NanoClock;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,8 @@ public final class StepLimits implements StepBudget
 
     /** By the name of a method, the id of an account, or a visitor. */
     private final Map<Object, Stops> stops = new LinkedHashMap<>();
+    /** The players in whose inputs workers are stuck. In a new room, such a player would take the next worker. */
+    private final Map<Thread, Object> holders = new HashMap<>();
     private final NanoClock clock;
     private final long stepMaxNs;
     private final long stuckMaxNs;
@@ -71,6 +74,12 @@ public final class StepLimits implements StepBudget
         return isUsedUp;
     }
 
+    @Override
+    public synchronized void onHeld(final Thread thread, final Player player)
+    {
+        holders.compute(thread, (same, earlier) -> player == null ? null : keyOf(player));
+    }
+
     /** Counts a stop in an input of a player. */
     public synchronized void onStopped(final Player player)
     {
@@ -80,7 +89,8 @@ public final class StepLimits implements StepBudget
     /** True if a player must not get a seat on this node. Allocates nothing while no step was stopped. */
     public synchronized boolean refuses(final Player player)
     {
-        return !stops.isEmpty() && countOf(keyOf(player)) >= PLAYER_STOPS_MAX;
+        return !stops.isEmpty() && countOf(keyOf(player)) >= PLAYER_STOPS_MAX ||
+            !holders.isEmpty() && holders.containsValue(keyOf(player));
     }
 
     private static Object keyOf(final Player player)

@@ -4,6 +4,6 @@
  * <p>
  * The class loader of a jar adds {@link io.muster.game.guard.StepChecks} to the game's classes, and the thread that
  * runs the step decides. This guards against bugs, and not against hostile authors. Each {@code GameThread} owns its
- * state; all threads of a node share the {@code StepLimits}.
+ * state, but the game agent stops a step that waits. All threads share the {@code StepLimits} and the {@code HeapRoom}.
  */
 package io.muster.game.guard;

@@ -3,15 +3,16 @@ package io.muster.game.host;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.output.BufferBudget;
+import io.muster.game.progress.WorkerProgress;
 import io.muster.game.report.HostListener;
 import io.muster.game.store.StoreChannel;
 
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects workers that are blocked in a game. While one is stuck, the node accepts no new instances, and those already
- * on their way go to other workers. After {@code game.stuckMax} the instances of the stuck worker are abandoned,
- * and the other workers take new instances again.
+ * Detects workers that are blocked in a game, and stops a step that waits beyond its budget. New instances go to the
+ * other workers, and the node refuses them only while all are stuck. After {@code game.stuckMax} the instances of a
+ * stuck worker are abandoned.
  * <p>
  * The node also accepts no new instances while half of the memory for unacknowledged outputs is used.
  */
@@ -28,6 +29,9 @@ final class WorkerWatchdog
     private final HostListener reports;
     private final StoreChannel store;
     private final long stuckMaxNs;
+    /** By worker: its last step, and the time for which that step has been seen. */
+    private final long[] steps;
+    private final long[] stepNs;
     private final long[] cycles;
     private final long[] idleNs;
     /** The part of that time in which the worker has run or was blocked. */
@@ -50,6 +54,8 @@ final class WorkerWatchdog
         store = environment.store();
         stuckMaxNs = settings.stuckMaxNs;
         memory = new BufferBudget(counters.bufferBytes, settings.limits.outputs().nodeBytesMax());
+        steps = new long[workers.count()];
+        stepNs = new long[workers.count()];
         cycles = new long[workers.count()];
         idleNs = new long[workers.count()];
         ownNs = new long[workers.count()];
@@ -66,11 +72,12 @@ final class WorkerWatchdog
             int lost = 0;
             for (int i = 0; i < workers.count(); i++)
             {
+                checkStep(workers.at(i), countedNs);
                 check(workers.at(i), countedNs);
                 lost += idleNs[i] >= stuckMaxNs ? 1 : 0;
             }
             isHalfUsed = isHalfUsed ? !memory.isAmple() : !memory.hasRoomForInstances();
-            commands.acceptInstances(counters.workersStuck.get() == lost && lost < workers.count() && !isHalfUsed);
+            commands.acceptInstances(counters.workersStuck.get() < workers.count() && !isHalfUsed);
             if (lost == workers.count())
             {
                 reports.onAllWorkersLost();
@@ -86,6 +93,20 @@ final class WorkerWatchdog
         worker.forEachInstance(commands::endInstance);
         store.releaseAll(worker.index);
         workers.restart(worker);
+    }
+
+    private void checkStep(final WorkerHandle worker, final long elapsedNs)
+    {
+        final WorkerProgress progress = worker.channel.progress();
+        final long step = progress.steps();
+        stepNs[worker.index] =
+            step == steps[worker.index] && progress.instanceId() != 0 ? stepNs[worker.index] + elapsedNs : 0;
+        steps[worker.index] = step;
+        worker.isInLongStep = stepNs[worker.index] > 0;
+        if (worker.isInLongStep && stepNs[worker.index] < stuckMaxNs)
+        {
+            progress.stopIfWaiting(step, stepNs[worker.index]);
+        }
     }
 
     private void check(final WorkerHandle worker, final long elapsedNs)
@@ -119,6 +140,7 @@ final class WorkerWatchdog
     private void setStuck(final WorkerHandle worker, final boolean isStuck)
     {
         worker.isStuck = isStuck;
+        worker.channel.progress().setStuck(isStuck);
         counters.workersStuck.getAndAdd(isStuck ? 1 : -1);
         if (isStuck)
         {

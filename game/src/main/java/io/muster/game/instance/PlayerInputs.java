@@ -4,6 +4,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.GameType;
 import io.muster.game.Player;
+import io.muster.game.guard.GameThread;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.RunWriter;
@@ -128,6 +129,7 @@ final class PlayerInputs
         while (queued.hasNext())
         {
             final Seat seat = seats.at(queued.seat());
+            GameThread.noteInput(runner.occupant(seat.number));
             final boolean isApplied = runner.input(seat.number, queued.buffer(), queued.offset(), queued.length());
             if (isApplied && queued.isNumbered())
             {
@@ -142,6 +144,7 @@ final class PlayerInputs
             seat.isTickQueued = false;
             queued.removeNext();
         }
+        GameThread.noteInput(null);
         queued.clear();
     }
 

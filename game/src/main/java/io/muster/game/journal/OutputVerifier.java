@@ -213,7 +213,10 @@ final class OutputVerifier implements GameListener
         {
             return "live: threw " + live + ", replay: no exception";
         }
-        return live.split(":", 2)[0].equals(replayed.getClass().getName()) ? null :
+        // The size of the heap decides if a step that fills it is stopped, or is refused an array.
+        final String liveClass = live.split(":", 2)[0];
+        return liveClass.equals(replayed.getClass().getName()) ||
+            liveClass.equals(StepStopped.class.getName()) && StepStopped.isCostly(replayed) ? null :
             "live: threw " + live + ", replay: threw " + replayed;
     }
 

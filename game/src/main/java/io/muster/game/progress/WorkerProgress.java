@@ -18,7 +18,7 @@ public final class WorkerProgress
     private final AtomicLong nextTickNs = new AtomicLong();
     private final LongSupplier loadedClasses;
     /** Null for a worker without a thread of its own. */
-    private volatile Thread thread;
+    private volatile GameThread thread;
     private long processorNs;
     private long classCount;
 
@@ -80,6 +80,24 @@ public final class WorkerProgress
         classCount = loadedClasses.getAsLong();
         final long ranNs = Math.max(0, Math.min(intervalNs, processorNs - beforeNs));
         return classCount > classesBefore || state == Thread.State.RUNNABLE && ranNs > 0 ? ranNs : intervalNs;
+    }
+
+    /** Stops a step, by its number, if its game waits beyond the budget. */
+    public void stopIfWaiting(final long step, final long elapsedNs)
+    {
+        if (thread != null)
+        {
+            thread.stopIfWaiting(elapsedNs, () -> steps() == step);
+        }
+    }
+
+    /** Keeps the player whose input has blocked the worker away from the other workers, or admits it again. */
+    public void setStuck(final boolean isStuck)
+    {
+        if (thread != null)
+        {
+            thread.setStuck(isStuck);
+        }
     }
 
     public void startCycle()

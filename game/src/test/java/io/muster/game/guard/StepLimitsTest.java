@@ -55,6 +55,20 @@ class StepLimitsTest
         assertFalse(limits.refuses(new Player(3, "mallory")));
     }
 
+    @Test
+    void shouldRefuseAPlayerWhileItsInputHoldsAWorker() throws InterruptedException
+    {
+        final GameThread worker = new GameThread(() -> GameThread.noteInput(new Player(1, "mallory")), limits);
+        worker.start();
+        worker.join();
+
+        worker.setStuck(true);
+        assertTrue(limits.refuses(new Player(2, "mallory")));
+        assertFalse(limits.refuses(new Player(3, "ann")));
+        worker.setStuck(false);
+        assertFalse(limits.refuses(new Player(2, "mallory")));
+    }
+
     private long stopMs(final String entry, final boolean hasStandby)
     {
         return LongStream.iterate(50, (ms) -> ms + 50)

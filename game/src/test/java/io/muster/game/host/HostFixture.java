@@ -31,6 +31,7 @@ final class HostFixture
     final List<Runnable> loading = new ArrayList<>();
     /** The index of a worker that is not run, or -1. */
     int stuckWorker = -1;
+    boolean areAllStuck;
     final TestMessages messages = new TestMessages();
     final ScriptedGame.Type scriptedGames = new ScriptedGame.Type();
     final InstanceCounters counted;
@@ -98,7 +99,7 @@ final class HostFixture
             work = agent.doWork();
             for (int i = 0; i < WORKERS; i++)
             {
-                work += i == stuckWorker ? 0 : host.workers().get(i).doWork();
+                work += i == stuckWorker || areAllStuck ? 0 : host.workers().get(i).doWork();
             }
         }
         while (work > 0);

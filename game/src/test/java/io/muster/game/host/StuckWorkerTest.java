@@ -1,9 +1,13 @@
 package io.muster.game.host;
 
+import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.worker.WorkerChannel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,14 +28,14 @@ class StuckWorkerTest
     }
 
     @Test
-    void shouldAcceptNoNewInstancesAndStartThoseInFlightOnTheOtherWorker()
+    void shouldStartNewInstancesOnTheOtherWorker()
     {
         fixture.stuckWorker = 0;
         fixture.advance(1_900);
         assertEquals(List.of(), fixture.master.received);
 
         fixture.advance(300);
-        assertEquals(List.of("capacity 0"), fixture.master.received);
+        assertEquals(List.of(), fixture.master.received);
         assertEquals(1, fixture.reports.workers.size());
         assertTrue(fixture.reports.workers.get(0).startsWith("stuck in "));
 
@@ -50,7 +54,7 @@ class StuckWorkerTest
         final long ended = count("ended ");
         assertTrue(ended > 0 && ended < INSTANCES, ended + " of " + INSTANCES);
         assertEquals("abandoned " + ended, fixture.reports.workers.get(1));
-        assertEquals(1, count("capacity 1000"), "for the other worker");
+        assertEquals(0, count("capacity"));
 
         fixture.master.received.clear();
         fixture.stuckWorker = -1;
@@ -64,9 +68,22 @@ class StuckWorkerTest
     }
 
     @Test
-    void shouldReportZeroCapacityAfterEachRegistration()
+    void shouldAvoidAWorkerInALongStepBeforeItCountsAsStuck()
     {
-        fixture.stuckWorker = 1;
+        final WorkerPool pool =
+            new WorkerPool(Stream.generate(() -> WorkerChannel.ofBytes(1 << 16, 1 << 16)).limit(3).toList());
+        pool.at(0).isStuck = true;
+        pool.at(1).isInLongStep = true;
+
+        LongStream.rangeClosed(1, INSTANCES).forEach(pool::assign);
+
+        assertEquals(INSTANCES, pool.at(2).instanceCount());
+    }
+
+    @Test
+    void shouldReportZeroCapacityAfterEachRegistrationWhileAllAreStuck()
+    {
+        fixture.areAllStuck = true;
         fixture.advance(2_200);
         fixture.master.listener.onRegistered(1_000);
         fixture.work();

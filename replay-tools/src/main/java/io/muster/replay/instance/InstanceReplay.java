@@ -151,12 +151,18 @@ public final class InstanceReplay
     /** Runs this replay on a thread that stops the step which the node has stopped live, and waits for it. */
     void onGameThread(final Runnable run)
     {
+        final CompletableFuture<Void> begun = new CompletableFuture<>();
+        final CompletableFuture<Boolean> ended = begun.thenRun(run).thenApply((ignored) -> true);
+        final GameThread thread = new GameThread(() -> begun.complete(null),
+            (entry, hasStandby, processorNs, elapsedNs) ->
+            (processorNs >= STOPPED_STEP_NS || elapsedNs >= 30 * STOPPED_STEP_NS) && isAtStoppedStep());
+        thread.start();
         try
         {
-            CompletableFuture.runAsync(run, (work) -> new GameThread(work,
-                (entry, hasStandby, processorNs, elapsedNs) ->
-                (processorNs >= STOPPED_STEP_NS || elapsedNs >= 30 * STOPPED_STEP_NS) && isAtStoppedStep())
-                .start()).join();
+            while (!ended.copy().completeOnTimeout(false, STOPPED_STEP_NS, TimeUnit.NANOSECONDS).join())
+            {
+                thread.stopIfWaiting(30 * STOPPED_STEP_NS, () -> true);
+            }
         }
         catch (final CompletionException ex)
         {

@@ -6,9 +6,10 @@ import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntConsumer;
 
 /** A game with a standby and with the defects of {@link PoisonInput}. The first byte of an input selects a defect. */
 public final class PoisonGame implements GameType, Game
@@ -66,9 +67,21 @@ public final class PoisonGame implements GameType, Game
         leaks = defect == LEAK;
         if (defect == EXIT)
         {
-            // The node cannot replace a call through a method reference, so this ends the process.
-            final IntConsumer exit = System::exit;
-            exit.accept(0);
+            exit();
+        }
+    }
+
+    /** The node does not guard a method handle that is looked up, so this ends the process. */
+    private static void exit()
+    {
+        try
+        {
+            MethodHandles.lookup().findStatic(System.class, "exit", MethodType.methodType(void.class, int.class))
+                .invoke(0);
+        }
+        catch (final Throwable ex)
+        {
+            throw new IllegalStateException(ex);
         }
     }
 
