@@ -78,6 +78,8 @@ class ServicesTest
             @Callable void count(Call call, long to, int from) {
                 for (int i = from; i < from + 220; i++) { call.notify(to, new Count(i)); }
             }
+            @Callable int grid(Call call, int side) { return new int[side][side].length; }
+            @Callable void quit(Call call) { java.util.OptionalInt.of(7).ifPresent(System::exit); }
             @Callable void spin(Call call) { call.grant("spins", 1); while (call.nowMs() > 0) { } }
             @Callable(Callable.Callers.BACKEND) int redeem(Call call, String code) {
                 call.claim(code);
@@ -142,6 +144,7 @@ class ServicesTest
             assertEquals("SPAM", refusalOf(ada.player().chat().send(ChatChannel.named("club"), "spam")).detail());
 
             callAsBackend(bob.player());
+            failAlone(bob.player(), ada.player());
             sendManyNotices(ada.player(), bob.player());
             correctADocument(ada.player());
             playAMatch(ada, bob);
@@ -177,6 +180,14 @@ class ServicesTest
         final String captures = operator.cluster().nodes(ProcessKind.GAME).stream()
             .map((node) -> " data/" + node.name()).collect(Collectors.joining());
         players.await(() -> operator.execute("replay call " + callId + captures).out().contains("result " + drawn));
+    }
+
+    private void failAlone(final Player careless, final Player other)
+    {
+        assertEquals(RefusalCode.CALL_FAILED, refusalOf(careless.services().call("club.quit", "{}")).code());
+        assertEquals(RefusalCode.CALL_FAILED,
+            refusalOf(careless.services().call("club.grid", "{\"side\":300000}")).code());
+        assertEquals("3", resultOf(other.services().call("club.grid", "{\"side\":3}")));
     }
 
     /** They are more than the list of notices keeps. */

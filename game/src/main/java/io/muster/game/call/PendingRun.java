@@ -3,16 +3,20 @@ package io.muster.game.call;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RunCallDecoder;
+import io.muster.codecs.match.TextHash;
 import io.muster.game.guard.GameThread;
+import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.ServiceSet;
+import io.muster.game.service.Hook;
 import io.muster.game.version.LoadedVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
@@ -22,14 +26,19 @@ final class PendingRun
     /** Periods of {@link ServiceHost#ANSWER_NS}. All end before the world node gives the call up. */
     static final int PERIODS_MAX = 3;
 
+    private static final Set<String> CHECKS = Set.of(Hook.NAME.name(), Hook.CHAT.name(), Hook.TICKET.name());
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     final byte[] message;
     final int nodeId;
     final long requestId;
     final CallInput input;
+    final Origin origin;
+    final long arrivalNs;
+    /** The time at which the run got its thread. */
+    long startNs;
     /** The start of the present period. */
-    long periodNs;
+    volatile long periodNs;
 
     /** Null if no version has the method. */
     LoadedVersion version;
@@ -37,13 +46,22 @@ final class PendingRun
 
     /** Null if the run has waited too long for a thread, and gets no reply. */
     CallResult result;
+    /** True if the result is a refusal of the lane, so that there is nothing to replay. */
+    boolean isRefused;
 
     private final Consumer<PendingRun> onAnswered;
 
     private Thread thread;
     private long startProcessorNs;
     private int periods;
+    private long budgetNs = ServiceTools.RUN_NS_MAX;
     private boolean isAnswered;
+    private boolean isOverdue;
+
+    /** The caller of a method. Visitors, jobs and the backend share the account 0, so there the arguments count too. */
+    record Origin(long accountId, long digest)
+    {
+    }
 
     PendingRun(final byte[] message, final long nowNs, final Consumer<PendingRun> onAnswered)
     {
@@ -54,14 +72,42 @@ final class PendingRun
         nodeId = packet.nodeId();
         requestId = packet.requestId();
         input = CallMessages.inputOf(packet);
+        origin = new Origin(input.account().id(), input.account().id() == 0 ? digest() : 0);
+        arrivalNs = nowNs;
         periodNs = nowNs;
+    }
+
+    long digest()
+    {
+        return TextHash.of(input.arguments());
+    }
+
+    boolean isOfVisitor()
+    {
+        return origin.accountId == 0 && CHECKS.contains(input.trigger());
+    }
+
+    /** Starts the time of the run. @param halvings of its processor time, which keeps at least a fifth. */
+    synchronized void schedule(final long nowNs, final int halvings)
+    {
+        startNs = nowNs;
+        periodNs = nowNs;
+        budgetNs = Math.max(budgetNs / 5, budgetNs >> Math.min(halvings, Integer.SIZE));
+    }
+
+    /** Fails the call without running its method. */
+    synchronized void refuse(final String detail)
+    {
+        isRefused = true;
+        answer(new CallResult(RefusalCode.CALL_FAILED.name(), detail, List.of(), null));
     }
 
     void run()
     {
         if (begin())
         {
-            GameThread.beginStep();
+            GameThread.beginStep(
+                (entry, hasStandby, processorNs, elapsedNs) -> processorNs >= budgetNs || isAnswered());
             answer(services.run(input));
             // The time limit may have interrupted this thread, which goes on with another run.
             Thread.interrupted();
@@ -91,6 +137,7 @@ final class PendingRun
         {
             final Throwable blocked = new TimeoutException("the method does not return");
             blocked.setStackTrace(thread.getStackTrace());
+            isOverdue = true;
             thread.interrupt();
             answer(new CallResult(RefusalCode.CALL_FAILED.name(), "", List.of(), blocked));
         }
@@ -104,6 +151,12 @@ final class PendingRun
         final Thread.State state = thread.getState();
         return (state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED) &&
             THREADS.getThreadCpuTime(thread.getId()) - startProcessorNs < ServiceTools.RUN_NS_MAX;
+    }
+
+    /** True if the run has failed for its time, its memory or an exit. */
+    synchronized boolean isStopped()
+    {
+        return isOverdue || result != null && StepStopped.isCostly(result.failure());
     }
 
     synchronized boolean isAnswered()

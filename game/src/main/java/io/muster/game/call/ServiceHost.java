@@ -14,10 +14,8 @@ import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -32,6 +30,7 @@ public final class ServiceHost
     static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long CYCLE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long SCAN_NS = TimeUnit.MILLISECONDS.toNanos(50);
     /** Runs without a reply. A further run is dropped, and its world node repeats it. */
     private static final int RUNS_MAX = 4_096;
 
@@ -43,9 +42,9 @@ public final class ServiceHost
     private static final long CRASH_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final IntHashSet worldNodes = new IntHashSet();
-    private final Deque<PendingRun> pending = new ArrayDeque<>();
+    private final Map<RunId, PendingRun> pending = new LinkedHashMap<>();
     private final Queue<PendingRun> answered = new ConcurrentLinkedQueue<>();
-    private final Map<ServiceMethod, MethodLane> lanes = new IdentityHashMap<>();
+    private final Map<LaneId, MethodLane> lanes = new LinkedHashMap<>();
     private final Map<String, Long> crashedNs = new HashMap<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final ServiceTools tools;
@@ -59,6 +58,16 @@ public final class ServiceHost
     private long nowNs;
     /** A clock that stands still while the process is paused, so that a pause fails no method. */
     private long runningNs;
+    private long scannedNs;
+
+    private record RunId(int nodeId, long requestId)
+    {
+    }
+
+    /** Visitors cannot be told apart, so they must not take the threads of accounts. */
+    private record LaneId(long version, String trigger, String name, boolean isOfVisitors)
+    {
+    }
 
     public ServiceHost(final ServiceTools tools, final VersionReports versions, final HostListener reports)
     {
@@ -92,7 +101,10 @@ public final class ServiceHost
             answered.add(it);
             tools.wake().run();
         });
-        pending.add(run);
+        if (pending.putIfAbsent(new RunId(run.nodeId, run.requestId), run) != null)
+        {
+            return;
+        }
         for (final LoadedVersion version : versions.serving())
         {
             final ServiceMethod method = servicesOf(version).find(run.input.trigger(), run.input.name());
@@ -101,7 +113,8 @@ public final class ServiceHost
                 version.use();
                 run.version = version;
                 run.services = servicesOf(version);
-                lanes.computeIfAbsent(method, (same) -> new MethodLane(tools.threads())).add(run);
+                lanes.computeIfAbsent(new LaneId(version.name, method.trigger(), method.name(), run.isOfVisitor()),
+                    (same) -> new MethodLane(tools.threads())).add(run, runningNs);
                 return;
             }
         }
@@ -127,13 +140,9 @@ public final class ServiceHost
     {
         runningNs += Math.max(0, Math.min(cycleNs - nowNs, CYCLE_NS_MAX));
         nowNs = cycleNs;
-        while (!pending.isEmpty() && (pending.peek().isAnswered() || runningNs - pending.peek().periodNs >= ANSWER_NS))
+        if (!pending.isEmpty() && runningNs - scannedNs >= SCAN_NS)
         {
-            final PendingRun run = pending.remove();
-            if (!run.expire(runningNs))
-            {
-                pending.add(run);
-            }
+            scan();
         }
         int work = 0;
         for (PendingRun run = answered.poll(); run != null; run = answered.poll(), work++)
@@ -144,15 +153,34 @@ public final class ServiceHost
         return work;
     }
 
+    private void scan()
+    {
+        scannedNs = runningNs;
+        for (final PendingRun run : pending.values())
+        {
+            if (runningNs - run.periodNs >= ANSWER_NS)
+            {
+                run.expire(runningNs);
+            }
+            // Offers show the world nodes that this node is alive, so they do not start a slow run on another node.
+            if (runningNs - run.arrivalNs >= MethodLane.SLOW_NS && offerNs - nowNs > MethodLane.SLOW_NS)
+            {
+                offerNs = nowNs + MethodLane.SLOW_NS;
+            }
+        }
+        lanes.values().forEach((it) -> it.poll(runningNs));
+    }
+
     private void reply(final PendingRun run, final MessageHandler toNodes)
     {
+        pending.remove(new RunId(run.nodeId, run.requestId));
         if (run.result != null)
         {
             final byte[] reply = CallMessages.encode(tools.nodeId(),
                 run.requestId, run.input.id(), run.version == null ? Keyword.NONE : run.version.name, run.result);
             view.wrap(reply);
             toNodes.onMessage(run.nodeId, view, 0, reply.length);
-            if (run.result.effects().stream().noneMatch((it) -> it.kind() == CallEffect.Verb.WANT))
+            if (!run.isRefused && run.result.effects().stream().noneMatch((it) -> it.kind() == CallEffect.Verb.WANT))
             {
                 capture(run.input.id(), run.message);
                 capture(run.input.id(), reply);
@@ -205,7 +233,7 @@ public final class ServiceHost
         {
             offerNs = nowNs + offerPauseNs;
             offerPauseNs = Math.min(2 * offerPauseNs, OFFER_NS_MAX);
-            lanes.values().removeIf(MethodLane::isIdle);
+            lanes.values().removeIf((it) -> it.prune(runningNs));
             view.wrap(offer);
             for (final IntHashSet.IntIterator nodes = worldNodes.iterator(); nodes.hasNext();)
             {

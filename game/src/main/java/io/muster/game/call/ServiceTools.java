@@ -1,11 +1,10 @@
 package io.muster.game.call;
 
 import io.muster.game.guard.GameThread;
-import io.muster.game.guard.StepLimits;
+import io.muster.game.guard.StepBudget;
 import io.muster.game.runner.ServiceSet;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureRing;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -21,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record ServiceTools(int nodeId, Executor threads, Runnable wake, CaptureRing capture, ServiceSet builtIn)
 {
-    /** The processor time after which a method is stopped. Each stop halves it for that method, down to a fifth. */
+    /** The processor time after which a method is stopped. */
     static final long RUN_NS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /** Returns the tools of a host that starts no thread: a method runs when its message arrives. */
@@ -33,9 +32,8 @@ public record ServiceTools(int nodeId, Executor threads, Runnable wake, CaptureR
     /** Returns threads that stop an endless method. They end when they have been idle for a minute. */
     public static ExecutorService newThreads()
     {
-        final StepLimits limits = new StepLimits(
-            SystemNanoClock.INSTANCE, RUN_NS_MAX, RUN_NS_MAX + PendingRun.PERIODS_MAX * ServiceHost.ANSWER_NS);
-        limits.setStrict(true);
+        final StepBudget limits = (entry, hasStandby, processorNs, elapsedNs) ->
+            processorNs >= RUN_NS_MAX || elapsedNs >= PendingRun.PERIODS_MAX * ServiceHost.ANSWER_NS;
         return Executors.newCachedThreadPool((work) ->
         {
             final Thread thread = new GameThread(work, limits);

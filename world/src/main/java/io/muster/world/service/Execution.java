@@ -177,8 +177,8 @@ final class Execution
         }
         if (run.code() != RefusalCode.NONE || request.isCheck())
         {
-            return refuse(run.code(), run.code() == RefusalCode.CALL_FAILED ? "call " + id + " has failed" :
-                run.text());
+            return refuse(run.code(), run.code() == RefusalCode.CALL_FAILED && run.text().isEmpty() ?
+                "call " + id + " has failed" : run.text());
         }
         final Plan plan = new Plan(parts, this, input, run);
         return plan.prepare().handle((ignored, error) ->

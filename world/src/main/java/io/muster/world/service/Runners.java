@@ -2,8 +2,10 @@ package io.muster.world.service;
 
 import io.muster.codecs.CallRanDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.match.TextHash;
 import io.muster.world.link.Outbox;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
-/** Sends runs to the game nodes. A run changes nothing, so one without a reply goes to the next node. Thread-safe. */
+/**
+ * Sends runs to the game nodes. Thread-safe.
+ * <p>
+ * All world nodes choose the same game node for an account, and repeat a run there while that node is alive. So one
+ * game node sees all attempts of a call, and starts none beside a slow one. A run changes nothing, so the run of a
+ * silent node goes to the next node.
+ */
 final class Runners
 {
     /** Above the time after which a game node stops a method that has a processor. */
@@ -20,11 +28,15 @@ final class Runners
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(8);
     private static final long SCAN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A node that has left a run without a reply is not chosen for so long, if there is another. */
+    /** A game node with a slow run sends an offer about twice a second. */
+    private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** A silent node that has left a run without a reply is not chosen for so long, if there is another. */
     private static final long AVOID_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Map<Long, Sent> sent = new LinkedHashMap<>();
     private final Map<Integer, Long> avoidedUntilNs = new HashMap<>();
+    private final Map<Integer, Long> aliveUntilNs = new HashMap<>();
     private final Catalog catalog;
     private final Outbox outbox;
     private final Pauses pauses;
@@ -76,9 +88,13 @@ final class Runners
         final List<Integer> all = catalog.nodesWith(run.request.trigger(), run.request.name());
         final List<Integer> replying =
             all.stream().filter((it) -> avoidedUntilNs.getOrDefault(it, Long.MIN_VALUE) <= pauses.nowNs()).toList();
-        final List<Integer> nodes = replying.isEmpty() ? all : replying;
+        final List<Integer> nodes = !replying.isEmpty() ? replying :
+            all.stream().min(Comparator.comparing(avoidedUntilNs::get)).stream().toList();
         run.sentNs = pauses.nowNs();
-        run.nodeId = nodes.isEmpty() ? 0 : nodes.get(Math.floorMod(run.id, nodes.size()));
+        final long caller =
+            TextHash.mix(run.request.owner() == Books.CLUSTER ? run.request.digest() : run.request.owner());
+        run.nodeId = nodes.contains(run.nodeId) ? run.nodeId :
+            nodes.stream().max(Comparator.comparingLong((it) -> TextHash.mix(caller + it))).orElse(0);
         if (run.nodeId != 0)
         {
             outbox.send(run.nodeId, run.message.apply(run.id));
@@ -99,8 +115,14 @@ final class Runners
         return sent.remove(requestId);
     }
 
+    synchronized void onOffer(final int nodeId)
+    {
+        aliveUntilNs.put(nodeId, pauses.nowNs() + SILENT_NS);
+    }
+
     synchronized void onNodeGone(final int nodeId)
     {
+        aliveUntilNs.remove(nodeId);
         avoidedUntilNs.remove(nodeId);
         sent.values().stream().filter((it) -> it.nodeId == nodeId).forEach(this::send);
     }
@@ -122,7 +144,10 @@ final class Runners
         {
             if (run.nodeId == 0 || nowNs - run.sentNs >= REPEAT_NS)
             {
-                avoidedUntilNs.put(run.nodeId, nowNs + AVOID_NS);
+                if (aliveUntilNs.getOrDefault(run.nodeId, Long.MIN_VALUE) <= nowNs)
+                {
+                    avoidedUntilNs.put(run.nodeId, nowNs + AVOID_NS);
+                }
                 send(run);
             }
         }

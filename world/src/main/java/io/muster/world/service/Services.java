@@ -113,6 +113,7 @@ public final class Services
 
     public void on(final ServicesOfferedDecoder packet)
     {
+        parts.runners.onOffer(packet.nodeId());
         parts.catalog.on(packet, parts.pauses.nowNs());
     }
 
