@@ -27,6 +27,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
+import io.muster.node.text.JarList;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -128,6 +129,7 @@ public final class BotsCommand implements MusterCommand
     public Integer call()
     {
         report.check(json);
+        jars = JarList.rejoined(jars);
         games = Stream.concat(games.stream(), jars.stream().flatMap((jar) -> JarGameNames.of(jar).stream())).toList();
         jars.forEach((jar) -> GameJarsOption.warnOfMissingClasses(jar, spec.commandLine().getOut()));
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();

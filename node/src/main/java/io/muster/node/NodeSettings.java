@@ -50,7 +50,7 @@ public final class NodeSettings
             settings.text("node.host", "127.0.0.1", "address of this machine to which other nodes connect"));
         eventPort = settings.count("node.eventPort", 0, 0, 65_535, "UDP port for the master's events; 0: any free one");
         playPort = settings.count("node.playPort", 0, 0, 65_535, "UDP port for play packets; 0: any free one");
-        final String keyFile = settings.text(CLUSTER_KEY_FILE, "",
+        final String keyFile = settings.file(CLUSTER_KEY_FILE, "",
             "file with the secret shared by all processes of the cluster, in hexadecimal, mode 0600");
         clusterKeyFile = keyFile.isEmpty() ? null : Path.of(keyFile);
         isAnyPeerAllowed = settings.flag(

@@ -30,7 +30,7 @@ public final class SessionSettings
     public SessionSettings(final Settings settings)
     {
         gateway = new GatewaySettings(settings);
-        keyFile = Path.of(settings.text(
+        keyFile = Path.of(settings.file(
             "session.keyFile", null, "file with the secrets for users' keys: one a line in hexadecimal, mode 0600"));
         keyLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
             "session.keyLifetime", "720h", "1s", "8760h",

@@ -23,7 +23,7 @@ final class WorldSettings
         storeUrl = settings.text("store.url", null,
             "database of the store: sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER or " +
             "couchbase://HOST/BUCKET?user=USER");
-        storePasswordFile = settings.text("store.passwordFile", "", "file with the password of all shards");
+        storePasswordFile = settings.file("store.passwordFile", "", "file with the password of all shards");
         final String replaces = settings.text("store.replaces", "",
             "id of the cluster's present store or accounts, if the databases of this node take their place");
         holderLostAfterNs = settings.durationNs("store.holderLostAfter", "60s", "1s", "86400s",

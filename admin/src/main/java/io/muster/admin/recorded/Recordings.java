@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.JarList;
 import io.muster.replay.capture.RecentMessages;
 import io.muster.replay.instance.InstanceProcess;
 import io.muster.replay.instance.VersionCheck;
@@ -48,7 +49,7 @@ public final class Recordings
     {
         this.dataDir = dataDir;
         instances = new InstanceProcess(
-            Stream.of(gameJars.split(",")).map(String::trim).filter((jar) -> !jar.isEmpty()).map(Path::of).toList());
+            JarList.of(gameJars));
     }
 
     /** Returns the statistics of the log, and the state at a position; see {@link ReplayQueries}. */

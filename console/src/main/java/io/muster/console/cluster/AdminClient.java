@@ -68,7 +68,7 @@ public final class AdminClient
 
     private static String tokenFileOf(final Settings admin)
     {
-        return admin.text("admin.tokenFile", "", "contains a token with the role admin");
+        return admin.file("admin.tokenFile", "", "contains a token with the role admin");
     }
 
     /** Returns a client with the address and the first token of an admin API. @param caFile as in the constructor. */
@@ -76,7 +76,7 @@ public final class AdminClient
     {
         final String host = admin.text("admin.host", "127.0.0.1", "address of the admin API");
         final int port = admin.count("admin.port", PORT_DEFAULT, 1, PORT_MAX, "port of the admin API");
-        final String scheme = admin.text("admin.tlsCertFile", "", "its certificate").isEmpty() ? "http" : "https";
+        final String scheme = admin.file("admin.tlsCertFile", "", "its certificate").isEmpty() ? "http" : "https";
         return new AdminClient(scheme + "://" + Endpoint.of(host.matches(ANY_ADDRESS) ? "localhost" : host, port),
             Path.of(tokenFileOf(admin)), caFile);
     }

@@ -174,7 +174,7 @@ public final class ClusterOption
         {
             return HostsFile.read(hosts == null ? HostsFile.in(dataOption.data) : hosts);
         }
-        final String named = Settings.of(config, Map.of()).text("admin.hostsFile", "", "lists the nodes");
+        final String named = Settings.of(config, Map.of()).file("admin.hostsFile", "", "lists the nodes");
         if (!named.isEmpty())
         {
             return HostsFile.read(Path.of(named));

@@ -1,6 +1,7 @@
 package io.muster.console.command;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.JarList;
 import picocli.CommandLine.Option;
 
 import java.io.PrintWriter;
@@ -24,14 +25,14 @@ public final class GameJarsOption
     /** Returns the value of the setting {@code game.jars}; empty without jars. */
     public String setting()
     {
-        jars.forEach(GameJarsOption::requireReadable);
-        return jars.stream().map((jar) -> jar.toAbsolutePath().normalize().toString()).collect(Collectors.joining(","));
+        JarList.rejoined(jars).forEach(GameJarsOption::requireReadable);
+        return JarList.textOf(JarList.rejoined(jars).stream().map((jar) -> jar.toAbsolutePath().normalize()).toList());
     }
 
     /** Prints a warning for each of these jars that lacks a library. */
     public void warnOfMissingClasses(final PrintWriter out)
     {
-        jars.forEach((jar) -> warnOfMissingClasses(jar, out));
+        JarList.rejoined(jars).forEach((jar) -> warnOfMissingClasses(jar, out));
     }
 
     /** Only a warning, since a game may never run the code that needs the class. */

@@ -2,6 +2,7 @@ package io.muster.game.crash;
 
 import io.muster.codecs.CrashKind;
 import io.muster.codecs.crash.CrashLimits;
+import io.muster.node.text.JarList;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.NanoClock;
 
@@ -9,8 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The crashes that wait for the game agent, and the files that replay them. Any thread may add a crash.
@@ -40,9 +39,8 @@ public final class CrashQueue
         this.clock = clock;
         windowEndNs = clock.nanoTime();
         capture = captureDir == null ? "" : wholeOr(captureDir.toString(), "CAPTURE");
-        jars = wholeOr(Stream.of(jarFiles.split(",")).map(String::trim).filter((file) -> !file.isEmpty())
-            .map((file) -> Path.of(file).toAbsolutePath().normalize().toString()).collect(Collectors.joining(",")),
-            "JAR");
+        jars = wholeOr(JarList.textOf(
+            JarList.of(jarFiles).stream().map((file) -> file.toAbsolutePath().normalize()).toList()), "JAR");
     }
 
     /** A path that is cut would be wrong, so a placeholder replaces a long path. */

@@ -43,8 +43,8 @@ public final class GameSettings
     {
         types = settings.commaSeparated(
             "game.types", "", "comma-separated names of the game types to run; empty: all on the class path");
-        jars = settings.commaSeparated(
-            "game.jars", "", "comma-separated jars with more game types; a rebuilt jar is reloaded");
+        jars = settings.jars(
+            "game.jars", "comma-separated jars with more game types; a rebuilt jar is reloaded");
         workers = settings.count("game.workers", 2, 1, 64, "threads that run instances");
         instancesMax = settings.count(
             "game.instancesMax", 10_000, 1, 1_000_000, "running instances; more are rejected");

@@ -12,8 +12,8 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GameTypeOffer;
+import io.muster.node.text.JarList;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,8 +59,7 @@ public final class GameTypeRegistry
     public static GameTypeRegistry withJars(final String names, final String files)
     {
         final List<GameType> found = new ArrayList<>(GameJar.typesOnClassPath());
-        final List<GameJar> jars = Stream.of(files.split(",")).map(String::trim).filter((file) -> !file.isEmpty())
-            .map((file) -> new GameJar(Path.of(file))).toList();
+        final List<GameJar> jars = JarList.of(files).stream().map(GameJar::new).toList();
         jars.forEach((jar) -> found.addAll(jar.types()));
         return of(found, names, jars);
     }

@@ -32,7 +32,7 @@ public final class MatchSettings
             "file of the ratings; empty: they are computed again from the latest results at each start");
         teamRating = settings.choice("match.teamRating", WengLin.RankingModel.PLACKETT_LUCE,
             "model for more than two players; the same on all nodes");
-        queueDir = settings.text("match.queueDir", "",
+        queueDir = settings.file("match.queueDir", "",
             "directory with a NAME.json for each queue to create if the cluster never had it");
     }
 }

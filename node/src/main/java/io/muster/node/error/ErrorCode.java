@@ -417,8 +417,11 @@ public enum ErrorCode
         "a value may be read otherwise than meant, such as a path with ~ or a text with a comment sign;" +
         " the process continues",
         "--print-settings shows the value"),
+    CERTIFICATE_OUT_OF_DATE(933, ErrorCode.REQUEST,
+        "a certificate has expired, expires within 14 days or is not valid yet; the process continues",
+        "renew the certificate, or correct the clock of the machine"),
     VALUE_IGNORED(1180, ErrorCode.REQUEST,
-        "an option, a setting or a part of a secret file has no effect; the command or the process continues",
+        "an option, a setting, a file or a part of a file has no effect; the command or the process continues",
         "remove the part, or add what the message names"),
     SERVER_DATA_NEWER(1200, ErrorCode.SYSTEM, "a newer release has raised the feature level of the server's data",
         "start that release, or restore a backup from before the upgrade"),

@@ -10,9 +10,12 @@ import com.typesafe.config.ConfigValueType;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.HomePaths;
+import io.muster.node.text.JarList;
 import io.muster.node.text.TextFile;
 import io.muster.node.text.UnitParser;
 
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,6 +162,29 @@ public final class Settings
             warn(ErrorCode.VALUE_DOUBTFUL, name, "the semicolon is part of a value; only commas separate values");
         }
         return declareText(name, value, defaultValue, sentence);
+    }
+
+    /**
+     * Reads the path of a file or a directory that the process only reads. A relative path that the working directory
+     * lacks is also found beside the settings file that names it.
+     */
+    public String file(final String name, final String defaultValue, final String sentence)
+    {
+        return declareText(name, located(name, valueOf(name, defaultValue)), defaultValue, sentence);
+    }
+
+    /** Reads a {@link JarList}, and finds each jar as {@link #file} does. The default is empty. */
+    public String jars(final String name, final String sentence)
+    {
+        return JarList.of(commaSeparated(name, "", sentence)).stream().map((jar) -> located(name, jar.toString()))
+            .collect(Collectors.joining(","));
+    }
+
+    private String located(final String name, final String path)
+    {
+        return path.isEmpty() || !config.hasPath(name) || new File(path).exists() ? path :
+            source.fileOf(config.getValue(name)).map((file) -> file.toAbsolutePath().resolveSibling(path))
+            .filter(Files::exists).map(Path::toString).orElse(path);
     }
 
     private String declareText(final String name, final String value, final String defaultValue, final String sentence)

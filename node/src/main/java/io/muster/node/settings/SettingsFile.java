@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,6 +50,7 @@ final class SettingsFile
 
     private final Consumer<String> warnings;
     private final Deque<Path> including = new ArrayDeque<>();
+    private final List<Path> parsedFiles = new ArrayList<>();
     private final Map<String, String> variablePlaces = new HashMap<>();
 
     SettingsFile(final Consumer<String> warnings)
@@ -78,6 +80,12 @@ final class SettingsFile
         return variablePlaces.get(name);
     }
 
+    /** Returns the file that has a value. It is empty for the command line and for an environment variable. */
+    Optional<Path> fileOf(final ConfigValue value)
+    {
+        return parsedFiles.stream().filter((file) -> placeOf(value).startsWith(file + ":")).findFirst();
+    }
+
     /** Returns the file and line of a value, as in {@code node.conf:3}. */
     static String placeOf(final ConfigValue value)
     {
@@ -98,6 +106,7 @@ final class SettingsFile
     private Config parse(final Path file)
     {
         final String text = TextFile.readMarkingUnknown(file, TextFile.SMALL_BYTES_MAX, ErrorCode.CONFIG_MALFORMED);
+        parsedFiles.add(file);
         final String name = file.toString().toLowerCase(Locale.ROOT);
         if (name.endsWith(".json"))
         {

@@ -28,7 +28,7 @@ public record StatusSettings(String host, int port, String tokenFile)
     /** Reads the file that contains the token. */
     public static String tokenFileOf(final Settings settings)
     {
-        return settings.text(TOKEN_FILE, "",
+        return settings.file(TOKEN_FILE, "",
             "contains the token for all pages but the probes; empty: no token, and these pages on loopback only");
     }
 

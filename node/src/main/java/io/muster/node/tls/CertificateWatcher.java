@@ -7,6 +7,10 @@ import io.muster.node.metrics.MetricsText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +52,9 @@ public final class CertificateWatcher<C> implements AutoCloseable
     private Contents seen;
     private Contents checked;
     private String lastWarning = "";
+    private List<X509Certificate> chain;
+    private List<String> dateWarnings = List.of();
+    private Instant nextDateWarning = Instant.MIN;
     private volatile C context;
     private volatile long expiryS;
 
@@ -62,7 +69,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
     /**
      * Reads the files once.
      *
-     * @param warnings receives an error code and a sentence, once for each new content that cannot be used.
+     * @param warnings receives an error code and a sentence, for each unusable new content, and about the dates.
      * @throws CodedException that names the file which is missing or malformed.
      */
     public CertificateWatcher(
@@ -75,6 +82,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
         seen = read();
         checked = seen;
         use(seen);
+        checkDates(Instant.now());
     }
 
     /** Returns a watcher for connections without TLS. */
@@ -100,6 +108,7 @@ public final class CertificateWatcher<C> implements AutoCloseable
                 {
                     onRenewal.accept(context);
                 }
+                checkDates(Instant.now());
             }, 1, 1, TimeUnit.SECONDS);
         }
         return this;
@@ -156,6 +165,19 @@ public final class CertificateWatcher<C> implements AutoCloseable
         }
     }
 
+    /** Warns about the dates of the chain in use: at once, and again each day. */
+    void checkDates(final Instant now)
+    {
+        final List<String> due =
+            chain.stream().flatMap((it) -> CertificateDates.warningOf(certFile, it, now).stream()).toList();
+        if (!due.equals(dateWarnings) || now.isAfter(nextDateWarning))
+        {
+            due.forEach(warnings);
+            dateWarnings = due;
+            nextDateWarning = now.plus(Duration.ofDays(1));
+        }
+    }
+
     private Contents read()
     {
         return new Contents(read(certFile), read(keyFile));
@@ -179,7 +201,8 @@ public final class CertificateWatcher<C> implements AutoCloseable
         {
             final ServerCertificate certificate = ServerCertificate.of(contents.cert, contents.key);
             context = factory.create(certificate.keys());
-            expiryS = certificate.expiryS();
+            chain = certificate.chain();
+            expiryS = chain.get(0).getNotAfter().toInstant().getEpochSecond();
         }
         catch (final GeneralSecurityException | IOException ex)
         {

@@ -1,6 +1,7 @@
 package io.muster.node.tls;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -67,7 +69,15 @@ public final class PemFile
         {
             final KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
-            for (final X509Certificate certificate : read(file).certificates())
+            final List<X509Certificate> all = read(file).certificates();
+            final List<String> warnings =
+                all.stream().flatMap((it) -> CertificateDates.warningOf(file, it, Instant.now()).stream()).toList();
+            // A bundle of authorities often has some that have expired, and that no server uses.
+            if (warnings.size() == all.size())
+            {
+                warnings.forEach(Settings::printWarning);
+            }
+            for (final X509Certificate certificate : all)
             {
                 trusted.setCertificateEntry("certificate-" + trusted.size(), certificate);
             }

@@ -9,10 +9,11 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 
 /** A certificate with its chain and its key, in the form that TLS servers take. */
-record ServerCertificate(KeyManagerFactory keys, long expiryS)
+record ServerCertificate(KeyManagerFactory keys, List<X509Certificate> chain)
 {
     private static final byte[] PROBE = "muster".getBytes(StandardCharsets.US_ASCII);
     /** The key store is only in memory. */
@@ -44,7 +45,7 @@ record ServerCertificate(KeyManagerFactory keys, long expiryS)
         }
         final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, NO_PASSWORD);
-        return new ServerCertificate(keys, chain[0].getNotAfter().toInstant().getEpochSecond());
+        return new ServerCertificate(keys, List.of(chain));
     }
 
     private static boolean isPair(final PrivateKey privateKey, final PublicKey publicKey)

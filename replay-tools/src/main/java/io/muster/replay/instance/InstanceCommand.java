@@ -8,6 +8,7 @@ import io.muster.node.ExitCall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
+import io.muster.node.text.JarList;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -92,7 +93,8 @@ public final class InstanceCommand implements Callable<Integer>
     public Integer call()
     {
         final InstanceReplay replay = new InstanceReplay(
-            List.of(capture), instanceId == null ? 0 : instanceId, ReplayTypes.ofJars(games, List.of()));
+            List.of(capture), instanceId == null ? 0 : instanceId,
+            ReplayTypes.ofJars(JarList.rejoined(games), List.of()));
         if (instanceId == null)
         {
             ArgumentChecks.warnOfIgnored(spec.commandLine(), "without --instance", "--to-tick", "--also", "--writes",

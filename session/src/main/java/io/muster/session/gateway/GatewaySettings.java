@@ -72,9 +72,9 @@ public final class GatewaySettings
             "mean delay of an event loop from which requests for seats wait; 0ms: never");
         connectionsMax = connectionsMaxOf(settings);
         limits = new LimitSettings(settings, connectionsMax);
-        final String cert = settings.text(
+        final String cert = settings.file(
             "session.tlsCertFile", "", "PEM file, read again when it changes; enables TLS");
-        final String key = settings.text("session.tlsKeyFile", "", "PEM file with its key, without a password");
+        final String key = settings.file("session.tlsKeyFile", "", "PEM file with its key, without a password");
         final boolean plainAllowed = settings.flag(
             "session.plainAllowed", false, "allow connections without TLS from other machines");
         tlsCertFile = cert.isEmpty() ? null : Path.of(cert);

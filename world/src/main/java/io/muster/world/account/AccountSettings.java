@@ -42,7 +42,7 @@ public final class AccountSettings
             // A URL with a password is refused before the settings are printed.
             url().doubt().ifPresent((doubt) -> settings.warn(ErrorCode.VALUE_DOUBTFUL, "accounts.url", doubt));
         }
-        passwordFile = settings.text("accounts.passwordFile", "", "file with the password of that database");
+        passwordFile = settings.file("accounts.passwordFile", "", "file with the password of that database");
         tokenLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs("accounts.tokenLifetime", "720h", "1s",
             "8760h", "time after a login for which its token is valid"));
         hashMemoryKib = (int)(settings.bytes("accounts.hashMemory", "19m", "8k", "1g",

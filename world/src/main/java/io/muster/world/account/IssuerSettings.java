@@ -54,8 +54,8 @@ final class IssuerSettings
         }
         types = partsOf("[,\\s]", settings.commaSeparated(prefix + "types", "JWT",
             "accepted values of the header typ; access tokens have at+jwt"));
-        secretFile = settings.text(prefix + "secretFile", "", "file with a shared secret of at least 32 bytes");
-        publicKeyFile = settings.text(prefix + "publicKeyFile", "", "PEM file with a public key, RSA or EC");
+        secretFile = settings.file(prefix + "secretFile", "", "file with a shared secret of at least 32 bytes");
+        publicKeyFile = settings.file(prefix + "publicKeyFile", "", "PEM file with a public key, RSA or EC");
         final boolean hasFile = !secretFile.isEmpty() || !publicKeyFile.isEmpty();
         jwksUrl = settings.text(prefix + "jwksUrl", hasFile ? "" : preset.jwksUrl,
             "URL of its public keys; without a URL or a file they are found by OIDC discovery");

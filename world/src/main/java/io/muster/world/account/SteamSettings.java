@@ -15,7 +15,7 @@ final class SteamSettings
         appId = settings.count("accounts.steam.appId", 0, 0, Integer.MAX_VALUE,
             "the game's app id on Steam; 0 for no logins with Steam");
         identity = settings.text("accounts.steam.identity", "", "the text that the game gives GetAuthTicketForWebApi");
-        keyFile = settings.text("accounts.steam.keyFile", "", "file with the publisher's key for Steam's web API");
+        keyFile = settings.file("accounts.steam.keyFile", "", "file with the publisher's key for Steam's web API");
         url = settings.text("accounts.steam.url", "https://partner.steam-api.com", "address of Steam's web API");
         settings.require(appId == 0 || !identity.isEmpty() && !keyFile.isEmpty(),
             "accounts.steam.appId needs accounts.steam.identity and accounts.steam.keyFile");

@@ -41,15 +41,15 @@ public final class MailSettings
         url = settings.text("mail.url", "",
             "mail server: smtp://USER@HOST:587 or smtps://USER@HOST:465; print writes mail to the log; empty: no mail");
         server = url.isEmpty() || url.equals(PRINT) ? null : serverOf(url);
-        passwordFile = settings.text("mail.passwordFile", "", "file with the password of that user");
-        trustFile = settings.text(
+        passwordFile = settings.file("mail.passwordFile", "", "file with the password of that user");
+        trustFile = settings.file(
             "mail.trustFile", "", "PEM file with the certificate of that server or its authority; empty: the JDK's");
         final Matcher from = SENDER.matcher(
             settings.text("mail.from", "", "sender of mail, such as Tavern <no-reply@example.com>").strip());
         fromName = from.matches() && from.group(1) != null ? from.group(1).strip().replaceAll("^\"|\"$", "") : "";
         fromAddress = from.matches() ? Mailer.deliverable(from.group(2)).orElse("") : "";
-        verifyFile = settings.text("mail.verifyFile", "", "file with the subject and the text that verify an address");
-        resetFile = settings.text("mail.resetFile", "", "file with the subject and the text that reset a password");
+        verifyFile = settings.file("mail.verifyFile", "", "file with the subject and the text that verify an address");
+        resetFile = settings.file("mail.resetFile", "", "file with the subject and the text that reset a password");
         codeLifetimeMs = TimeUnit.NANOSECONDS.toMillis(
             settings.durationNs("mail.codeLifetime", "1800s", "1s", "86400s", "time for which a mailed code is valid"));
         hourlyMax = settings.count("mail.hourlyMax", 10_000, 1, 1_000_000, "mails of this node in an hour");
@@ -86,7 +86,7 @@ public final class MailSettings
                 {code}
 
             The code is valid for {minutes} minutes. If you have not asked for it, ignore this mail.
-            """);
+            """, Settings::printWarning);
     }
 
     /** Reads the text of the mail that resets a password. */
@@ -100,6 +100,6 @@ public final class MailSettings
 
             The code is valid for {minutes} minutes. Do not pass it on. If you have not asked for it, ignore this
             mail; your password stays as it is.
-            """);
+            """, Settings::printWarning);
     }
 }

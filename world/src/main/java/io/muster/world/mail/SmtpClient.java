@@ -77,7 +77,7 @@ final class SmtpClient
             message.setSubject(text.subject(), "UTF-8");
             message.setSentDate(new Date());
             message.setHeader("Auto-Submitted", "auto-generated");
-            message.setText(text.body(), "UTF-8");
+            message.setText(text.body(), "UTF-8", text.isHtml() ? "html" : "plain");
             message.saveChanges();
             final MailSettings.SmtpServer server = settings.server;
             transport.connect(

@@ -39,7 +39,7 @@ public final class StreamSettings
         directory = settings.text("events.file.dir", "", "directory for files of events; empty: no such sink");
         keptNs = settings.durationNs("events.file.keep", "2160h", "1h", "876000h", "age at which files are deleted");
         webhook = urlOf(settings, "events.webhook.url", "URL to which events are posted; empty: no such sink");
-        secretFile = settings.text(WebhookSink.SECRET_SETTING, "",
+        secretFile = settings.file(WebhookSink.SECRET_SETTING, "",
             "file with the secrets that sign the requests of the webhook, in Base64, one on each line");
         bodyBytesMax = (int)settings.bytes("events.webhook.bodyMax", "1m", "1k", "1m",
             "size of a request of the webhook; the node halves it by itself after the status 413");

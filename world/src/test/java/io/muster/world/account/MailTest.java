@@ -103,6 +103,16 @@ class MailTest
     }
 
     @Test
+    void shouldSendHtmlAsHtml() throws Exception
+    {
+        start("mail.verifyFile", file("<!DOCTYPE html>\n<title>For {minutes} minutes</title>\n<p>{code}</p>"));
+        expect(NONE, world.verify(expect(NONE, world.login(EMAIL, true, "Ada", ADA, PASSWORD)), null));
+
+        assertEquals("For 30 minutes", mail(1).getSubject());
+        assertTrue(mail(1).isMimeType("text/html"));
+    }
+
+    @Test
     void shouldReplyAlikeForAnyAddressAndLimitTheMailsOfAnAccount() throws Exception
     {
         start();

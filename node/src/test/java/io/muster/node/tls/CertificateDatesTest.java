@@ -1,0 +1,48 @@
+package io.muster.node.tls;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class CertificateDatesTest
+{
+    @Test
+    void shouldWarnAtTheStartAtEachChangeAndDaily(@TempDir final Path folder) throws Exception
+    {
+        final SelfSignedCertificate old = SelfSignedCertificate.create(at("02-01T00"), at("04-01T00"));
+        final Path file = Files.writeString(folder.resolve("both.pem"),
+            pem("CERTIFICATE", old.certificate().getEncoded()) + pem("PRIVATE KEY", old.key().getEncoded()));
+        final List<String> warnings = new ArrayList<>();
+
+        try (CertificateWatcher<Object> watcher = new CertificateWatcher<>(file, file, (keys) -> keys, warnings::add))
+        {
+            Stream.of("01-31T00", "03-17T00", "03-19T00", "03-19T23", "03-20T01").map(CertificateDatesTest::at)
+                .forEach(watcher::checkDates);
+        }
+
+        assertEquals(Stream.of("has expired at 2020-04", "is not valid before 2020-02", "expires soon, at 2020-04",
+            "expires soon, at 2020-04")
+            .map((it) -> "M0933 " + file + ": the certificate of CN=muster " + it + "-01T00:00:00Z").toList(),
+            warnings);
+    }
+
+    private static Instant at(final String hour)
+    {
+        return Instant.parse("2020-" + hour + ":00:00Z");
+    }
+
+    private static String pem(final String kind, final byte[] bytes)
+    {
+        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+            .formatted(kind, Base64.getEncoder().encodeToString(bytes));
+    }
+}
