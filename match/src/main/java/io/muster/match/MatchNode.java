@@ -31,6 +31,7 @@ import io.muster.node.status.Counters;
 import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
+import io.muster.node.text.StrayFiles;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
 import org.agrona.ErrorHandler;
@@ -108,7 +109,7 @@ public final class MatchNode implements Node
     {
         try (Stream<Path> files = match.queueDir.isEmpty() ? Stream.empty() : Files.list(Path.of(match.queueDir)))
         {
-            return files.filter((file) -> file.toString().endsWith(".json"))
+            return files.filter(MatchNode::isQueue)
                 .collect(Collectors.toMap((file) -> QueueRegistry.nameOf(file.getFileName().toString()
                 .replaceFirst("\\.json$", "")), (file) -> QueueRegistry.read(JsonDocument.of(file))));
         }
@@ -116,6 +117,17 @@ public final class MatchNode implements Node
         {
             throw ErrorCode.JSON_MALFORMED.exception("match.queueDir: cannot read the directory " + match.queueDir);
         }
+    }
+
+    private static boolean isQueue(final Path file)
+    {
+        final String name = file.getFileName().toString();
+        final boolean isQueue = name.endsWith(".json") && !StrayFiles.isStray(name) && Files.isRegularFile(file);
+        if (!isQueue && !StrayFiles.isStray(name))
+        {
+            warn(ErrorCode.VALUE_IGNORED.code() + " match.queueDir: skipped " + file + ": only NAME.json is read");
+        }
+        return isQueue;
     }
 
     private static void warn(final String sentence)

@@ -29,7 +29,6 @@ import io.muster.node.thread.SharedThreads;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
 import io.muster.server.project.Project;
-import io.muster.server.release.StartDeployment;
 import io.muster.session.SessionNode;
 import io.muster.session.gateway.GatewaySettings;
 import io.muster.session.version.PublicFiles;
@@ -61,6 +60,7 @@ public final class Server implements Node
     private final SharedThreads threads = new SharedThreads(true);
     private final List<StartingNode> nodes = new ArrayList<>();
     private final Project project;
+    private final ServedProject served;
     private final ServerSettings settings;
     private final ServerPlan plan;
     private final Settings masterSettings;
@@ -78,7 +78,6 @@ public final class Server implements Node
     private LocalCluster cluster;
     private volatile StartingNode game;
     private volatile boolean hasStarted;
-    private boolean isDeploymentDue;
     private boolean isClosed;
 
     /** Reads the settings of all nodes, and changes nothing. */
@@ -87,6 +86,7 @@ public final class Server implements Node
         // By default Netty records a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         project = options.project();
+        served = new ServedProject(project, Settings::printWarning);
         settings = new ServerSettings(given, options);
         plan = settings.plan;
         masterSettings = settings.of(ProcessKind.MASTER);
@@ -95,7 +95,8 @@ public final class Server implements Node
         world = new WorldNode(settings.of(ProcessKind.WORLD), threads);
         match = new MatchNode(settings.of(ProcessKind.MATCH), threads);
         site = new PublicSite(settings.ofServer(), project.page(),
-            new VersionPages(plan.masterDir(), plan.data().resolve("pages"), this::versions), world::readApi);
+            new VersionPages(plan.masterDir(), plan.data().resolve("pages"), this::versions, served::versionOfFolder),
+            world::readApi);
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut());
@@ -126,13 +127,9 @@ public final class Server implements Node
     public String start(final ErrorHandler onAnyFailure)
     {
         open(onAnyFailure);
-        isDeploymentDue = project.hasSources();
-        if (isDeploymentDue)
-        {
-            project.build(url(), project.bundle());
-        }
+        final List<Path> jars = served.build(url(), settings.furtherJars, directory.isNew());
         startNodes();
-        startGameNode(Map.of());
+        startGameNode(jars, Map.of());
         return description();
     }
 
@@ -205,13 +202,14 @@ public final class Server implements Node
     /**
      * Begins the start of the game node, whose jars must exist now. Any thread may call this.
      *
+     * @param jars      of the project.
      * @param overrides settings of the game node that take precedence over all others.
      */
-    public synchronized void startGameNode(final Map<String, String> overrides)
+    public synchronized void startGameNode(final List<Path> jars, final Map<String, String> overrides)
     {
         if (!isClosed)
         {
-            game = new StartingNode(new GameNode(settings.ofGame(overrides), threads), null, onFailure);
+            game = new StartingNode(new GameNode(settings.ofGame(jars, overrides), threads), null, onFailure);
         }
     }
 
@@ -220,10 +218,7 @@ public final class Server implements Node
     {
         if (!hasStarted && isReady())
         {
-            if (isDeploymentDue)
-            {
-                deploy();
-            }
+            served.deploy(direct(), plan.masterDir().resolve("deployed.txt"), () -> versions().current());
             // The start leaves more garbage than hours of play, and the heap would keep that size.
             System.gc();
             stamp();
@@ -234,20 +229,6 @@ public final class Server implements Node
             hasStarted = true;
         }
         return hasStarted;
-    }
-
-    /** After a refusal the server goes on with its current version, or with the jar of the project. */
-    private void deploy()
-    {
-        try
-        {
-            System.out.println(
-                new StartDeployment(direct(), project.bundle(), plan.masterDir().resolve("deployed.txt")).run());
-        }
-        catch (final IOException | CodedException ex)
-        {
-            System.err.println("muster: the project is not deployed: " + ex.getMessage());
-        }
     }
 
     /** Returns the cluster as commands reach it, once the directory is open. */
@@ -336,6 +317,6 @@ public final class Server implements Node
     public synchronized void close()
     {
         isClosed = true;
-        CloseHelper.closeAll(game, resources);
+        CloseHelper.closeAll(served, game, resources);
     }
 }

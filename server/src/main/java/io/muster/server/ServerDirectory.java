@@ -83,6 +83,12 @@ final class ServerDirectory implements AutoCloseable
         plan.requireSecrets();
     }
 
+    /** True if no server has become ready with the checked directory. */
+    boolean isNew()
+    {
+        return featureLevel == 0;
+    }
+
     /** Creates the directory, which only its owner may read, and locks it. */
     void open() throws IOException
     {

@@ -6,6 +6,7 @@ import io.muster.console.local.ServerPlan;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusSettings;
+import io.muster.node.text.JarList;
 import io.muster.session.gateway.GatewaySettings;
 
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +56,7 @@ final class ServerSettings
 
     final ServerPlan plan;
     final StatusSettings status;
+    final List<Path> furtherJars;
 
     private final Settings given;
     private final Map<String, String> defaults = new HashMap<>(DEFAULTS);
@@ -73,9 +74,8 @@ final class ServerSettings
             given.count("node.statusPort", plan.statusPort(), 1, 65_535, "HTTP port of the probes and of /metrics"),
             plan.statusTokenFile().toString());
         isCapturing = given.flag("server.capture", true, "record the messages of players and the calls of games");
-        jars = Stream.concat(options.project().jars().stream().map(Path::toString),
-            Stream.of(given.commaSeparated(JARS, "", "jars with games, beside those of the project")))
-            .filter((jar) -> !jar.isEmpty()).collect(Collectors.joining(","));
+        furtherJars = JarList.of(given.jars(JARS, "jars with games, beside those of the project"));
+        jars = withFurther(options.project().jars());
 
         // The log keeps the packet size of its first start, which differs in the data of an earlier `dev`.
         final Path earlier = plan.node(ProcessKind.MASTER).config();
@@ -97,11 +97,16 @@ final class ServerSettings
     }
 
     /** Returns the settings of a game node. */
-    Settings ofGame(final Map<String, String> overrides)
+    Settings ofGame(final List<Path> projectJars, final Map<String, String> overrides)
     {
         final Map<String, String> fixed = new HashMap<>(overrides);
-        fixed.put(JARS, jars);
+        fixed.put(JARS, withFurther(projectJars));
         return of(ProcessKind.GAME, fixed);
+    }
+
+    private String withFurther(final List<Path> projectJars)
+    {
+        return JarList.textOf(Stream.concat(projectJars.stream(), furtherJars.stream()).toList());
     }
 
     /** Returns the settings of a game node that loads no jar, since that of a project may not be built yet. */

@@ -1,6 +1,7 @@
 package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.game.runner.Editions;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,6 +46,11 @@ class BundleTest
         areas/town.json   | {"game": "duel", "capacity": 4, "seats": 1} | areas/town.json:1: seats: there is no such key
         areas/town.json   | {"game": "duel", "capacity": 201}           | areas/town.json: capacity must be 1 to 200
         areas/Town 2.json | {"game": "duel", "capacity": 4}             | areas/Town 2.json: an area has 1 to 12
+        areas/town.json   | {"reserve": 0.25}     | areas/town.json:1: reserve: "0.25" is not a whole number
+        areas/town.json   | {"idleMs": "60s"}     | areas/town.json:1: idleMs: "60s" is not a whole number
+        areas/town.json   | {"idleMs": 60.000}    | areas/town.json:1: idleMs: "60.000" is ambiguous
+        config/a.json     | {"a": [1,000, 2,500]} | config/a.json:1: 000 is no number of JSON
+        config/a.json     | {"a": [0,05]}         | config/a.json:1: 05 is no number of JSON
         queues/duel.json  | {"game": "duel",                            | queues/duel.json:
         """)
     void shouldNameTheFileOfAnInvalidDefinition(final String file, final String text, final String cause)
@@ -51,6 +58,39 @@ class BundleTest
         final String message = refusalOf("muster/" + file, text);
 
         assertTrue(message.startsWith("M1300 " + cause), message);
+        assertEquals(1, Bundle.accepted(folder.resolve("version.jar")).warnings().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [1,500, 2,500]        | M0932 config/a.json:1: 1,500 is read as two numbers
+        [08,09]               | M0932 config/a.json:1: 08 is no number of JSON
+        [[1,500], [100, 200]] | ''
+        """)
+    void shouldWarnAboutANumberThatMayBeMisread(final String text, final String warning)
+    {
+        final Bundle bundle = new Bundle(jarOf("muster/config/a.json", text.getBytes(StandardCharsets.UTF_8)));
+
+        assertEquals(warning, String.join("", bundle.warnings()).split(";")[0]);
+    }
+
+    @Test
+    void shouldReadTheSameSpellingsInQueuesAndAreas()
+    {
+        Map.of("muster/queues/a.json", QUEUE, "muster/areas/a.json", "{\"game\": \"duel\", \"capacity\": 2}")
+            .forEach((path, plain) -> assertArrayEquals(definitionsOf(path, plain), definitionsOf(path,
+            "# a\n{\"$schema\":\u00A0\"a\", /* b */" + plain.substring(1).replace("}", ",}"))));
+    }
+
+    @Test
+    void shouldRefuseARepeatedKeyOfAQueueOnlyWithTheEdition()
+    {
+        final byte[] queue = ("{\"game\": \"go\"," + QUEUE.substring(1)).getBytes(StandardCharsets.UTF_8);
+        final Path jar = jarOf("muster/queues/a.json", queue);
+        assertTrue(new Bundle(jar).warnings().get(0).contains("game: duplicate key"));
+
+        ZipFiles.write(jar, Map.of("muster/queues/a.json", queue, Editions.FILE, new byte[]{ '1' }));
+        assertEquals(ErrorCode.VERSION_INVALID, assertThrows(CodedException.class, () -> new Bundle(jar)).error());
     }
 
     @Test
@@ -80,6 +120,11 @@ class BundleTest
     private static ObjectNode game(final String name, final int seatsMax)
     {
         return Cluster.arguments().put("game", name).put("seatsMin", 1).put("seatsMax", seatsMax);
+    }
+
+    private byte[] definitionsOf(final String path, final String text)
+    {
+        return new Bundle(jarOf(path, text.getBytes(StandardCharsets.UTF_8))).definitions();
     }
 
     private String refusalOf(final String path, final String text)

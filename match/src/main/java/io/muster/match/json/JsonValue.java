@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
  */
 public final class JsonValue
 {
+    /** The note about a key that an object has twice. */
+    public static final String REPEATED = "duplicate key; the last value counts, and the earlier one is lost";
+
     private final Origin origin;
     private final JsonValue parent;
     /** The name or the index in the parent. */
@@ -56,7 +59,7 @@ public final class JsonValue
         children = children.isEmpty() ? new HashMap<>() : children;
         if (children.put(child.key, child) != null)
         {
-            child.note("duplicate key; the last value counts, and the earlier one is lost");
+            child.note(REPEATED);
         }
         if (node instanceof ObjectNode object)
         {

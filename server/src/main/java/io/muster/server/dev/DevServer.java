@@ -19,14 +19,17 @@ import io.muster.server.ServerOptions;
 import io.muster.server.project.PageTools;
 import io.muster.server.project.Project;
 import io.muster.server.release.Release;
+import io.muster.server.release.VersionParts;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A server with a thread that builds the project after each change, and deploys it. */
 final class DevServer implements Node
@@ -42,6 +45,7 @@ final class DevServer implements Node
     private final Clients clients;
     private final PageTools page;
     private final boolean isStrict;
+    private final Set<String> warnings = new HashSet<>();
 
     private String builtSources;
     private Release first;
@@ -104,7 +108,7 @@ final class DevServer implements Node
         {
             awaitChange();
         }
-        server.startGameNode(WITHOUT_SAVED_GAMES);
+        server.startGameNode(project.jars(), WITHOUT_SAVED_GAMES);
         writeTypes(project.bundle());
         if (servesPage)
         {
@@ -112,7 +116,7 @@ final class DevServer implements Node
         }
         awaitServer();
         applySettings();
-        attempt(() -> first.deploy(server.direct(), "dev"));
+        attempt(() -> makeCurrent(first));
         final String open = servesPage ? "Open " + page.awaitUrl() + " in two tabs. " : "";
         isReady = true;
         final NodeSpec session = server.node(ProcessKind.SESSION).spec();
@@ -140,14 +144,29 @@ final class DevServer implements Node
     private Release build(final Path bundle)
     {
         builtSources = project.fingerprint();
-        return new Release(project.build("", bundle));
+        return new Release(project.build("", bundle, this::warn)).warn(this::warn);
+    }
+
+    /** Each saved file begins a build, which would repeat all warnings. */
+    private void warn(final String warning)
+    {
+        if (warnings.add(warning))
+        {
+            Settings.printWarning(warning);
+        }
+    }
+
+    private void makeCurrent(final Release release)
+    {
+        final Cluster cluster = server.direct();
+        VersionParts.reportDeletions(cluster, System.out::println, () -> release.deploy(cluster, "dev"));
     }
 
     /** An author wants to see the change, so the instances of other versions end. */
     private void deploy(final Release release, final Path bundle)
     {
         final Cluster cluster = server.direct();
-        release.deploy(cluster, "dev");
+        makeCurrent(release);
         for (final ObjectNode instance : cluster.rows("instances", "", null, Integer.MAX_VALUE))
         {
             try

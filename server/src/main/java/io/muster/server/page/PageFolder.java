@@ -1,17 +1,15 @@
 package io.muster.server.page;
 
+import io.muster.node.text.StrayFiles;
+
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
-/** The files that browsers may read: those below one folder, without hidden ones. It blocks on the disk. */
+/** The files that browsers may read: those below one folder, without stray files. It blocks on the disk. */
 record PageFolder(Path root)
 {
-    /** The one hidden directory that is served. Certificate authorities and app stores look for their files in it. */
-    private static final String WELL_KNOWN = ".well-known";
-
     /**
      * Returns the real path of the file or directory that a request names. The result is empty if there is none, if it
      * is hidden, or if a link leads out of the folder.
@@ -36,7 +34,6 @@ record PageFolder(Path root)
 
     private static boolean isHidden(final Path path)
     {
-        return IntStream.range(0, path.getNameCount()).mapToObj((i) -> path.getName(i).toString())
-            .anyMatch((name) -> name.startsWith(".") && !name.equals(WELL_KNOWN));
+        return StrayFiles.isStray(path.toString());
     }
 }

@@ -51,7 +51,7 @@ public final class PublicSite implements WebSite, AutoCloseable
         final VersionPages versions,
         final Supplier<ReadApiServer> readApi)
     {
-        final String given = settings.text("server.pageDir", "", "files for browsers; empty: the project's page");
+        final String given = settings.file("server.pageDir", "", "files for browsers; empty: the project's page");
         settings.require(given.isEmpty() || Files.isDirectory(Path.of(given)),
             "server.pageDir: there is no directory " + given);
         folder = (given.isEmpty() ? ofProject : Optional.of(Path.of(given))).map(PageFolder::new);

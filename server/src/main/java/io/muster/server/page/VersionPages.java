@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,20 +27,30 @@ public final class VersionPages
     private final Path bundles;
     private final Path unpacked;
     private final Supplier<PublicFiles> versions;
+    private final LongSupplier versionOfFolder;
     private final Map<Long, PageFolder> folders = new HashMap<>();
 
-    /** @param versions knows the versions that the master lists; null while the session node starts. */
-    public VersionPages(final Path masterDir, final Path unpacked, final Supplier<PublicFiles> versions)
+    /**
+     * @param versions        knows the versions that the master lists; null while the session node starts.
+     * @param versionOfFolder returns the version whose page is served from the project's folder, or 0.
+     */
+    public VersionPages(
+        final Path masterDir,
+        final Path unpacked,
+        final Supplier<PublicFiles> versions,
+        final LongSupplier versionOfFolder)
     {
         bundles = masterDir.resolve(VersionFile.FOLDER);
         this.unpacked = unpacked;
         this.versions = versions;
+        this.versionOfFolder = versionOfFolder;
     }
 
-    /** Returns the current version, or 0. */
+    /** Returns the current version; 0 if there is none, or if the project's folder has its page. */
     long current()
     {
-        return versions.get() == null ? Keyword.NONE : versions.get().current();
+        final long current = versions.get() == null ? Keyword.NONE : versions.get().current();
+        return current == versionOfFolder.getAsLong() ? Keyword.NONE : current;
     }
 
     /** Returns the page of a listed version, if it has one. */

@@ -2,106 +2,114 @@ package io.muster.server.project;
 
 import io.muster.console.cluster.Bundle;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.StrayFiles;
 import io.muster.node.text.TextFile;
-import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
+import org.agrona.CloseHelper;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Collects the files of a version, and writes its {@link Bundle}. Equal files result in an equal version. */
-public final class BundleWriter
+/**
+ * Collects the files of a version, and writes its {@link Bundle}. Equal files result in an equal version. The files are
+ * copied one at a time, so a large version needs no large heap.
+ */
+public final class BundleWriter implements AutoCloseable
 {
-    /** The folders of a project with JSON files. */
-    static final List<String> DATA = List.of("queues", "areas", "config");
-
     /** Each kind of file has a lower limit, which its reader checks. */
     private static final int TEXT_BYTES_MAX = 8 << 20;
 
-    private final Map<String, byte[]> entries;
+    private final Map<String, Entry> entries = new TreeMap<>();
+    private final List<ZipFile> jars = new ArrayList<>();
+
+    private record Entry(long bytes, FileContent content)
+    {
+    }
 
     /** Begins with the files of a jar. */
     public BundleWriter(final Path jar)
     {
-        entries = ZipFiles.read(jar, (path) -> !path.endsWith("/"), VersionFile.BYTES_MAX);
+        addJar(jar, "");
+    }
+
+    /** Adds the files of a jar whose paths have a prefix. Returns false if there are none. */
+    public boolean addJar(final Path file, final String prefix)
+    {
+        final ZipFile jar = ZipFiles.open(file);
+        jars.add(jar);
+        jar.stream().filter((it) -> !it.isDirectory() && it.getName().startsWith(prefix)).forEach(
+            (it) -> entries.put(it.getName(), new Entry(it.getSize(), (out) -> ZipFiles.copy(jar, it, out))));
+        return has(prefix);
+    }
+
+    /** True if the path of a file has a prefix. */
+    public boolean has(final String prefix)
+    {
+        return !pathsIn(prefix).isEmpty();
     }
 
     /** Adds the queues, the areas and the balance data of a project, in place of those in the jar. */
-    BundleWriter addData(final Path project) throws IOException
+    void addData(final ProjectFiles project) throws IOException
     {
-        for (final String name : DATA)
+        for (final String folder : ProjectFiles.DATA)
         {
-            final Path folder = project.resolve(name);
-            if (Files.isDirectory(folder))
+            final String prefix = Bundle.ROOT + folder + "/";
+            final Path given = project.root().resolve(folder);
+            for (final String path : Files.isDirectory(given) ? pathsIn(prefix) : List.<String>of())
             {
-                entries.keySet().removeIf((path) -> path.startsWith(Bundle.ROOT + name + "/"));
-            }
-            for (final Path file : ProjectBuild.files(folder))
-            {
-                if (file.toString().toLowerCase(Locale.ROOT).endsWith(".json"))
+                entries.remove(path);
+                if (!Files.exists(given.resolve(path.substring(prefix.length()))))
                 {
-                    addText(Bundle.ROOT + name + "/" + pathOf(file, folder).replaceFirst("\\w+$", "json"), file);
+                    project.skip(path + " of the jar", "the project's " + folder + "/ replaces that of the jar");
                 }
             }
+            project.data(folder).forEach((path, file) -> addText(prefix + path, file));
         }
-        return this;
+        for (final String path : pathsIn(Bundle.ROOT).stream().filter(StrayFiles::isStray).toList())
+        {
+            entries.remove(path);
+            project.skip(path + " of the jar", ProjectFiles.STRAY);
+        }
     }
 
     /** Adds a file in any usual encoding as UTF-8. Returns true if it replaces another one. */
     public boolean addText(final String path, final Path file)
     {
-        final String text = TextFile.read(file, TEXT_BYTES_MAX, ErrorCode.VERSION_INVALID);
-        return entries.put(path, text.getBytes(UTF_8)) != null;
+        return entries.put(path, new Entry(file.toFile().length(), (out) ->
+            out.write(TextFile.read(file, TEXT_BYTES_MAX, ErrorCode.VERSION_INVALID).getBytes(UTF_8)))) != null;
     }
 
-    /** Adds files by their paths in the bundle. */
-    public BundleWriter add(final Map<String, byte[]> files)
+    /** Adds the page of a project, in place of that in the jar. */
+    void addPage(final ProjectFiles project) throws IOException
     {
-        entries.putAll(files);
-        return this;
+        pathsIn(Bundle.PAGE).forEach(entries::remove);
+        project.page().forEach((path, file) ->
+            entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> Files.copy(file, out))));
     }
 
-    /** Adds the files of a folder, in place of those with a prefix. */
-    void addFolder(final Path folder, final String prefix) throws IOException
+    private List<String> pathsIn(final String prefix)
     {
-        entries.keySet().removeIf((path) -> path.startsWith(prefix));
-        final List<Path> files = ProjectBuild.files(folder);
-        final long bytes = files.stream().mapToLong((file) -> file.toFile().length()).sum();
-        if (bytes > VersionFile.BYTES_MAX)
-        {
-            throw Bundle.tooLarge("a page of ", bytes);
-        }
-        for (final Path file : files)
-        {
-            entries.put(prefix + pathOf(file, folder), Files.readAllBytes(file));
-        }
-    }
-
-    /** A link must not publish a file from elsewhere. */
-    private static String pathOf(final Path file, final Path folder) throws IOException
-    {
-        if (!file.toRealPath().startsWith(folder.toRealPath()))
-        {
-            throw ErrorCode.VERSION_INVALID.exception(file + " is a link that leaves " + folder + "; copy the file");
-        }
-        return folder.relativize(file).toString().replace(File.separatorChar, '/');
+        return entries.keySet().stream().filter((path) -> path.startsWith(prefix)).toList();
     }
 
     /** Writes the bundle, and returns it. @throws CodedException as {@link Bundle} does; the file is then unchanged. */
     public Path write(final Path file) throws IOException
     {
+        Bundle.requireSize(entries.size(), entries.values().stream().mapToLong(Entry::bytes).sum());
         final Path written = Files.createDirectories(file.getParent()).resolve(file.getFileName() + ".new");
         try
         {
-            ZipFiles.write(written, entries);
+            ZipFiles.write(written, entries.keySet(), (path) -> entries.get(path).content);
             new Bundle(written);
             DurableFiles.rename(written, file);
             return file;
@@ -110,5 +118,11 @@ public final class BundleWriter
         {
             Files.deleteIfExists(written);
         }
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.quietCloseAll(jars);
     }
 }

@@ -4,6 +4,7 @@ import io.muster.console.cluster.Bundle;
 import io.muster.console.create.ClientLanguage;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
 
 import java.io.File;
 import java.io.IOException;
@@ -13,12 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The games, the page, the queues and the settings of a studio. A directory with a {@code pom.xml} is built into a
- * version in another directory, so that later work on the project does not change a running server. A server uses the
- * jars and the page of any other directory in place.
+ * The games, the page, the queues, the areas, the balance data and the settings of a studio, as {@code dev},
+ * {@code serve} and {@code deploy} read them. The games are sources with a {@code pom.xml}, or built jars. The version
+ * is written to another directory, so that later work on the project does not change a running server.
  */
 public final class Project
 {
@@ -28,7 +30,7 @@ public final class Project
     /** No project: the server has the sample games and their queues. */
     public static final Project SAMPLES = new Project(null, List.of(), false, null);
 
-    private static final String PAGE = "web/public";
+    private static final String PAGE = ProjectFiles.PAGE;
 
     private final Path root;
     /** Empty if the project has sources. */
@@ -60,8 +62,7 @@ public final class Project
             return new Project(root, List.of(), isPageOn, work);
         }
         final List<Path> jars = Stream.of(Objects.requireNonNullElse(root.toFile().listFiles(),
-            new File[]{ root.toFile() })).filter((file) -> file.isFile() && file.getName().endsWith(".jar"))
-            .map(File::toPath).sorted().toList();
+            new File[]{ root.toFile() })).map(File::toPath).filter(ProjectFiles::isJar).sorted().toList();
         if (jars.isEmpty())
         {
             throw ErrorCode.OPTION_INVALID.exception(
@@ -70,7 +71,18 @@ public final class Project
         return new Project(root, jars, isPageOn, work);
     }
 
-    /** True if a server builds and deploys the project. */
+    /** Returns this project with only one of its built jars. */
+    public Project withJar(final Path jar)
+    {
+        return new Project(root, List.of(jar), hasPage, work);
+    }
+
+    public Project withoutPage()
+    {
+        return new Project(root, builtJars, false, work);
+    }
+
+    /** True if the games must be compiled. */
     public boolean hasSources()
     {
         return root != null && builtJars.isEmpty();
@@ -110,16 +122,23 @@ public final class Project
     public String fingerprint()
     {
         return new ProjectBuild(root, work).fingerprint() +
-            ProjectBuild.fingerprint(Stream.of(), BundleWriter.DATA.stream().map(root::resolve).toList());
+            ProjectBuild.fingerprint(Stream.of(), ProjectFiles.DATA.stream().map(root::resolve).toList());
+    }
+
+    /** Builds a version, and prints the warnings on standard error. */
+    public Path build(final String sessionUrl, final Path bundle)
+    {
+        return build(sessionUrl, bundle, Settings::printWarning);
     }
 
     /**
      * Builds the classes and the page, as far as their sources have changed, and writes the version to a file.
      *
      * @param sessionUrl for a page that cannot connect to the server that has served it; may be empty.
+     * @param warnings   receives a code and a sentence for each skipped file.
      * @throws CodedException BUILD_FAILED, GAME_JAR_UNUSABLE, or an error of a {@link Bundle}.
      */
-    public Path build(final String sessionUrl, final Path bundle)
+    public Path build(final String sessionUrl, final Path bundle, final Consumer<String> warnings)
     {
         if (builtJars.size() > 1)
         {
@@ -127,14 +146,19 @@ public final class Project
         }
         try
         {
-            final Path jar = hasSources() ? new ProjectBuild(root, work).run() : builtJars.get(0);
-            final BundleWriter writer = new BundleWriter(jar).addData(root);
-            if (hasPage)
+            final ProjectFiles files = new ProjectFiles(root, warnings);
+            files.checkNames();
+            final Path jar = hasSources() ? new ProjectBuild(root, work).run(files) : builtJars.get(0);
+            try (BundleWriter writer = new BundleWriter(jar))
             {
-                buildPage(jar, writer, sessionUrl);
-                writer.addFolder(root.resolve(PAGE), Bundle.PAGE);
+                writer.addData(files);
+                if (hasPage)
+                {
+                    buildPage(jar, writer, sessionUrl);
+                    writer.addPage(files);
+                }
+                return writer.write(bundle);
             }
-            return writer.write(bundle);
         }
         catch (final IOException | UncheckedIOException ex)
         {

@@ -82,7 +82,7 @@ final class ProjectBuild
      *
      * @throws CodedException BUILD_FAILED, after the compiler has printed its errors. The jar is then unchanged.
      */
-    Path run() throws IOException
+    Path run(final ProjectFiles project) throws IOException
     {
         final Path jar = work.resolve("game.jar");
         final Path stamp = work.resolve("sources.txt");
@@ -101,7 +101,7 @@ final class ProjectBuild
         }
         else
         {
-            final Path classes = compile();
+            final Path classes = compile(project);
             DurableFiles.write(jar, (out) -> pack(classes, out));
         }
         DurableFiles.write(stamp, sources);
@@ -131,7 +131,7 @@ final class ProjectBuild
         }
     }
 
-    private Path compile() throws IOException
+    private Path compile(final ProjectFiles project) throws IOException
     {
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null)
@@ -152,7 +152,7 @@ final class ProjectBuild
 
         final List<String> arguments = new ArrayList<>(List.of(
             "-g", "-encoding", "UTF-8", "-processor", PROCESSOR, "-cp", classPath, "-d", classes.toString()));
-        files(root.resolve("src/main/java")).stream().map(Path::toString).filter((file) -> file.endsWith(".java"))
+        project.all("src/main/java").values().stream().map(Path::toString).filter((file) -> file.endsWith(".java"))
             .forEach(arguments::add);
         require(compiler.run(null, null, null, arguments.toArray(String[]::new)));
         return classes;

@@ -14,8 +14,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,17 +125,33 @@ public final class ConfigCommand implements MusterCommand
             return VersionFile.withScratch((bundle) ->
             {
                 cluster.download(VersionFile.of(current + ".jar"), bundle);
-                final BundleWriter writer = new BundleWriter(bundle);
-                for (final Path file : files)
-                {
-                    if (!writer.addText(Bundle.CONFIG + nameOf(file.toString()) + JSON, file))
-                    {
-                        throw unknown(nameOf(file.toString()));
-                    }
-                }
-                return options.finish(new Release(writer.write(bundle))
+                replaceFilesOf(bundle);
+                return options.finish(new Release(bundle)
+                    .warn((warning) -> spec.commandLine().getErr().println("muster: " + warning))
                     .begin(cluster, options.reason, Cluster.arguments().put("replaces", current)), spec);
             });
+        }
+
+        private void replaceFilesOf(final Path bundle) throws IOException
+        {
+            final Set<String> names = new HashSet<>();
+            try (BundleWriter writer = new BundleWriter(bundle))
+            {
+                for (final Path file : files)
+                {
+                    final String name = nameOf(file.toString());
+                    if (!writer.addText(Bundle.CONFIG + name + JSON, file))
+                    {
+                        throw unknown(name);
+                    }
+                    if (!names.add(name))
+                    {
+                        spec.commandLine().getErr().println("muster: " + ErrorCode.VALUE_IGNORED.code() + " " + file +
+                            " replaces the earlier file with its name");
+                    }
+                }
+                writer.write(bundle);
+            }
         }
     }
 }

@@ -11,7 +11,6 @@ import io.muster.console.command.OptionRange;
 import io.muster.console.command.ProgressLine;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
-import io.muster.node.version.ZipFiles;
 import io.muster.server.project.BundleWriter;
 import io.muster.server.project.Project;
 import picocli.CommandLine.Command;
@@ -25,10 +24,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** {@code muster deploy}. */
 @Command(
@@ -101,6 +97,7 @@ public final class DeployCommand implements MusterCommand
         {
             stored.ifPresent((file) -> cluster.download(file, scratch));
             final Release release = new Release(stored.isPresent() ? scratch : build(cluster, scratch));
+            release.warn(this::warn);
             if (isDryRun)
             {
                 new DryRun(release, cluster, spec.commandLine().getOut()).print();
@@ -113,18 +110,27 @@ public final class DeployCommand implements MusterCommand
     /** A version without a page would take the game from the players, so it gets the page of the current one. */
     private Path build(final Cluster cluster, final Path bundle) throws IOException
     {
-        Project.of(root, root.resolve("target/deploy"), !isPageOff).build("", bundle);
-        final Predicate<String> isOfPage = (path) -> path.startsWith(Bundle.PAGE);
-        final Map<String, byte[]> page = !ZipFiles.read(bundle, isOfPage, VersionFile.BYTES_MAX).isEmpty() ? Map.of() :
-            Release.currentOf(cluster).map((it) -> Release.read(cluster, it + ".jar", isOfPage))
-            .orElseGet(TreeMap::new);
-        if (page.isEmpty())
+        Project.of(root, root.resolve("target/deploy"), !isPageOff).build("", bundle, this::warn);
+        try (BundleWriter writer = new BundleWriter(bundle))
         {
-            return bundle;
+            final Optional<String> current = writer.has(Bundle.PAGE) ? Optional.empty() : Release.currentOf(cluster);
+            return current.isEmpty() ? bundle : VersionFile.withScratch((old) ->
+            {
+                cluster.download(VersionFile.of(current.get() + ".jar"), old);
+                if (!writer.addJar(old, Bundle.PAGE))
+                {
+                    return bundle;
+                }
+                spec.commandLine().getErr()
+                    .println("The version keeps the current page; --dry-run shows if that can still play the games.");
+                return writer.write(bundle);
+            });
         }
-        spec.commandLine().getErr()
-            .println("The version keeps the current page; --dry-run shows if that can still play the games.");
-        return new BundleWriter(bundle).add(page).write(bundle);
+    }
+
+    private void warn(final String warning)
+    {
+        spec.commandLine().getErr().println("muster: " + warning);
     }
 
     private int check(final Release release)

@@ -7,14 +7,12 @@ import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.version.VersionFile;
-import io.muster.node.version.ZipFiles;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -33,8 +31,10 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         final Optional<String> current = Release.currentOf(cluster);
         out.println(release.name() + (current.equals(Optional.of(release.name())) ? " is current already." :
             current.map((it) -> " would replace " + it + ".").orElse(" would be the first deployed version.")));
-        printFiles(current.map((it) -> Release.read(cluster, it + ".jar", (path) -> true)).orElseGet(TreeMap::new),
-            ZipFiles.read(release.bundle, (path) -> true, VersionFile.BYTES_MAX));
+        final VersionParts before = VersionParts.current(cluster);
+        final VersionParts after = VersionParts.of(release);
+        printFiles(before.files(), after.files());
+        before.lackingIn(after).forEach((part) -> out.println("It would delete " + part + "."));
         final List<String> lockedOut = cluster.items(ClusterCall.VERSIONS).stream()
             .filter((row) -> row.path("state").asText().matches("current|trial|jar") || row.path("players").asInt() > 0)
             .flatMap(this::lockedOut).toList();
@@ -59,7 +59,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
     /** The seats of a game outside the version are only checked by a deployment. */
     private void requireGames()
     {
-        final Bundle bundle = new Bundle(release.bundle);
+        final Bundle bundle = Bundle.accepted(release.bundle);
         final List<ObjectNode> games = new ArrayList<>(release.games);
         if (!release.gameNames().containsAll(bundle.games()))
         {
@@ -70,11 +70,11 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
     }
 
     /** Each JSON file has a line. The files of the code and of the page are counted. */
-    private void printFiles(final Map<String, byte[]> before, final Map<String, byte[]> after)
+    private void printFiles(final Map<String, Long> before, final Map<String, Long> after)
     {
         final Map<String, Integer> counts = new TreeMap<>();
         Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
-            .filter((path) -> !Arrays.equals(before.get(path), after.get(path))).forEach((path) ->
+            .filter((path) -> !Objects.equals(before.get(path), after.get(path))).forEach((path) ->
             {
                 final String change =
                     !before.containsKey(path) ? "added    " : after.containsKey(path) ? "changed  " : "removed  ";

@@ -3,13 +3,16 @@ package io.muster.server.release;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Keyword;
 import io.muster.console.cluster.BegunOperation;
+import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
+import io.muster.game.Config;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
 import io.muster.game.host.GameTypeRegistry;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
+import io.muster.game.runner.ConfigFiles;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.CodedException;
@@ -20,9 +23,11 @@ import io.muster.node.version.ZipFiles;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +35,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A bundle that has passed all checks that need no cluster. */
@@ -41,6 +47,7 @@ public final class Release
     final List<Leaderboard> leaderboards = new ArrayList<>();
     final List<ObjectNode> games = new ArrayList<>();
     private final Map<String, GameShape> shapes = new TreeMap<>();
+    private final Set<String> readConfigs = new HashSet<>();
     private final String name;
 
     /** @throws CodedException GAME_JAR_UNUSABLE. */
@@ -71,6 +78,7 @@ public final class Release
         {
             GameTypeRegistry.checkVersion(types);
             types.forEach(this::add);
+            readConfigs.addAll(ConfigFiles.check(loader.services().with(Config.class)).keySet());
             return Keyword.text(loader.version());
         }
     }
@@ -79,11 +87,24 @@ public final class Release
     {
         games.add(Cluster.arguments()
             .put("game", type.name()).put("seatsMin", type.seatsMin()).put("seatsMax", type.seatsMax()));
+        readConfigs.addAll(ConfigFiles.check(type).keySet());
         leaderboards.addAll(type.leaderboards());
         if (type instanceof TypedGameType<?, ?> typed)
         {
             shapes.put(type.name(), typed.shape());
         }
+    }
+
+    /** Warns about values that may be misread, and about balance data that no record reads. */
+    public Release warn(final Consumer<String> warnings)
+    {
+        Bundle.accepted(bundle).warnings().forEach(warnings);
+        final List<String> read = readConfigs.stream().sorted().map((it) -> it + ".json").toList();
+        ZipFiles.checksums(bundle).keySet().stream().filter((path) -> path.startsWith(Bundle.CONFIG)).sorted()
+            .map((path) -> path.substring(Bundle.CONFIG.length())).filter((file) -> !read.contains(file))
+            .forEach((file) -> warnings.accept(ErrorCode.VALUE_IGNORED.code() + " no record with @Config reads" +
+            " config/" + file + (read.isEmpty() ? "" : "; the records read " + String.join(", ", read))));
+        return this;
     }
 
     /** Returns the name of the version. */

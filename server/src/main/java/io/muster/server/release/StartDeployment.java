@@ -27,15 +27,17 @@ public record StartDeployment(Cluster cluster, Path bundle, Path history)
         final List<String> own = new ArrayList<>(Files.exists(history) ? Files.readAllLines(history) : List.of());
         final String current = Release.currentOf(cluster).orElse(null);
         final boolean isNew = own.isEmpty() || !own.get(own.size() - 1).equals(version);
-        final boolean mayReplace = isNew && own.contains(current) && !isHeldBack(version, own);
-        if (current != null && !current.equals(version) && !mayReplace)
+        final boolean mayReplace = (current == null || isNew && own.contains(current)) && !isHeldBack(version, own);
+        if (!version.equals(current) && !mayReplace)
         {
-            return "Version " + current + " stays current, since a command has chosen it. The project is " + version +
-                "; `muster deploy` releases it.";
+            return (current == null ? "No version is current, since a command has withdrawn one or begun a trial." :
+                "Version " + current + " stays current, since a command has chosen it.") + " The project is " +
+                version + "; `muster deploy` releases it.";
         }
         if (!version.equals(current))
         {
-            cluster.run(Cluster.change("deploy", cluster.upload(bundle), "start of a server"));
+            VersionParts.reportDeletions(cluster, System.out::println, () ->
+                cluster.run(Cluster.change("deploy", cluster.upload(bundle), "start of a server")));
         }
         own.remove(version);
         own.add(version);
@@ -43,11 +45,12 @@ public record StartDeployment(Cluster cluster, Path bundle, Path history)
         return "Version " + version + " is current.";
     }
 
-    /** True if a command has released the version only for a trial, or has taken the version back. */
+    /** True if a command has begun a trial, which a deployment would end, or has taken the version back. */
     private boolean isHeldBack(final String version, final List<String> own)
     {
         return cluster.items(ClusterCall.VERSIONS).stream()
-            .filter((row) -> row.path("version").asText().equals(version)).map((row) -> row.path("state").asText())
+            .filter((row) -> row.path("version").asText().equals(version) || row.path("state").asText().equals("trial"))
+            .map((row) -> row.path("state").asText())
             .anyMatch((state) -> state.matches("trial|withdrawn") || state.equals("former") && !own.contains(version));
     }
 }

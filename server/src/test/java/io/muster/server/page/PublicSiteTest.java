@@ -53,7 +53,7 @@ class PublicSiteTest
         Files.createSymbolicLink(page.resolve("hidden"), page.resolve(".env"));
         Files.createSymbolicLink(page.resolve("beside"), folder.resolve("page2"));
         site = new PublicSite(Settings.of(null, Map.of()), Optional.of(page),
-            new VersionPages(page, page, () -> null), () -> null);
+            new VersionPages(page, page, () -> null, () -> 0), () -> null);
     }
 
     @AfterEach

@@ -1,0 +1,249 @@
+package io.muster.server;
+
+import io.muster.codecs.Keyword;
+import io.muster.console.cluster.Bundle;
+import io.muster.console.cluster.Cluster;
+import io.muster.game.runner.ServiceSet;
+import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.thread.DaemonThreads;
+import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
+import io.muster.server.project.Project;
+import io.muster.server.release.Release;
+import io.muster.server.release.StartDeployment;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes the project of {@code muster serve} a version, as {@code muster deploy} does.
+ * <p>
+ * A server also takes built folders that cannot be a version, such as one with services in two jars. It then runs the
+ * jars in place, with a warning. In every built folder a replaced jar and an edited page take effect without a restart.
+ * The main thread owns this object until {@link #deploy}, and afterwards the thread that watches the jar.
+ */
+final class ServedProject implements AutoCloseable
+{
+    private static final long LOOK_MS = 500;
+
+    private final ScheduledExecutorService watcher = DaemonThreads.scheduled("project");
+    private final Consumer<String> warnings;
+
+    private Project project;
+    /** The jar of the version; null for a project with sources. */
+    private Path jar;
+    private String builtStamp;
+    private String lastStamp;
+    private long version = Keyword.NONE;
+    private boolean isWatched;
+    private boolean wasCurrent;
+    private volatile long versionOfFolder = Keyword.NONE;
+
+    ServedProject(final Project project, final Consumer<String> warnings)
+    {
+        this.project = project;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Writes the version, and returns the jars of the project that the game node loads.
+     *
+     * @param furtherJars those of the setting {@code game.jars}.
+     * @param isNew       true at the first start with a data directory.
+     */
+    List<Path> build(final String sessionUrl, final List<Path> furtherJars, final boolean isNew)
+    {
+        final List<Path> jars = project.jars();
+        if (jars.isEmpty() || !project.hasSources() && !chooseJar(jars, furtherJars))
+        {
+            return jars;
+        }
+        try
+        {
+            writeVersion(sessionUrl);
+        }
+        catch (final CodedException ex)
+        {
+            final boolean hasEarlier = Files.exists(project.bundle());
+            if (jar == null && !(hasEarlier && ex.error() == ErrorCode.VERSION_INVALID))
+            {
+                throw ex;
+            }
+            if (!hasEarlier && isNew && ex.error() == ErrorCode.VERSION_INVALID)
+            {
+                // The jar has a copy of the balance data, whose misread numbers must not go live.
+                new Bundle(jar);
+            }
+            warnOfRefusal(ex.getMessage() + (hasEarlier ? "; the server keeps its version" :
+                "; its jars run without areas/, config/ and changes of queues/"));
+            if (!hasEarlier)
+            {
+                return jars;
+            }
+        }
+        isWatched = jar != null;
+        return jars.stream().map((it) -> it.equals(jar) ? project.bundle() : it).toList();
+    }
+
+    /** While a version is current, only its services run. So the version must have the one jar with services. */
+    private boolean chooseJar(final List<Path> jars, final List<Path> furtherJars)
+    {
+        final List<Path> serving =
+            Stream.concat(jars.size() == 1 ? Stream.empty() : jars.stream(), furtherJars.stream())
+            .filter(ServedProject::hasServices).toList();
+        if (serving.size() > 1 || !jars.containsAll(serving))
+        {
+            warnOfRefusal("a version has one jar, and would stop the services of " + serving.get(serving.size() - 1) +
+                "; the jars run without areas/, config/ and changes of queues/");
+            return false;
+        }
+        jar = (serving.isEmpty() ? jars : serving).get(0);
+        project = project.withJar(jar);
+        jars.stream().filter((it) -> !it.equals(jar)).forEach((other) -> warnings.accept(
+            "the version has " + jar.getFileName() + "; " + other.getFileName() + " runs beside it, without config/"));
+        return true;
+    }
+
+    private static boolean hasServices(final Path file)
+    {
+        return ZipFiles.read(file, ServiceSet.INDEX::equals, VersionFile.BYTES_MAX).values().stream()
+            .anyMatch((index) -> new String(index, StandardCharsets.UTF_8).contains(" "));
+    }
+
+    /** The bundle of an earlier start stays until the new one has passed the checks. */
+    private void writeVersion(final String sessionUrl)
+    {
+        final Set<String> lines = new LinkedHashSet<>();
+        final Path next = project.bundle().resolveSibling("next.jar");
+        builtStamp = stamp();
+        try
+        {
+            writeBundle(sessionUrl, next, lines::add);
+            final Release release = new Release(next).warn(lines::add);
+            DurableFiles.rename(next, project.bundle());
+            version = Keyword.of(release.name());
+            versionOfFolder = jar != null && project.page().isPresent() ? version : Keyword.NONE;
+            wasCurrent = false;
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + project.bundle() + ": " + ex, ex);
+        }
+        finally
+        {
+            lines.forEach(warnings);
+        }
+    }
+
+    private void writeBundle(final String sessionUrl, final Path file, final Consumer<String> lines)
+    {
+        try
+        {
+            project.build(sessionUrl, file, lines);
+        }
+        catch (final CodedException ex)
+        {
+            if (jar == null || project.page().isEmpty())
+            {
+                throw ex;
+            }
+            project.withoutPage().build(sessionUrl, file, lines);
+            lines.accept("the page is served from its folder, and is no part of the version: " + ex.getMessage());
+        }
+    }
+
+    /** Deploys the version if that is due, and begins to watch its jar. @param current returns the current version. */
+    void deploy(final Cluster cluster, final Path history, final LongSupplier current)
+    {
+        if (version != Keyword.NONE)
+        {
+            release(cluster, history);
+        }
+        if (isWatched)
+        {
+            watcher.scheduleWithFixedDelay(() ->
+            {
+                noteCurrent(current.getAsLong());
+                if (rebuildIfReplaced())
+                {
+                    release(cluster, history);
+                }
+            }, 0, LOOK_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** After a refusal the server goes on with its current version, or with the jar of the project. */
+    private void release(final Cluster cluster, final Path history)
+    {
+        try
+        {
+            System.out.println(new StartDeployment(cluster, project.bundle(), history).run());
+        }
+        catch (final IOException | CodedException ex)
+        {
+            warnOfRefusal(ex.getMessage());
+        }
+    }
+
+    /** The folder may have the page of a later version. A rollback must then give the page that the version has. */
+    private void noteCurrent(final long current)
+    {
+        versionOfFolder = wasCurrent && current != version && current != Keyword.NONE ? Keyword.NONE : versionOfFolder;
+        wasCurrent |= current == version;
+    }
+
+    /** A copy takes some time, so the jar must be the same in two successive calls. Returns true for a new version. */
+    boolean rebuildIfReplaced()
+    {
+        final String before = lastStamp;
+        lastStamp = stamp();
+        if (!lastStamp.equals(before) || lastStamp.equals(builtStamp) || !Files.exists(jar))
+        {
+            return false;
+        }
+        try
+        {
+            writeVersion("");
+            return true;
+        }
+        catch (final CodedException ex)
+        {
+            warnOfRefusal(ex.getMessage());
+            return false;
+        }
+    }
+
+    private String stamp()
+    {
+        return jar == null ? "" : jar.toFile().lastModified() + " " + jar.toFile().length();
+    }
+
+    /** Returns the version whose page is served from the folder of the project, or 0. Any thread may call this. */
+    long versionOfFolder()
+    {
+        return versionOfFolder;
+    }
+
+    private void warnOfRefusal(final String cause)
+    {
+        warnings.accept("the project is not deployed: " + cause);
+    }
+
+    @Override
+    public void close()
+    {
+        watcher.shutdownNow();
+    }
+}
