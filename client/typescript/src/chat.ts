@@ -32,6 +32,9 @@ export interface ChatPage {
     /** The last number of the channel, and the last one that `markRead` has named. */
     last: number;
     seen: number;
+
+    /** Of the inbox or the notifications: the messages above `seen`, without removed ones and blocked senders. */
+    unread: number;
 }
 
 function addressOf(channel: Channel): { kind: ChatKind, key?: string, name?: string } {
@@ -211,10 +214,10 @@ export class Chat {
 
     /** Reads earlier messages. @param before by default the page has the newest. */
     async history(channel: Channel, before = NEWEST, messagesMax = PAGE_MESSAGES): Promise<ChatPage> {
-        const { entries, channelId, reached, hasMore, last, seen } =
+        const { entries, channelId, reached, hasMore, last, seen, unread } =
             await this.session.call('ReadChat', { ...addressOf(channel), number: before, messagesMax }, 'ChatRead');
         const messages = entries.filter(({ kind }) => kind !== 'REMOVAL').map(entry => ({ ...entry, channelId }));
-        return { messages, reached, hasMore, last, seen };
+        return { messages, reached, hasMore, last, seen, unread };
     }
 
     async markRead(kind: 'INBOX' | 'NOTIFICATIONS', number: number): Promise<void> {

@@ -4237,9 +4237,10 @@ namespace Muster.Protocol
         public long Reached { get; set; }
         public long Missed { get; set; }
         public bool HasMore { get; set; }
+        public int Unread { get; set; }
         public List<ChatReadEntriesEntry> Entries { get; set; } = new List<ChatReadEntriesEntry>();
         internal override int TemplateId => 617;
-        internal override int Length => 49;
+        internal override int Length => 53;
 
         internal override void Write(Block block)
         {
@@ -4250,6 +4251,7 @@ namespace Muster.Protocol
             block.PutNumber(32, 8, Reached);
             block.PutNumber(40, 8, Missed);
             block.PutNumber(48, 1, HasMore ? 1 : 0);
+            block.PutNumber(49, 4, (long)Unread);
             block.PutGroup(Entries, 65534, new ChatReadEntriesEntry(), nameof(Entries));
         }
 
@@ -4262,6 +4264,7 @@ namespace Muster.Protocol
             Reached = block.Number(32, 8);
             Missed = block.Number(40, 8);
             HasMore = block.Number(48, 1) == 1;
+            Unread = (int)block.Number(49, 4);
             block.Group(Entries, () => new ChatReadEntriesEntry());
         }
     }
@@ -4904,14 +4907,16 @@ namespace Muster.Protocol
     public sealed class VersionFileRead : Message
     {
         public int FileLength { get; set; }
+        public string Version { get; set; } = "";
         public byte[] Part { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 980;
-        internal override int Length => 12;
+        internal override int Length => 20;
 
         internal override void Write(Block block)
         {
             block.PutNumber(0, 8, CallId);
             block.PutNumber(8, 4, (long)FileLength);
+            block.PutWord(12, 8, Version);
             block.PutData(Part, 30000, nameof(Part));
         }
 
@@ -4919,6 +4924,7 @@ namespace Muster.Protocol
         {
             CallId = block.Number(0, 8);
             FileLength = (int)block.Number(8, 4);
+            Version = block.Word(12, 8);
             Part = block.Data();
         }
     }

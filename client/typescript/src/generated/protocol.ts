@@ -176,7 +176,7 @@ export interface Messages {
     ReadChat: { callId: number, attempt: number, key: string, number: number, kind: ChatKind, isAscending: boolean, messagesMax: number, name: string };
     MarkChatRead: { callId: number, attempt: number, number: number, kind: ChatKind };
     ChatStored: { callId: number, number: number };
-    ChatRead: { callId: number, channelId: string, last: number, seen: number, reached: number, missed: number, hasMore: boolean, entries: { number: number, timeMs: number, accountId: string, userId: string, subject: string, kind: ChatEntryKind, text: string }[] };
+    ChatRead: { callId: number, channelId: string, last: number, seen: number, reached: number, missed: number, hasMore: boolean, unread: number, entries: { number: number, timeMs: number, accountId: string, userId: string, subject: string, kind: ChatEntryKind, text: string }[] };
     ChatPosted: { channelId: string, number: number, timeMs: number, accountId: string, userId: string, subject: string, kind: ChatEntryKind, text: string };
     ChatAdvanced: { channelId: string, number: number, isHidden: boolean };
     ChatEnded: { channelId: string, code: RefusalCode };
@@ -200,7 +200,7 @@ export interface Messages {
     AnnounceTypes: { requestSeq: number, types: string, gameType: string };
     TypesAnnounced: { requestSeq: number, eventSeq: number, version: string, seatVersion: string, isFitting: boolean };
     ReadVersionFile: { queryId: number, version: string, partOffset: number, path: string };
-    VersionFileRead: { queryId: number, fileLength: number, part: Uint8Array };
+    VersionFileRead: { queryId: number, fileLength: number, version: string, part: Uint8Array };
     CallService: { callId: number, attempt: number, writer: string, number: number, takesParts: boolean, start: number, method: string, arguments: string };
     ServiceReplied: { callId: number, changesBalances: boolean, nextStart: number, result: string };
     ReadNotices: { callId: number, attempt: number, handled: string };
@@ -323,7 +323,7 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     ReadChat: [614, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['key', 8, 'id'], ['number', 8, 'int'], ['kind', 1, ChatKind], ['isAscending', 1, 'bool'], ['messagesMax', 1, 'uint']], [], [['name', 256, 1]]]],
     MarkChatRead: [615, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['number', 8, 'int'], ['kind', 1, ChatKind]]]],
     ChatStored: [616, [[['callId', 8, 'int'], ['number', 8, 'int']]]],
-    ChatRead: [617, [[['callId', 8, 'int'], ['channelId', 8, 'id'], ['last', 8, 'int'], ['seen', 8, 'int'], ['reached', 8, 'int'], ['missed', 8, 'int'], ['hasMore', 1, 'bool']], [['entries', 65534, [[['number', 8, 'int'], ['timeMs', 8, 'int'], ['accountId', 8, 'id'], ['userId', 8, 'id'], ['subject', 8, 'id'], ['kind', 1, ChatEntryKind]], [], [['text', 2000, 1]]]]]]],
+    ChatRead: [617, [[['callId', 8, 'int'], ['channelId', 8, 'id'], ['last', 8, 'int'], ['seen', 8, 'int'], ['reached', 8, 'int'], ['missed', 8, 'int'], ['hasMore', 1, 'bool'], ['unread', 4, 'int']], [['entries', 65534, [[['number', 8, 'int'], ['timeMs', 8, 'int'], ['accountId', 8, 'id'], ['userId', 8, 'id'], ['subject', 8, 'id'], ['kind', 1, ChatEntryKind]], [], [['text', 2000, 1]]]]]]],
     ChatPosted: [618, [[['channelId', 8, 'id'], ['number', 8, 'int'], ['timeMs', 8, 'int'], ['accountId', 8, 'id'], ['userId', 8, 'id'], ['subject', 8, 'id'], ['kind', 1, ChatEntryKind]], [], [['text', 2000, 1]]]],
     ChatAdvanced: [619, [[['channelId', 8, 'id'], ['number', 8, 'int'], ['isHidden', 1, 'bool']]]],
     ChatEnded: [620, [[['channelId', 8, 'id'], ['code', 2, RefusalCode]]]],
@@ -347,7 +347,7 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     AnnounceTypes: [977, [[['requestSeq', 8, 'int'], ['types', 8, 'id'], ['gameType', 16, 'chars']]]],
     TypesAnnounced: [978, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['version', 8, 'word'], ['seatVersion', 8, 'word'], ['isFitting', 1, 'bool']]]],
     ReadVersionFile: [979, [[['queryId', 8, 'int'], ['version', 8, 'word'], ['partOffset', 4, 'int']], [], [['path', 248, 1]]]],
-    VersionFileRead: [980, [[['queryId', 8, 'int'], ['fileLength', 4, 'int']], [], [['part', 30000, 0]]]],
+    VersionFileRead: [980, [[['queryId', 8, 'int'], ['fileLength', 4, 'int'], ['version', 8, 'word']], [], [['part', 30000, 0]]]],
     CallService: [1000, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['takesParts', 1, 'bool'], ['start', 4, 'int']], [], [['method', 48, 1], ['arguments', 4096, 1]]]],
     ServiceReplied: [1001, [[['callId', 8, 'int'], ['changesBalances', 1, 'bool'], ['nextStart', 4, 'int']], [], [['result', 16000, 1]]]],
     ReadNotices: [1002, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['handled', 8, 'id']]]],

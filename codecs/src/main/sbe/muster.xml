@@ -4068,6 +4068,16 @@
         <field name="commandId" id="1" type="int64"/>
         <field name="code" id="2" type="RefusalCode"/>
     </sbe:message>
+    <sbe:message name="CheckInvitee" id="557" semanticType="session>world" sinceVersion="7" description="Asks if the account of an invitation to a guild exists. The reply is InviteeChecked">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="nodeId" id="3" type="int32" description="The sender"/>
+    </sbe:message>
+    <sbe:message name="InviteeChecked" id="558" semanticType="world>session" sinceVersion="7" description="The reply to CheckInvitee">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="isMissing" id="3" type="BooleanType" description="TRUE if the account is deleted or has never existed; FALSE also while the database is away"/>
+    </sbe:message>
     <sbe:message name="GuildRecord" id="570" semanticType="master>master" sinceVersion="5" description="A guild. The record stays for a day after the end of the guild, and keeps the name taken">
         <field name="guildId" id="1" type="int64" description="Not below the epoch time of the creation, so that a restored cluster never uses an id twice"/>
         <field name="leaderId" id="2" type="int64" description="0 after the end"/>
@@ -4160,6 +4170,7 @@
         <field name="reached" id="5" type="int64" description="The number at which the next page continues"/>
         <field name="missed" id="6" type="int64" description="The numbers of an ascending page that the channel no longer keeps"/>
         <field name="hasMore" id="7" type="BooleanType"/>
+        <field name="unread" id="16" type="int32" sinceVersion="7" description="In a descending page of an inbox or of notifications, the messages above the read mark, without removed messages and those of blocked senders. Otherwise the count of numbers above the mark"/>
         <group name="entries" id="8" dimensionType="groupSizeEncoding">
             <field name="number" id="9" type="int64"/>
             <field name="timeMs" id="10" type="int64"/>
@@ -4751,6 +4762,7 @@
     <sbe:message name="VersionFileRead" id="980" semanticType="session>player" sinceVersion="6" description="The result of ReadVersionFile">
         <field name="queryId" id="1" type="int64"/>
         <field name="fileLength" id="2" type="int32"/>
+        <field name="version" id="4" type="Keyword" sinceVersion="7" description="The version that the part is from. For balance data that services read, it is the current version. If it changes between two parts, read the file again"/>
         <data name="part" id="3" type="fileBytes"/>
     </sbe:message>
     <sbe:message name="VersionRecord" id="981" semanticType="master>master" sinceVersion="6" description="A version of the games">

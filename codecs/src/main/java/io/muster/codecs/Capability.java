@@ -51,7 +51,10 @@ public enum Capability
     /** The random numbers of a refused call are kept for its next attempt. */
     KEPT_DRAWS(7),
     /** A requested change of the leader continues after an election that the wrong replica has won. */
-    REPEATED_HANDOVERS(7);
+    REPEATED_HANDOVERS(7),
+
+    /** Checks that keep deleted and invented accounts out of guilds and leaderboards. */
+    CHECKED_ACCOUNTS(7);
 
     private final int level;
 

@@ -9,6 +9,7 @@ import io.muster.codecs.FriendsChangedDecoder;
 import io.muster.codecs.FriendsLoadedDecoder;
 import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.GuildStatesChangedDecoder;
+import io.muster.codecs.InviteeCheckedDecoder;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameCheckedDecoder;
@@ -68,6 +69,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TicketChecksSwitchedDecoder ticketChecksSwitched = new TicketChecksSwitchedDecoder();
     private final TicketCheckedDecoder ticketChecked = new TicketCheckedDecoder();
+    private final InviteeCheckedDecoder inviteeChecked = new InviteeCheckedDecoder();
     private final UserGuildChangedDecoder userGuildChanged = new UserGuildChangedDecoder();
     private final GuildChangedDecoder guildChanged = new GuildChangedDecoder();
     private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
@@ -128,6 +130,7 @@ final class BackendMessageDispatcher implements BackendListener
         features.logins.onRules(rules);
         features.world.onRules(rules);
         features.friends.onRules(rules);
+        features.invitees.onRules(rules);
         features.accountGuard.onRules(rules);
         features.publisher.onRules(rules);
         features.nearerNodes.onRules(rules);
@@ -320,6 +323,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatFlushed.wrapAndApplyHeader(buffer, offset, header));
             case SeatWaitsForStoreDecoder.TEMPLATE_ID ->
                 features.outages.on(seatWaitsForStore.wrapAndApplyHeader(buffer, offset, header));
+            case InviteeCheckedDecoder.TEMPLATE_ID ->
+                features.requests.on(inviteeChecked.wrapAndApplyHeader(buffer, offset, header));
             case TicketCheckedDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketChecked.wrapAndApplyHeader(buffer, offset, header));
             case TicketUpdateDecoder.TEMPLATE_ID ->

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.codecs.InviteeCheckedDecoder;
 import io.muster.codecs.JoinPartyDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
@@ -11,6 +12,7 @@ import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
+import io.muster.session.guild.InviteeChecks;
 import io.muster.session.limit.WrongCodes;
 import io.muster.session.overload.SeatAdmission;
 import io.muster.session.player.PendingRequest;
@@ -33,9 +35,9 @@ import java.nio.ByteOrder;
  * The first requests of an account wait until the master has its blocks, or knows that they are missing. Otherwise a
  * request right after the login could choose the room of a blocked player.
  * <p>
- * Only three requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
+ * Only a few requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
  * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network. A request for a
- * seat waits for the {@link SeatAdmission}.
+ * seat waits for the {@link SeatAdmission}, and an invitation to a guild for the {@link InviteeChecks}.
  */
 final class RequestForwarder implements Feature
 {
@@ -53,23 +55,28 @@ final class RequestForwarder implements Feature
     private final SeatBarrier barrier;
     private final SeatAdmission admission;
     private final WrongCodes wrongCodes;
+    private final InviteeChecks invitees;
+
+    /** The checks that a request may have to pass on its way to the master. */
+    record Gates(SeatBarrier barrier, SeatAdmission admission, WrongCodes wrongCodes, InviteeChecks invitees)
+    {
+    }
 
     RequestForwarder(
         final NanoClock clock,
         final Players players,
         final PlayerPublisher publisher,
         final CommandPublisher commands,
-        final SeatBarrier barrier,
-        final SeatAdmission admission,
-        final WrongCodes wrongCodes)
+        final Gates gates)
     {
         this.clock = clock;
         this.players = players;
         this.publisher = publisher;
         this.commands = commands;
-        this.barrier = barrier;
-        this.admission = admission;
-        this.wrongCodes = wrongCodes;
+        barrier = gates.barrier;
+        admission = gates.admission;
+        wrongCodes = gates.wrongCodes;
+        invitees = gates.invitees;
         pending = players.requests();
     }
 
@@ -99,6 +106,7 @@ final class RequestForwarder implements Feature
         request.hasCode = hasCode;
         request.awaitsAdmission = isNew && SeatAdmission.asksForSeat(templateId);
         request.arrivedNs = clock.nanoTime();
+        invitees.begin(player, request);
         sendUnsent(player);
     }
 
@@ -148,6 +156,15 @@ final class RequestForwarder implements Feature
         }
     }
 
+    void on(final InviteeCheckedDecoder packet)
+    {
+        final Player player = invitees.on(packet);
+        if (player != null)
+        {
+            sendUnsent(player);
+        }
+    }
+
     /** Sends requests for which the backlog had no room. */
     @Override
     public void sweep(final Player player, final long nowNs)
@@ -174,7 +191,8 @@ final class RequestForwarder implements Feature
             if (!request.isSent)
             {
                 if (!player.isEntered || !commands.hasRoom() || !tryAdmit(player, request, isDisconnected) ||
-                    !isDisconnected && (player.hasUnconfirmedBlocks() || !tryPassBarrier(player, request)))
+                    !isDisconnected && (player.hasUnconfirmedBlocks() || invitees.holds(request, clock.nanoTime()) ||
+                    !tryPassBarrier(player, request)))
                 {
                     return;
                 }

@@ -23,6 +23,7 @@ import io.muster.session.friend.PresenceWatches;
 import io.muster.session.front.NearerNodes;
 import io.muster.session.guild.ConnectedMembers;
 import io.muster.session.guild.GuildNames;
+import io.muster.session.guild.InviteeChecks;
 import io.muster.session.key.UserKeys;
 import io.muster.session.limit.WrongCodes;
 import io.muster.session.list.RoomWatches;
@@ -71,6 +72,7 @@ final class SessionFeatures
     final RoomWatches watches;
     final ConnectedMembers guilds;
     final GuildNames guildNames;
+    final InviteeChecks invitees;
     final PartyMembers parties;
     final MutedPlayers mutes;
     final ChannelReaders chatReaders;
@@ -103,13 +105,14 @@ final class SessionFeatures
         seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs);
         final SeatAdmission admission =
             new SeatAdmission(rings.overload(), players::users, players::countSeated, counters.seatWaits);
-        requests = new RequestForwarder(
-            clock, players, publisher, commands, barrier, admission, new WrongCodes(settings.gateway.limits));
+        mutes = new MutedPlayers(clock, players, publisher);
+        world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
+        invitees = new InviteeChecks(world);
+        requests = new RequestForwarder(clock, players, publisher, commands,
+            new RequestForwarder.Gates(barrier, admission, new WrongCodes(settings.gateway.limits), invitees));
         closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onLeaving, this::onClosed);
         logouts = new LogoutHandler(publisher, commands, closer, barrier, this::onLeaving);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
-        mutes = new MutedPlayers(clock, players, publisher);
-        world = new WorldNodes(clock, players, publisher, backend, nodeId, mutes);
         logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
         balances = new BalanceNotices(clock, players, publisher);

@@ -12,6 +12,7 @@ import io.muster.codecs.CallServiceDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckChatDecoder;
+import io.muster.codecs.CheckInviteeDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
@@ -24,6 +25,7 @@ import io.muster.codecs.EndTokenDecoder;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FetchChatDecoder;
 import io.muster.codecs.FindProfileDecoder;
+import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.GuildOverruledDecoder;
 import io.muster.codecs.LeaderboardChangedDecoder;
@@ -102,6 +104,7 @@ import io.muster.world.link.Outbox;
 import io.muster.world.moderation.MuteCommands;
 import io.muster.world.moderation.ReportCalls;
 import io.muster.world.moderation.ReportQueue;
+import io.muster.world.profile.MissingAccounts;
 import io.muster.world.profile.ProfileCalls;
 import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.service.Services;
@@ -114,6 +117,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -153,6 +157,7 @@ public final class WorldFeatures
     private final GuildFeed guildFeed;
     private final FriendCalls friends;
     private final ProfileCalls profiles;
+    private final MissingAccounts missing;
     private final Services services;
 
     /** Creates the features without accounts, for a simulation. */
@@ -194,7 +199,8 @@ public final class WorldFeatures
         mutes = new MuteCommands(outbox, events);
         reports = new ReportQueue(store, events);
         reportCalls = new ReportCalls(reports, chat, outbox);
-        nodeRequests = new NodeRequests(store, outbox, services::withWork, services::onStored, services::beforeSeat);
+        nodeRequests = new NodeRequests(store, outbox, services::withWork, services::onStored, services::beforeSeat,
+            accounts.profiles()::missingAmong);
         playerReads = new PlayerReads(store, outbox, collections, accounts.profiles());
         ledgerReads = new LedgerReads(store, outbox);
         assets = new Assets(outbox);
@@ -204,6 +210,7 @@ public final class WorldFeatures
         playerWrites = new PlayerWrites(store, outbox, collections);
         friends = new FriendCalls(store, accounts.profiles(), outbox);
         profiles = new ProfileCalls(accounts.profiles(), outbox);
+        missing = new MissingAccounts(accounts.profiles(), outbox);
     }
 
     /** True if the node has a sink for events. */
@@ -217,6 +224,7 @@ public final class WorldFeatures
     {
         accounts.onAccepted();
         services.onAccepted();
+        missing.restartScan();
     }
 
     public Services services()
@@ -245,6 +253,7 @@ public final class WorldFeatures
     {
         chatPackets.onTime(nowNs);
         reportCalls.onTime(nowNs);
+        missing.poll(nowNs);
         return feed.poll(nowNs) + events.poll(nowNs);
     }
 
@@ -296,7 +305,8 @@ public final class WorldFeatures
                 masterEvents.on(entry, new NodeEndNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case LossNotedDecoder.TEMPLATE_ID ->
                 masterEvents.on(entry, new LossNotedDecoder().wrapAndApplyHeader(message, 0, header));
-            case GuildChangedDecoder.TEMPLATE_ID -> guildFeed.apply(entry);
+            case GuildChangedDecoder.TEMPLATE_ID ->
+                on(entry, new GuildChangedDecoder().wrapAndApplyHeader(message, 0, header));
             case ScoreParkedDecoder.TEMPLATE_ID -> leaderboards.seasons().parked()
                 .on(entry, new ScoreParkedDecoder().wrapAndApplyHeader(message, 0, header));
             case ParkedScoresStruckDecoder.TEMPLATE_ID -> leaderboards.seasons().parked()
@@ -306,11 +316,27 @@ public final class WorldFeatures
             case LeaderboardDeletedDecoder.TEMPLATE_ID ->
                 leaderboards.seasons().on(new LeaderboardDeletedDecoder().wrapAndApplyHeader(message, 0, header));
             case BanWantedDecoder.TEMPLATE_ID ->
-                accounts.restateBan(new BanWantedDecoder().wrapAndApplyHeader(message, 0, header).accountId());
+                on(new BanWantedDecoder().wrapAndApplyHeader(message, 0, header));
             case AccountMuteChangedDecoder.TEMPLATE_ID ->
                 mutes.on(entry, new AccountMuteChangedDecoder().wrapAndApplyHeader(message, 0, header));
             default -> CompletableFuture.completedFuture(null);
         };
+    }
+
+    /** The lane of the guild does not wait for the database of accounts. */
+    private CompletableFuture<?> on(final FeedEntry entry, final GuildChangedDecoder change)
+    {
+        if (change.action() == GuildAction.INVITE)
+        {
+            missing.removeSoon(change.accountId());
+        }
+        return guildFeed.apply(entry);
+    }
+
+    private CompletableFuture<?> on(final BanWantedDecoder score)
+    {
+        return CompletableFuture.allOf(
+            accounts.restateBan(score.accountId()), missing.remove(List.of(score.accountId())));
     }
 
     private CompletableFuture<?> on(final FeedEntry entry, final LoginNotedDecoder login)
@@ -413,6 +439,8 @@ public final class WorldFeatures
                 accounts.on(new AuthenticateDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CheckNameDecoder.TEMPLATE_ID ->
                 accounts.on(new CheckNameDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CheckInviteeDecoder.TEMPLATE_ID ->
+                missing.on(new CheckInviteeDecoder().wrapAndApplyHeader(buffer, offset, header));
             case LoadFriendsDecoder.TEMPLATE_ID ->
                 friends.on(new LoadFriendsDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ServicesOfferedDecoder.TEMPLATE_ID ->

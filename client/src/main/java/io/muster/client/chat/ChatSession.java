@@ -151,7 +151,8 @@ public final class ChatSession implements PlayerChat, Facet
             final ChatReadDecoder page = new ChatReadDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
             return new ChatPage(ReceivedEntry.allOf(page).stream().filter(ReceivedEntry::isMessage)
                 .map((entry) -> entry.toMessage(channel, page.channelId())).toList(),
-                page.reached(), page.hasMoreRaw() != 0, page.last(), page.seen());
+                page.reached(), page.hasMoreRaw() != 0, page.last(), page.seen(),
+                page.unread() == ChatReadDecoder.unreadNullValue() ? page.last() - page.seen() : page.unread());
         });
     }
 

@@ -9,7 +9,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "retry",
     header = "Send the refused write of a parked owner again, after its cause is corrected.",
-    description = "After STORE_OLDER, this applies all waiting writes although the store has lost earlier ones.",
+    description = "After STORE_OLDER, this applies all waiting writes although the store has lost earlier ones. " +
+        "The writes of an account that no longer exists are dropped.",
     footer = "  ./muster store retry 4711")
 final class RetryCommand implements MusterCommand
 {

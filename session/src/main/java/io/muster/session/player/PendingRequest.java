@@ -1,7 +1,7 @@
 package io.muster.session.player;
 
-import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /** A request without a reply of the master, with the player's whole message. Belongs to {@link PendingRequests}. */
 public final class PendingRequest
@@ -15,6 +15,9 @@ public final class PendingRequest
     /** True until a request for a seat is admitted, which is needed only once. */
     public boolean awaitsAdmission;
     public long arrivedNs;
+
+    /** The account of an invitation to a guild until a world node has looked it up; otherwise 0. */
+    public long uncheckedInvitee;
 
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(BYTES);
     long requestSeq;
@@ -37,7 +40,7 @@ public final class PendingRequest
     }
 
     /** Returns the message, which begins at 0 with its header. */
-    public DirectBuffer buffer()
+    public MutableDirectBuffer buffer()
     {
         return buffer;
     }

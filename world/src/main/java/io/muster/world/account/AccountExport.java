@@ -14,6 +14,7 @@ import io.muster.world.chat.StoredMessage;
 import io.muster.world.chat.WrittenChannels;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.friend.FriendRefusal;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Document;
 import io.muster.world.store.DueNames;
 import io.muster.world.store.ListEntry;
@@ -43,7 +44,8 @@ public final class AccountExport
     {
     }
 
-    static CompletableFuture<ObjectNode> of(final Account account, final Store store, final long nowMs)
+    static CompletableFuture<ObjectNode> of(
+        final Account account, final Store store, final Profiles profiles, final long nowMs)
     {
         AccountRefusal.require(account.state() == AccountState.ACTIVE || account.state() == AccountState.BANNED,
             RefusalCode.OWNER_DELETED);
@@ -59,7 +61,7 @@ public final class AccountExport
             final ArrayNode waiting = json.putArray("waitingWork");
             state.documents().stream().filter((it) -> DueNames.dueMsOf(it.collection(), it.name()) != Long.MAX_VALUE)
                 .forEach((document) -> write(document, waiting.addObject()));
-            return new FriendLists(store).toJson(account.id()).exceptionally((error) ->
+            return new FriendLists(store).toJson(account.id(), profiles).exceptionally((error) ->
             {
                 throw new AccountRefusal(FriendRefusal.codeOf(error));
             });

@@ -198,7 +198,9 @@ public final class AccountOperations
     /** Returns the account with its balances, documents and ledger. The future may also fail with STORE_AWAY. */
     public CompletableFuture<ObjectNode> export(final long id)
     {
-        return describe(id).thenCompose((account) -> AccountExport.of(account, store, clock.time()))
+        return describe(id)
+            .thenCompose((account) ->
+                AccountExport.of(account, store, new StoredProfiles(database, clock), clock.time()))
             .thenCompose((json) -> database.read((rows) -> AccountExport.addLogins(rows, id, json)));
     }
 

@@ -69,6 +69,7 @@ final class Deletions
         friends.removeAll(accountId)
             .thenCompose((ignored) -> hooks.get().settle(accountId))
             .thenCompose((ignored) -> store.erase(accountId))
+            .thenRun(() -> friends.reportToBlockers(accountId))
             .thenCompose((ignored) -> database.read((rows) -> rows.deletingSinceMs(accountId)))
             .thenCompose((deletedMs) ->
                 deletedMs == 0 ? CompletableFuture.completedFuture(null) : events.emitDeletion(accountId, deletedMs))

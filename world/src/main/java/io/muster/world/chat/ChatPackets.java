@@ -167,7 +167,8 @@ public final class ChatPackets
         final long channelId = packet.channelId();
         final ListRange range = new ListRange(packet.number(), packet.isAscending() == BooleanType.TRUE,
             Math.min(packet.messagesMax(), PAGE_MESSAGES_MAX));
-        final CompletableFuture<Set<Long>> blocked = packet.accountId() == 0 || range.entriesMax() == 0 ?
+        final CompletableFuture<Set<Long>> blocked =
+            packet.accountId() == 0 || range.entriesMax() == 0 && !PageForReader.countsUnread(channelId, range) ?
             CompletableFuture.completedFuture(Set.of()) : friends.blockedBy(packet.accountId());
         refuseOnFailure(caller, blocked.thenCompose((ids) -> new PageForReader(chat, channelId, range, ids).read())
             .thenAccept((page) -> outbox.reply(caller, page.replyTo(caller.callId()))));

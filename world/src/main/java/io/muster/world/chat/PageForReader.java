@@ -1,7 +1,9 @@
 package io.muster.world.chat;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChatKind;
 import io.muster.codecs.ChatReadEncoder;
+import io.muster.codecs.world.ChatChannels;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListPage;
@@ -28,6 +30,7 @@ final class PageForReader
     private final Set<Long> blocked;
 
     private ListPage head;
+    private UnreadMessages unread;
     private long reached;
     private long missed;
     private int bytes;
@@ -44,7 +47,22 @@ final class PageForReader
 
     CompletableFuture<PageForReader> read()
     {
-        return read(wanted, 1);
+        return read(wanted, 1)
+            .thenCompose((ignored) -> countsUnread(channelId, wanted) ?
+                UnreadMessages.count(chat, channelId, head, blocked) :
+                CompletableFuture.completedFuture(UnreadMessages.of(head)))
+            .thenApply((counted) ->
+            {
+                unread = counted;
+                return this;
+            });
+    }
+
+    /** True for the history of a channel with a read mark. A reader that follows the channel needs no count. */
+    static boolean countsUnread(final long channelId, final ListRange range)
+    {
+        final ChatKind kind = ChatChannels.kindOf(channelId);
+        return !range.isAscending() && (kind == ChatKind.INBOX || kind == ChatKind.NOTIFICATIONS);
     }
 
     private CompletableFuture<PageForReader> read(final ListRange range, final int reads)
@@ -100,7 +118,8 @@ final class PageForReader
         return (buffer, header) ->
         {
             final ChatReadEncoder reply = new ChatReadEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .callId(callId).channelId(channelId).last(head.last()).seen(head.seen()).reached(reached).missed(missed)
+                .callId(callId).channelId(channelId).last(head.last()).seen(unread.mark()).reached(reached)
+                .missed(missed).unread((int)Math.min(Integer.MAX_VALUE, unread.count()))
                 .hasMore(hasMore ? BooleanType.TRUE : BooleanType.FALSE);
             final ChatReadEncoder.EntriesEncoder entries = reply.entriesCount(messages.size());
             messages.forEach((it) -> entries.next().number(it.number()).timeMs(it.timeMs())

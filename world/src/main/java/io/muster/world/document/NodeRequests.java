@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -45,22 +46,26 @@ public final class NodeRequests
     private final UnaryOperator<Write> withWork;
     private final Consumer<Write> onStored;
     private final LongFunction<CompletableFuture<?>> beforeSeat;
+    private final Function<List<Long>, CompletableFuture<List<Long>>> missingAmong;
 
-    /** Creates the requests of a node without services. */
+    /** Creates the requests of a node without services and accounts. */
     public NodeRequests(final Store store, final Outbox outbox)
     {
         this(store, outbox, UnaryOperator.identity(), (write) -> {},
-            (owner) -> CompletableFuture.completedFuture(null));
+            (owner) -> CompletableFuture.completedFuture(null),
+            (accountIds) -> CompletableFuture.completedFuture(List.of()));
     }
 
     /** @param withWork adds the work of a trade to a write, which {@code onStored} then does. */
     public NodeRequests(
         final Store store, final Outbox outbox, final UnaryOperator<Write> withWork, final Consumer<Write> onStored,
-        final LongFunction<CompletableFuture<?>> beforeSeat)
+        final LongFunction<CompletableFuture<?>> beforeSeat,
+        final Function<List<Long>, CompletableFuture<List<Long>>> missingAmong)
     {
         this.beforeSeat = beforeSeat;
         this.withWork = withWork;
         this.onStored = onStored;
+        this.missingAmong = missingAmong;
         this.store = store;
         this.outbox = outbox;
     }
@@ -72,7 +77,7 @@ public final class NodeRequests
         final Write write = withWork.apply(new Write(packet.owner(), packet.writer(), packet.number(), packet.fence(),
             packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet), null,
             packet.followsSeat() == BooleanType.TRUE));
-        final CompletableFuture<WriteOutcome> written = store.write(write);
+        final CompletableFuture<WriteOutcome> written = write(write);
         written.thenAccept((outcome) ->
         {
             if (outcome.result() == WriteResult.STORED)
@@ -90,6 +95,22 @@ public final class NodeRequests
             new TreeMap<>(outcome.balances()).forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
             return reply.limit();
         }));
+    }
+
+    /**
+     * The load of a seat proves that its account exists. A write that an operator has retried goes without that proof,
+     * and a restore may have removed its account, which leaves no tombstone in the store.
+     */
+    private CompletableFuture<WriteOutcome> write(final Write write)
+    {
+        if (write.followsSeat() || write.instanceId() == 0 || write.changes().isEmpty())
+        {
+            return store.write(write);
+        }
+        return missingAmong.apply(List.of(write.owner()))
+            .thenCompose((missing) -> missing.isEmpty() ?
+                store.write(write) : CompletableFuture.completedFuture(WriteOutcome.refused(RefusalCode.OWNER_DELETED)))
+            .exceptionally((away) -> WriteOutcome.UNKNOWN);
     }
 
     private static List<Change> changesOf(final WriteOwnerDecoder packet)

@@ -1,6 +1,7 @@
 package io.muster.world.friend;
 
 import io.muster.codecs.ChangeFriendDecoder;
+import io.muster.codecs.FriendAction;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsLoadedEncoder;
 import io.muster.codecs.LoadFriendsDecoder;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Handles the messages about friends. A change is answered by the player's session node, after the master has told both
@@ -25,6 +27,12 @@ public final class FriendCalls
     /** After these failures the change may be stored, or may succeed when the player repeats it. */
     private static final Set<RefusalCode> UNANSWERED =
         Set.of(RefusalCode.STORE_AWAY, RefusalCode.STORE_REJECTED, RefusalCode.VERSION_CONFLICT);
+
+    /** Below the time after which a session node repeats a load. */
+    private static final long ACCOUNTS_WAIT_MS = 500;
+
+    /** Blocks of deleted accounts that one load removes from the store. The next load removes further ones. */
+    private static final int UNBLOCKED_MAX = 16;
 
     private final FriendLists lists;
     private final FriendChanges changes;
@@ -77,7 +85,7 @@ public final class FriendCalls
         final long connectionId = packet.connectionId();
         final long loadId = packet.loadId();
         final long callId = packet.callId();
-        lists.resolve(packet.accountId()).whenComplete((document, failure) -> outbox.send(nodeId, (buffer, header) ->
+        load(packet.accountId()).whenComplete((document, failure) -> outbox.send(nodeId, (buffer, header) ->
         {
             final Map<Long, FriendRelation> relations = failure == null ? document.listed() : Map.of();
             final FriendsLoadedEncoder reply = new FriendsLoadedEncoder().wrapAndApplyHeader(buffer, 0, header)
@@ -88,5 +96,22 @@ public final class FriendCalls
             relations.forEach((id, relation) -> entries.next().accountId(id).relation(relation));
             return reply.limit();
         }));
+    }
+
+    /**
+     * No document lists the blockers of an account, so a deletion cannot end their blocks. The blocker's next load
+     * does. The blocks must also load without the database of accounts.
+     */
+    private CompletableFuture<FriendDocument> load(final long accountId)
+    {
+        return lists.resolve(accountId).thenCompose((document) -> profiles.missingAmong(List.copyOf(document.blocked))
+            .exceptionally((away) -> List.of()).completeOnTimeout(List.of(), ACCOUNTS_WAIT_MS, TimeUnit.MILLISECONDS)
+            .thenApply((missing) ->
+            {
+                missing.forEach(document.blocked::remove);
+                missing.stream().limit(UNBLOCKED_MAX)
+                    .forEach((id) -> changes.apply(new FriendChange(accountId, id, FriendAction.UNBLOCK, 0, 0)));
+                return document;
+            }));
     }
 }

@@ -94,6 +94,9 @@ record FriendChange(long accountId, long otherId, FriendAction action, long writ
         {
             document.blocked.remove(otherId);
         }
-        document.setCall(writer, number);
+        if (number != 0)
+        {
+            document.setCall(writer, number);
+        }
     }
 }

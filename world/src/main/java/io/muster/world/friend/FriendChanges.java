@@ -4,6 +4,7 @@ import io.muster.codecs.FriendAction;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportFriendChangeEncoder;
 import io.muster.world.link.Outbox;
+import io.muster.world.link.RecordSearch;
 import io.muster.world.store.Store;
 
 import java.util.HashMap;
@@ -47,6 +48,24 @@ public final class FriendChanges
         return lists.read(accountId).thenCompose((document) -> CompletableFuture.allOf(document.related().stream()
             .map((otherId) -> apply(new FriendChange(accountId, otherId, FriendAction.REMOVE, 0, 0)))
             .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** Makes the online blockers of a deleted account load their lists. After a failure they do so within minutes. */
+    public void reportToBlockers(final long accountId)
+    {
+        reportAll(new RecordSearch("blocks").where("blocked", accountId).columns("account"));
+    }
+
+    private void reportAll(final RecordSearch search)
+    {
+        outbox.queries().find(search).thenAccept((page) ->
+        {
+            page.records().forEach((it) -> report(it.path("account").asLong(), 0, 0));
+            if (page.next() != null)
+            {
+                reportAll(search.after(page.next()));
+            }
+        });
     }
 
     /** Applies a change and reports it for the other account. The future fails with a {@link FriendRefusal}. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 
 import java.util.List;
@@ -45,16 +46,24 @@ public final class FriendLists
         return resolve(accountId).thenApply(FriendDocument::listed);
     }
 
-    /** Returns the relations for operators and exports: objects with {@code id} and {@code relation}. */
-    public CompletableFuture<ArrayNode> toJson(final long accountId)
+    /** True if an account has blocked another. A deleted account has no blocks. */
+    public CompletableFuture<Boolean> hasBlocked(final long accountId, final long otherId)
     {
-        return relationsOf(accountId).thenApply((relations) ->
-        {
-            final ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-            relations.forEach((id, relation) ->
-                rows.addObject().put("id", id).put("relation", relation.name().toLowerCase(Locale.ROOT)));
-            return rows;
-        });
+        return read(accountId).thenApply((document) -> document.blocked.contains(otherId));
+    }
+
+    /** Returns the relations with existing accounts, for operators: objects with {@code id} and {@code relation}. */
+    public CompletableFuture<ArrayNode> toJson(final long accountId, final Profiles profiles)
+    {
+        return relationsOf(accountId).thenCompose((relations) ->
+            profiles.missingAmong(relations.keySet()).thenApply((missing) ->
+            {
+                missing.forEach(relations::remove);
+                final ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+                relations.forEach((id, relation) ->
+                    rows.addObject().put("id", id).put("relation", relation.name().toLowerCase(Locale.ROOT)));
+                return rows;
+            }));
     }
 
     /** Reads a document, and takes each relation that is in doubt from the other account's document. */

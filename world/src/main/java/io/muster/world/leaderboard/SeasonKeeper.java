@@ -152,26 +152,31 @@ public final class SeasonKeeper
             ranks.scores(season.board, RankQueries.ScoreSelection.TOP, cursor, SeasonArchive.BLOCK_ENTRIES)
                 .thenApply(ScorePage::entries);
         return block
-            .thenCompose((entries) -> entries.isEmpty() ? season.end() : CompletableFuture
-                .allOf(entries.stream().map((entry) -> reward(season, entry).thenCompose((paid) -> listener.onRanked(
-            Owners.ofBoard(season.archiveId, cursor.season()), season.board, cursor.season(), entry)))
-            .toArray(CompletableFuture<?>[]::new))
+            .thenCompose((entries) -> entries.isEmpty() ? season.end() : rewardAll(season, entries)
                 .thenCompose((ignored) -> archive.addBlock(season.archiveId, cursor.season(), entries))
                 .thenApply((ignored) -> ScoreCursor.after(cursor.season(), entries.get(entries.size() - 1))));
     }
 
-    /**
-     * A season is a writer with one write for each account. A banned account still has a rank if the master did not
-     * know of the ban at the end of the season.
-     */
+    /** A banned or deleted account still has a rank if the master did not know of that at the end of the season. */
+    private CompletableFuture<Void> rewardAll(final ClosingSeason season, final List<ScoreEntry> entries)
+    {
+        final int number = season.closed.season();
+        return profiles.byIds(entries.stream().map(ScoreEntry::accountId).toList()).thenCompose((found) ->
+            CompletableFuture.allOf(entries.stream()
+                .filter((it) -> found.containsKey(it.accountId()) && !found.get(it.accountId()).isBanned())
+                .map((it) -> reward(season, it).thenCompose((paid) ->
+                    listener.onRanked(Owners.ofBoard(season.archiveId, number), season.board, number, it)))
+                .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** A season is a writer with one write for each account. */
     private CompletableFuture<Void> reward(final ClosingSeason season, final ScoreEntry entry)
     {
         final String reason = Keyword.text(season.board) + " season " + season.closed.season() + " #" + entry.rank();
         final Map<String, Long> grants = season.rewards.ofRank(entry.rank());
         final long writer = Writers.ofOperator(Owners.ofBoard(season.archiveId, season.closed.season()));
         return grants.isEmpty() ? CompletableFuture.completedFuture(null) :
-            profiles.bannedAmong(List.of(entry.accountId())).thenCompose((banned) -> banned.isEmpty() ?
-                debts.pay(entry.accountId(), writer, grants, reason) : CompletableFuture.completedFuture(null));
+            debts.pay(entry.accountId(), writer, grants, reason);
     }
 
     private void release(final long seasonId)

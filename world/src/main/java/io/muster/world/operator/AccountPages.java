@@ -52,7 +52,7 @@ public final class AccountPages
         pages.add("/accounts/names", this::names);
         pages.add("/accounts/show", this::show);
         pages.add("/accounts/documents", (arguments) -> holdings.documents(livingId(arguments)));
-        pages.add("/accounts/friends", (arguments) -> holdings.friends(livingId(arguments)));
+        pages.add("/accounts/friends", (arguments) -> holdings.friends(livingId(arguments), profiles));
         pages.add("/accounts/ledger", (arguments) -> holdings.ledger(livingId(arguments), arguments));
         pages.add("/accounts/grant", (arguments) -> holdings.grant(livingId(arguments), arguments));
         pages.add("/accounts/ban", this::ban);

@@ -10,6 +10,7 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.friend.FriendLists;
+import io.muster.world.profile.Profiles;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
 import io.muster.world.store.LedgerEntry;
@@ -97,9 +98,9 @@ record Holdings(Store store)
             json.put("base64", Base64.getEncoder().encodeToString(document.contents()));
     }
 
-    ObjectNode friends(final long owner)
+    ObjectNode friends(final long owner, final Profiles profiles)
     {
-        return JSON.createObjectNode().set("items", await(new FriendLists(store).toJson(owner)));
+        return JSON.createObjectNode().set("items", await(new FriendLists(store).toJson(owner, profiles)));
     }
 
     OwnerState read(final long owner, final Set<Long> collections)

@@ -3,6 +3,7 @@ package io.muster.world.profile;
 import io.muster.world.link.ReadRefusal;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,13 @@ public interface Profiles
 
     /** Returns the profile of the account with a name, in any case. */
     CompletableFuture<Optional<Profile>> byName(String name);
+
+    /** Returns those of some ids whose accounts are deleted or have never existed. */
+    default CompletableFuture<List<Long>> missingAmong(final Collection<Long> accountIds)
+    {
+        return byIds(accountIds)
+            .thenApply((found) -> accountIds.stream().distinct().filter((id) -> !found.containsKey(id)).toList());
+    }
 
     /** Returns those of some accounts that are banned. */
     default CompletableFuture<Set<Long>> bannedAmong(final Collection<Long> accountIds)

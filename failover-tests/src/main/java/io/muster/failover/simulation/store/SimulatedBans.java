@@ -5,12 +5,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The bans of the database of accounts. Each ban and each lifting raises the key epoch of its account. */
 public final class SimulatedBans
 {
     /** For each account the end of its ban at each key epoch. */
     private final Map<Long, List<Long>> histories = new TreeMap<>();
+    private final Set<Long> removed = new TreeSet<>();
+
+    /** Takes an account out of the database without a word to the master or the store, as a restore does. */
+    public void remove(final long accountId)
+    {
+        removed.add(accountId);
+    }
+
+    boolean exists(final long accountId)
+    {
+        return accountId > 0 && !removed.contains(accountId);
+    }
 
     /** @param untilMs an epoch time, Long.MAX_VALUE for no end, or 0 to lift the ban. */
     public void set(final long accountId, final long untilMs)

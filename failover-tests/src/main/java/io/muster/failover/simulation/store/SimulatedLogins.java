@@ -26,12 +26,12 @@ record SimulatedLogins(Outbox outbox, SimulatedBans bans) implements AccountMess
         return this;
     }
 
-    /** Every positive id is an account, and its name is the id. */
+    /** Every positive id is an account unless it was removed, and its name is the id. */
     @Override
     public CompletableFuture<Map<Long, Profile>> byIds(final Collection<Long> accountIds)
     {
         final Map<Long, Profile> found = new TreeMap<>();
-        accountIds.stream().filter((id) -> id > 0).forEach((id) -> found.put(id, new Profile(id, id.toString(), 0)));
+        accountIds.stream().filter(bans::exists).forEach((id) -> found.put(id, new Profile(id, id.toString(), 0)));
         return CompletableFuture.completedFuture(found);
     }
 

@@ -6,6 +6,8 @@ import io.muster.client.chat.ChatListener;
 import io.muster.client.chat.ChatMessage;
 import io.muster.client.chat.ChatPage;
 import io.muster.client.chat.PlayerChat;
+import io.muster.codecs.ChatEntryKind;
+import io.muster.codecs.ChatKind;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.ChatChannels;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -92,6 +95,22 @@ class ChatScenarioTest
 
         assertEquals(List.of("text 2", "text 3"), texts);
         assertEquals(3, await(ada.chat.history(ChatChannel.SENT, PlayerChat.NEWEST, 9)).messages().size());
+    }
+
+    @Test
+    void shouldCountNeitherBlockedNorRemovedMessagesAsUnread()
+    {
+        final Chat chat = new Chat(store.rows(), new Outbox(() -> {}), () -> 0);
+        final long inbox = ChatChannels.of(ChatKind.INBOX, store.accountOf(bob.player));
+        final long adaId = store.accountOf(ada.player);
+        LongStream.rangeClosed(1, 300).forEach((number) -> await(chat.post(inbox, number,
+            new ChatEntry(ChatEntryKind.TEXT, number % 90 == 0 ? 4_711 : adaId, 1, 0, "text"))));
+        await(chat.remove(inbox, 180));
+
+        ScriptedSanction.BLOCK.impose(world, store, ada.player, bob.player);
+
+        final ChatPage page = await(bob.chat.history(ChatChannel.INBOX, PlayerChat.NEWEST, 0));
+        assertEquals(List.of(2L, 89L, 301L), List.of(page.unread(), page.readMark(), page.last()));
     }
 
     @Test
