@@ -127,8 +127,8 @@ namespace Muster
         public void Poll() => _session.Poll();
 
         /// <summary>
-        /// Reads the public part of balance data as JSON: of the version of the player's seat, or else of that for new
-        /// rooms.
+        /// Reads the public part of balance data as JSON. Data that services read is of the current version. Other data
+        /// is of the version of the player's seat, or else of that for new rooms.
         /// </summary>
         public Task<string> ConfigAsync<TState>(Game<TState> game, string name) where TState : class =>
             _session.Versions.ConfigAsync(_session.Versions.Use(game), name);

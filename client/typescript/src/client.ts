@@ -203,7 +203,10 @@ export class Client extends Entries {
         });
     }
 
-    /** Reads the public part of balance data: of the version of the player's seat, or else of that for new rooms. */
+    /**
+     * Reads the public part of balance data. Data that services read is of the current version. Other data is of the
+     * version of the player's seat, or else of that for new rooms.
+     */
     async config<T = unknown>(game: Game<unknown, unknown, unknown>, name: string): Promise<T> {
         const { version, seatVersion } = await this.#versions.of(game);
         return JSON.parse(await this.#versions.read(seatVersion || version, `config/${name}`)) as T;

@@ -49,8 +49,8 @@ export class Versions {
     /** The typed games by name. The last one was used last. */
     readonly #known = new Map<string, Known>();
 
-    /** The last version that was read of each file. */
-    readonly #files = new Map<string, { version: string, text: string }>();
+    /** The last version that was read of each file. `source` is the version that the node has served, if it says so. */
+    readonly #files = new Map<string, { version: string, source: string, text: string }>();
 
     /** The games that the master has from this connection, oldest first. */
     #announced: Known[] = [];
@@ -116,23 +116,33 @@ export class Versions {
             { version: '', seatVersion: '' };
     }
 
+    /** The balance data of services is that of the current version. So the first part shows if a copy is valid. */
     async read(version: string, path: string): Promise<string> {
-        let file = this.#files.get(path);
+        const file = this.#files.get(path);
         if (!version) {
             throw new Refusal('VERSION_UNKNOWN', 'The game has no version');
         }
-        if (file?.version !== version) {
-            const parts: Uint8Array[] = [];
-            for (let partOffset = 0, hasMore = true; hasMore;) {
-                const { part, fileLength } =
-                    await this.session.call('ReadVersionFile', { version, partOffset, path }, 'VersionFileRead');
-                parts.push(part);
-                partOffset += part.length;
-                hasMore = partOffset < fileLength && part.length > 0;
-            }
-            this.#files.set(path, file = { version, text: textOf(concat(parts)) });
+        if (file?.version === version && !(file.source && path.startsWith('config/'))) {
+            return file.text;
         }
-        return file.text;
+        const parts: Uint8Array[] = [];
+        let source = '';
+        for (let partOffset = 0, hasMore = true; hasMore;) {
+            const read = await this.session.call('ReadVersionFile', { version, partOffset, path }, 'VersionFileRead');
+            if (partOffset > 0 && read.version !== source) {
+                return this.read(version, path);
+            }
+            source = read.version;
+            if (source && source === file?.source) {
+                return file.text;
+            }
+            parts.push(read.part);
+            partOffset += read.part.length;
+            hasMore = partOffset < read.fileLength && read.part.length > 0;
+        }
+        const text = textOf(concat(parts));
+        this.#files.set(path, { version, source, text });
+        return text;
     }
 
     /** Notes the use of a game. Returns undefined if there is nothing to announce. */

@@ -68,10 +68,10 @@ class Cluster {
         } else if (message === 'WatchRooms' && !fits(types)) {
             this.send('Refused', { queryId, code: 'CLIENT_OUTDATED' });
         } else if (message === 'ReadVersionFile' && this.hasFiles) {
-            const file =
-                bytesOf(path === 'types/tag' ? this.game.shape : JSON.stringify([version, 'ä'.repeat(20_000)]));
-            this.send('VersionFileRead',
-                { queryId, fileLength: file.length, part: file.subarray(partOffset, partOffset + 30_000) });
+            const file = bytesOf(
+                path === 'types/tag' ? this.game.shape : JSON.stringify([this.source ?? version, 'ä'.repeat(20_000)]));
+            const part = file.subarray(partOffset, partOffset + 30_000);
+            this.send('VersionFileRead', { queryId, fileLength: file.length, version: this.source ?? '', part });
         }
     }
 
@@ -163,4 +163,15 @@ test('balance data is of the version of the seat, is read once, and keeps the an
         'AnnounceTypes new', 'AnnounceTypes new', 'ReadVersionFile old', 'ReadVersionFile old', 'AnnounceTypes none');
     cluster.seatVersion = '';
     equal((await client.config(NEW, 'items'))[0], 'new');
+});
+
+test('the balance data of services follows the version that the node serves, also in a seat', async t => {
+    const cluster = Object.assign(new Cluster(NEW), { seatVersion: 'old', source: 'old' });
+    const client = await cluster.connect(t);
+    equal((await client.config('tag', 'prices'))[0], 'old');
+    cluster.received.length = 0;
+    equal((await client.config('tag', 'prices'))[0], 'old');
+    await cluster.expect('AnnounceTypes none', 'ReadVersionFile old');
+    cluster.source = 'new';
+    equal((await client.config('tag', 'prices'))[0], 'new');
 });

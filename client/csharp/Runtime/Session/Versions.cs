@@ -43,8 +43,8 @@ namespace Muster
         /// <summary>The games that the master has from this connection, oldest first.</summary>
         private readonly List<Known> _announced = new();
 
-        /// <summary>The last version that was read of each file.</summary>
-        private readonly Dictionary<string, (string Version, string Text)> _files = new();
+        /// <summary>The last version that was read of each file, and the one that the node has served.</summary>
+        private readonly Dictionary<string, (string Version, string Source, string Text)> _files = new();
         private readonly Session _session;
         private bool _isChecked;
 
@@ -260,24 +260,40 @@ namespace Muster
             }
         }
 
+        /// <summary>
+        /// The balance data of services is that of the current version. So the first part shows if a copy is valid.
+        /// </summary>
         private async Task<string> ReadAsync(string version, string path)
         {
             if (version.Length == 0)
             {
                 throw new RefusalException(RefusalCode.VersionUnknown, "The game has no version");
             }
-            if (_files.GetValueOrDefault(path).Version != version)
+            (string Version, string Source, string Text) file = _files.GetValueOrDefault(path);
+            if (file.Version == version &&
+                !(file.Source.Length > 0 && path.StartsWith("config/", StringComparison.Ordinal)))
             {
-                var bytes = new List<byte>();
-                for (bool hasMore = true; hasMore;)
-                {
-                    VersionFileRead read = await _session.CallAsync<VersionFileRead>(
-                        new ReadVersionFile { Version = version, PartOffset = bytes.Count, Path = path });
-                    bytes.AddRange(read.Part);
-                    hasMore = bytes.Count < read.FileLength && read.Part.Length > 0;
-                }
-                _files[path] = (version, Encoding.UTF8.GetString(bytes.ToArray()));
+                return file.Text;
             }
+            var bytes = new List<byte>();
+            string source = "";
+            for (bool hasMore = true; hasMore;)
+            {
+                VersionFileRead read = await _session.CallAsync<VersionFileRead>(
+                    new ReadVersionFile { Version = version, PartOffset = bytes.Count, Path = path });
+                if (bytes.Count > 0 && read.Version != source)
+                {
+                    return await ReadAsync(version, path);
+                }
+                source = read.Version;
+                if (source.Length > 0 && source == file.Source)
+                {
+                    return file.Text;
+                }
+                bytes.AddRange(read.Part);
+                hasMore = bytes.Count < read.FileLength && read.Part.Length > 0;
+            }
+            _files[path] = (version, source, Encoding.UTF8.GetString(bytes.ToArray()));
             return _files[path].Text;
         }
 

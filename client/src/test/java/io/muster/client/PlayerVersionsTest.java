@@ -34,6 +34,7 @@ class PlayerVersionsTest
     private final PlayerFixture fixture = new PlayerFixture();
     private final PlayerVersions versions = fixture.player.versions();
     private long eventSeq;
+    private long source;
 
     @BeforeEach
     void checkTypes()
@@ -123,6 +124,32 @@ class PlayerVersionsTest
         assertEquals("[1,2]", fixture.resultOf(again));
     }
 
+    @Test
+    void shouldReadTheConfigOfServicesAgainWhenItsVersionHasChanged()
+    {
+        fixture.login();
+        final CompletableFuture<String> first = versions.config("arena", "prices");
+        answer(0, "v1", true);
+        source = Keyword.of("v1");
+        serve("v1", "config/prices", 0, "10", 2);
+        assertEquals("10", fixture.resultOf(first));
+
+        final CompletableFuture<String> changed = versions.config("arena", "prices");
+        answer(0, "v1", true);
+        source = Keyword.of("v2");
+        serve("v1", "config/prices", 0, "5", 2);
+        source = Keyword.of("v3");
+        serve("v1", "config/prices", 1, "0", 2);
+        serve("v1", "config/prices", 0, "9", 2);
+        serve("v1", "config/prices", 1, "0", 2);
+        assertEquals("90", fixture.resultOf(changed));
+
+        final CompletableFuture<String> same = versions.config("arena", "prices");
+        answer(0, "v1", true);
+        serve("v1", "config/prices", 0, "9", 2);
+        assertEquals("90", fixture.resultOf(same));
+    }
+
     private void answer(final long types, final String seatVersion, final boolean isFitting)
     {
         final AnnounceTypesDecoder request =
@@ -141,7 +168,7 @@ class PlayerVersionsTest
         assertEquals(List.of(Keyword.of(version), offset, path),
             List.of(query.version(), query.partOffset(), query.path()));
         fixture.send((buffer, header) -> new VersionFileReadEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .queryId(query.queryId()).fileLength(length)
+            .queryId(query.queryId()).fileLength(length).version(source)
             .putPart(part.getBytes(StandardCharsets.UTF_8), 0, part.length()).limit());
     }
 }

@@ -25,8 +25,9 @@ public interface PlayerVersions
     long types(String game);
 
     /**
-     * Reads the public part of balance data as JSON: of the version of the player's seat, or else of that for new
-     * instances. Fails with VERSION_UNKNOWN if the version has no such data.
+     * Reads the public part of balance data as JSON. Data that services read is of the current version. Other data is
+     * of the version of the player's seat, or else of that for new instances.
+     * Fails with VERSION_UNKNOWN if the version has no such data.
      */
     CompletableFuture<String> config(String game, String name);
 }

@@ -54,7 +54,8 @@ public final class VersionSession implements PlayerVersions, Facet
     {
     }
 
-    private record FileText(long version, String text)
+    /** @param source the version that the node has served, or 0 if the node does not say so. */
+    private record FileText(long version, long source, String text)
     {
     }
 
@@ -285,6 +286,7 @@ public final class VersionSession implements PlayerVersions, Facet
         return games.stream().filter((it) -> it.name.equals(game)).findFirst();
     }
 
+    /** The balance data of services is that of the current version. So the first part shows if a copy is valid. */
     private CompletableFuture<String> read(final long version, final String path)
     {
         final FileText file = files.get(path);
@@ -292,11 +294,13 @@ public final class VersionSession implements PlayerVersions, Facet
         {
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.VERSION_UNKNOWN));
         }
-        return file != null && file.version == version ?
-            CompletableFuture.completedFuture(file.text) : readRest(version, path, new ByteArrayOutputStream());
+        return file != null && file.version == version &&
+            (file.source == Keyword.NONE || !path.startsWith("config/")) ?
+            CompletableFuture.completedFuture(file.text) : readRest(version, 0, path, new ByteArrayOutputStream());
     }
 
-    private CompletableFuture<String> readRest(final long version, final String path, final ByteArrayOutputStream bytes)
+    private CompletableFuture<String> readRest(
+        final long version, final long lastSource, final String path, final ByteArrayOutputStream bytes)
     {
         return calls.query(VersionFileReadDecoder.TEMPLATE_ID, (message, header) -> new ReadVersionFileEncoder()
             .wrapAndApplyHeader(message, 0, header).version(version).partOffset(bytes.size()).path(path).limit())
@@ -304,14 +308,24 @@ public final class VersionSession implements PlayerVersions, Facet
             {
                 final VersionFileReadDecoder read =
                     new VersionFileReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
+                final long source =
+                    read.version() == VersionFileReadDecoder.versionNullValue() ? Keyword.NONE : read.version();
+                if (bytes.size() > 0 && source != lastSource)
+                {
+                    return read(version, path);
+                }
+                if (source != Keyword.NONE && files.containsKey(path) && files.get(path).source == source)
+                {
+                    return CompletableFuture.completedFuture(files.get(path).text);
+                }
                 final byte[] part = new byte[read.partLength()];
                 read.getPart(part, 0, part.length);
                 bytes.writeBytes(part);
                 if (bytes.size() < read.fileLength() && part.length > 0)
                 {
-                    return readRest(version, path, bytes);
+                    return readRest(version, source, path, bytes);
                 }
-                files.put(path, new FileText(version, bytes.toString(StandardCharsets.UTF_8)));
+                files.put(path, new FileText(version, source, bytes.toString(StandardCharsets.UTF_8)));
                 return CompletableFuture.completedFuture(files.get(path).text);
             });
     }

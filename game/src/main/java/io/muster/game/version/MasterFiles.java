@@ -86,6 +86,8 @@ public final class MasterFiles implements VersionSource
         }
         ConfigFiles.check(version.services().with(Config.class))
             .forEach((name, json) -> files.put("config/" + name, json.getBytes(UTF_8)));
+        ConfigFiles.check(ServiceConfigs.of(version)).keySet()
+            .forEach((name) -> files.put(VersionFile.READ_BY_SERVICES + "config/" + name, new byte[0]));
         ZipFiles.write(scratch, files);
         masters.store(VersionFile.publicOf(version.name), scratch);
     }

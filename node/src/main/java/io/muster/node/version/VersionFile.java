@@ -32,6 +32,9 @@ public record VersionFile(long version, boolean isBundle)
     /** The folder with these files: in the directory of a master, in a backup, and in a capture. */
     public static final String FOLDER = "versions";
 
+    /** In a public file, the prefix of an empty entry that marks the balance data at the rest of its path. */
+    public static final String READ_BY_SERVICES = "read-by-services/";
+
     /** Crockford's base 32, which has no letters that look like digits. */
     private static final String DIGITS = "0123456789abcdefghjkmnpqrstvwxyz";
     private static final int DIGIT_BITS = 5;

@@ -7,6 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.VersionFileReadEncoder;
 import io.muster.codecs.VersionListedDecoder;
 import io.muster.codecs.VersionState;
+import io.muster.node.version.VersionFile;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -26,6 +27,7 @@ public final class PublicFiles implements Feature
     private static final int CACHED_MAX = 16;
 
     private static final int PART_BYTES = 30_000;
+    private static final String CONFIG = "config/";
 
     private final VersionFileReadEncoder result = new VersionFileReadEncoder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -97,17 +99,45 @@ public final class PublicFiles implements Feature
 
     private RefusalCode send(final Player player, final ReadVersionFileDecoder query)
     {
-        final Map<String, byte[]> files = filesOf(query.version());
-        final byte[] file = files == null ? null : files.get(query.path());
+        final String path = query.path();
+        final long version = versionFor(query.version(), path);
+        final Map<String, byte[]> files = version == Keyword.NONE ? null : filesOf(version);
+        final byte[] file = files == null ? null : files.get(path);
         final int offset = query.partOffset();
-        if (file == null || offset < 0 || offset > file.length)
+        if (file == null || offset < 0 || offset > file.length && !path.startsWith(CONFIG))
         {
             return files == null ? RefusalCode.MASTER_UNAVAILABLE :
                 file == null ? RefusalCode.VERSION_UNKNOWN : RefusalCode.QUERY_MALFORMED;
         }
-        result.wrapAndApplyHeader(buffer, 0, header).queryId(query.queryId()).fileLength(file.length)
-            .putPart(file, offset, Math.min(PART_BYTES, file.length - offset));
+        // The current version may have changed since the last part. The reader sees that, and starts again.
+        final int start = Math.min(offset, file.length);
+        result.wrapAndApplyHeader(buffer, 0, header).queryId(query.queryId()).fileLength(file.length).version(version)
+            .putPart(file, start, Math.min(PART_BYTES, file.length - start));
         return publisher.trySend(player, buffer, result.limit()) ? RefusalCode.NONE : RefusalCode.QUERIES_FULL;
+    }
+
+    /**
+     * Services run the current version, also for a player in an older instance or in a trial. So a player reads their
+     * balance data from that version too, and sees the price that it pays. The files of a version from release 0.4 do
+     * not mark such data, so the mark of either version counts.
+     *
+     * @return 0 while files are being fetched.
+     */
+    private long versionFor(final long asked, final String path)
+    {
+        if (current == Keyword.NONE || !path.startsWith(CONFIG))
+        {
+            return asked;
+        }
+        final Map<String, byte[]> ofCurrent = filesOf(current);
+        final Map<String, byte[]> ofAsked = filesOf(asked);
+        if (ofCurrent == null || ofAsked == null)
+        {
+            return Keyword.NONE;
+        }
+        final String mark = VersionFile.READ_BY_SERVICES + path;
+        final boolean isOfServices = ofCurrent.containsKey(mark) || ofAsked.containsKey(mark);
+        return isOfServices && ofCurrent.containsKey(path) ? current : asked;
     }
 
     /** Returns null while the files are being fetched. After a failure the next query fetches them again. */
