@@ -30,7 +30,7 @@ public enum ErrorCode
     HOST_UNKNOWN(115, ErrorCode.SYSTEM, "the host is not an address of this machine", "check node.host"),
     PORT_FORBIDDEN(116, ErrorCode.SYSTEM, "the port is reserved for the superuser", "choose a port from 1024"),
     GAME_STUCK(117, ErrorCode.SYSTEM,
-        "a call of a game does not return; its node accepts no new instances until it stops the call or its worker",
+        "a call of a game does not return; its node starts new instances only on its other workers",
         "the thread dump shows the call; correct the game, and restart a node that has abandoned a worker"),
     HOST_WILDCARD(119, ErrorCode.REQUEST,
         "a setting sends a wildcard address such as 0.0.0.0 to players or nodes, which could not connect to it",
