@@ -218,7 +218,7 @@ public final class Server implements Node
     {
         if (!hasStarted && isReady())
         {
-            served.deploy(direct(), plan.masterDir().resolve("deployed.txt"), () -> versions().current());
+            served.deploy(direct(), settings.deployments(), () -> versions().current());
             // The start leaves more garbage than hours of play, and the heap would keep that size.
             System.gc();
             stamp();

@@ -86,8 +86,16 @@ final class ServerSettings
             String.valueOf(Math.min(ADDRESS_CONNECTIONS_MAX, GatewaySettings.connectionsMaxOf(ofServer()))));
         defaults.put("admin.port", String.valueOf(plan.ports().adminPort()));
         defaults.put("admin.backupDir", plan.data().resolve("backups").toString());
-        options.project().queues().ifPresent((queues) -> defaults.put("match.queueDir", queues));
+        // Once a start has deployed the project, its queues come and go only with versions.
+        options.project().queues().filter((queues) -> !Files.exists(deployments()))
+            .ifPresent((queues) -> defaults.put("match.queueDir", queues));
         defaults.putAll(options.defaults());
+    }
+
+    /** Returns the file with the versions that the starts of this server have deployed. */
+    Path deployments()
+    {
+        return plan.masterDir().resolve("deployed.txt");
     }
 
     /** Returns the settings of a node. */
