@@ -50,6 +50,8 @@ public enum Capability
     WAITING_WORK(7),
     /** The random numbers of a refused call are kept for its next attempt. */
     KEPT_DRAWS(7),
+    /** Versions with an edition, and the history of the shapes of documents and timers in the store. */
+    RELEASE_SHAPES(7),
     /** A requested change of the leader continues after an election that the wrong replica has won. */
     REPEATED_HANDOVERS(7),
 

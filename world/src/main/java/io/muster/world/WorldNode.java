@@ -38,6 +38,7 @@ import io.muster.world.operator.GuildPages;
 import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.ModerationPages;
 import io.muster.world.operator.OperatorPages;
+import io.muster.world.operator.ReleasePages;
 import io.muster.world.operator.ServicePages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
@@ -146,6 +147,7 @@ public final class WorldNode implements Node
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
         new DocumentPages(store, features.collections()).addTo(commands);
         new ServicePages(features.services(), accounts.operations(), store).addTo(commands);
+        new ReleasePages(accounts.operations(), store).addTo(commands);
         new ChatPages(features.chat(), events).addTo(commands);
         new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);

@@ -77,6 +77,12 @@ public final class AccountOperations
             rows.after(afterId, accountsMax).stream().map((it) -> rows.describe(it.id(), clock.time())).toList());
     }
 
+    /** Returns only the ids of the accounts of {@link #list}. */
+    public CompletableFuture<List<Long>> ids(final long afterId, final int accountsMax)
+    {
+        return database.read((rows) -> rows.after(afterId, accountsMax).stream().map(AccountRow::id).toList());
+    }
+
     /** Returns an account, also a deleted one. */
     public CompletableFuture<Account> describe(final long id)
     {
