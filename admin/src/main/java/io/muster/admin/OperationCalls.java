@@ -151,8 +151,9 @@ final class OperationCalls
             // The processes are compared when the end is first read, and a client may ask much later.
             return begun.isActive() ? runInBackground(begun, () -> operations.awaitEnd(begun)) : begun;
         }
-        return plan.isLong() ? runInBackground(begun, () -> operations.run(begun, plan.stepsOrNull())) :
-            operations.run(begun, plan.stepsOrNull());
+        return plan.withWarnings(
+            plan.isLong() ? runInBackground(begun, () -> operations.run(begun, plan.stepsOrNull())) :
+            operations.run(begun, plan.stepsOrNull()));
     }
 
     /** @throws io.muster.node.error.CodedException the precondition that does not hold. */

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param kindRoles   the required role by the kind.
  * @param kindNeeds   the required fields by the kind.
  * @param kindOptions the options by the kind. Others are refused.
- * @param optionRoles the required role by the option, if it needs more than the kind.
+ * @param optionRoles the required role by the option, if it needs more than the kind; {@code kind.option} counts first.
  */
 record OperationRules(JsonObject kindRoles, JsonObject kindNeeds, JsonObject kindOptions, JsonObject optionRoles)
 {
@@ -39,9 +39,10 @@ record OperationRules(JsonObject kindRoles, JsonObject kindNeeds, JsonObject kin
             {
                 throw ErrorCode.API_REQUEST_INVALID.exception(kind + " has no option " + name);
             }
-            if (optionRoles.containsKey(name) && request.body().path(name).asBoolean())
+            final String role = optionRoles.getString(kind + "." + name, optionRoles.getString(name));
+            if (role != null && request.body().path(name).asBoolean())
             {
-                request.caller().require(optionRoles.getString(name));
+                request.caller().require(role);
             }
         });
         requireFields(kindNeeds, request.body());

@@ -99,7 +99,8 @@ final class VersionCalls
             check = running.deepCopy().put("state", "done").setAll(VersionFile.<ObjectNode>withScratch((bundle) ->
             {
                 cluster.download(file, bundle);
-                return recordings.check(bundle, instancesMax, (text) -> check = running.deepCopy().put("phase", text));
+                return recordings.check(bundle, instancesMax, cluster.sampleFor(bundle),
+                    (text) -> check = running.deepCopy().put("phase", text));
             }));
         }
         catch (final RuntimeException ex)

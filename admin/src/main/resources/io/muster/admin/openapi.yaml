@@ -241,8 +241,9 @@ paths:
         replace-ranges: [by]
         change-setting: [value]
         finalize: [withoutBackup]
-        deploy: [share, crashes, replaces]
-      x-option-roles: {force: admin, now: admin}
+        deploy: [share, crashes, replaces, force]
+        rollback: [force]
+      x-option-roles: {force: admin, now: admin, deploy.force: deployer, rollback.force: operator|deployer}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -287,7 +288,10 @@ paths:
                   description: Move the players over this time, by default 30 seconds.
                 joins: {type: boolean, description: Running instances of the node still accept players.}
                 keep: {type: boolean, description: The node takes nobody after a restart either.}
-                force: {type: boolean, description: Drain the node even if no other one can take new players.}
+                force:
+                  type: boolean
+                  description: Drain the node even if no other one can take new players. Deploy or roll back even if
+                    that loses data or breaks clients.
                 graceMs:
                   type: integer
                   minimum: 1000
@@ -765,6 +769,44 @@ paths:
           description: The result.
           content: {application/json: {schema: {$ref: "#/components/schemas/Upload"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/versions/changes:
+    get:
+      operationId: listVersionChanges
+      summary: The changes by which a deployment or a rollback would lose data or break clients.
+      x-role: operator|deployer
+      x-cluster-call: {name: VERSION_CHANGES}
+      parameters:
+        - name: version
+          in: query
+          description: An uploaded version. Without it the changes are those of a rollback.
+          schema: {type: string, maxLength: 12}
+        - name: share
+          in: query
+          description: As for the operation deploy.
+          schema: {type: integer, minimum: 1, maximum: 100}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/VersionChanges"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/versions/records/{collection}:
+    get:
+      operationId: listSavedRecords
+      summary: The records with which the current version reads a collection.
+      x-role: operator
+      x-cluster-call: {name: SAVED_RECORDS}
+      parameters:
+        - name: collection
+          in: path
+          required: true
+          description: The name of the collection.
+          schema: {type: string, maxLength: 12}
+          example: daily
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SavedRecords"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/versions/files/{file}:
     get:
       operationId: getVersionFile
@@ -785,7 +827,7 @@ paths:
   /v1/versions/checks/{version}:
     post:
       operationId: beginCheck
-      summary: Begins to replay the newest games in admin.dataDir with an uploaded version.
+      summary: Begins to try an uploaded version on the newest games and calls in admin.dataDir, and on documents.
       x-role: deployer
       x-changes-nothing: true
       parameters: &version
@@ -2488,6 +2530,7 @@ components:
         cancelledBy: {type: string}
         reason: {type: string}
         key: {type: integer, format: int64}
+        warnings: {type: array, items: {type: string}, description: Only in the reply that begins a change of version.}
         gamesEnded: {type: integer, format: int64}
         gamesFinished: {type: integer, format: int64}
         gamesMoved: {type: integer, format: int64}
@@ -2744,6 +2787,37 @@ components:
         findings: {type: array, items: {$ref: "#/components/schemas/Finding"}}
         notes: {type: array, items: {$ref: "#/components/schemas/Finding"}}
         leftOut: {type: array, items: {$ref: "#/components/schemas/Finding"}}
+        calls: {$ref: "#/components/schemas/ServiceCheck"}
+        documents: {$ref: "#/components/schemas/ServiceCheck"}
+    ServiceCheck:
+      type: object
+      description: The replayed calls, or the sample of documents; or the `reason` for which none was checked.
+      properties:
+        checked: {type: integer, format: int64}
+        same: {type: integer, format: int64}
+        skipped: {type: integer, format: int64}
+        findings: {type: array, items: {$ref: "#/components/schemas/Finding"}}
+        reason: {type: string}
+    VersionChanges:
+      type: object
+      description: The findings of a deployment or a rollback, and whether the edition would refuse it without `force`.
+      required: [needsForce, items]
+      properties:
+        needsForce: {type: boolean}
+        items: {type: array, items: {$ref: "#/components/schemas/VersionChange"}}
+    VersionChange:
+      type: object
+      description: A change with its remedy. Its `harm` is data, clients, outdated or note.
+      required: [harm, text]
+      properties:
+        harm: {type: string}
+        text: {type: string}
+    SavedRecords:
+      type: object
+      description: A text for each record, in a form that only the command `account set-field` reads.
+      required: [items]
+      properties:
+        items: {type: array, items: {type: string}}
     Finding:
       type: object
       description: An instance that differs, throws or was not replayed; or the `count` of those left out.

@@ -1,5 +1,6 @@
 package io.muster.admin.recorded;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.capture.CaptureReader;
@@ -114,9 +115,11 @@ public final class Recordings
     }
 
     /** Replays the newest instances with a new version, which can take minutes; see {@link VersionCheck}. */
-    public ObjectNode check(final Path bundle, final int instancesMax, final Consumer<String> progress)
+    public ObjectNode check(
+        final Path bundle, final int instancesMax, final JsonNode sample, final Consumer<String> progress)
     {
-        return limited(() -> VersionCheck.run(replayableCaptures(), bundle, instancesMax, VersionCheck.TIME, progress));
+        return limited(
+            () -> VersionCheck.run(replayableCaptures(), bundle, instancesMax, sample, VersionCheck.TIME, progress));
     }
 
     private List<Path> replayableCaptures()

@@ -258,12 +258,23 @@ const drill = name => askBefore(() =>
 
 const versionIn = state => read('/v1/versions').data?.items.find(row => row.state === state);
 
-const switching = (title, notice, command, request) => ({
-    title, notice, command, request,
-    checks: [leaderCheck()],
-    steps: ['Games, queues, areas and the page change at once.', 'Rooms and layers of other versions empty.'],
-    keeps: ['Running instances, each with its version.', 'What the games have stored.']
-});
+/** The server reads whole versions for their changes, so a dialog asks once. A failure must not prevent a rollback. */
+function switching(title, notice, command, request)
+{
+    const { data, problem } = read(withQuery('/v1/versions/changes', { version: request.target }), Infinity);
+    const force = data?.needsForce || undefined;
+    return {
+        title, notice,
+        warningsTitle: 'Changes that lose data or break clients',
+        warnings: data?.items.map(change => change.text),
+        checks: [leaderCheck(), [data || problem ? true : undefined, 'The versions are compared', problem?.code]],
+        steps: ['Games, queues, areas and the page change at once.', 'Rooms and layers of other versions empty.'],
+        keeps: ['Running instances, each with its version.', 'What the games have stored.'],
+        typed: force && 'force',
+        command: command + (force ? ' --force' : ''),
+        request: { ...request, force }
+    };
+}
 
 const rollback = () => askBefore(() => switching('Roll back',
     `Version ${(versionIn('trial') ?? versionIn('current'))?.version ?? '…'} is withdrawn. New instances run ` +

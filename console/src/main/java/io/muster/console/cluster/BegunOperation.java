@@ -9,6 +9,13 @@ import java.util.function.Function;
 /** An operation that the log has. @param rest carries it out or waits for it, and returns the ended operation. */
 public record BegunOperation(Operation operation, Function<Consumer<String>, Operation> rest)
 {
+    /** Passes each warning of the operation's plan to a receiver, as a line of text. */
+    public BegunOperation warn(final Consumer<String> receiver)
+    {
+        operation.row().path("warnings").forEach((it) -> receiver.accept("warning: " + it.asText()));
+        return this;
+    }
+
     /** Returns the operation when it has ended. @param listener may receive the progress as lines of text. */
     public Operation finish(final Consumer<String> listener)
     {

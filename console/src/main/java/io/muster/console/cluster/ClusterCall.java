@@ -22,6 +22,8 @@ public enum ClusterCall
     PUT_AREA("POST /v1/areas/{area}/define", OperationKind.CHANGE_SETTING),
     DELETE_AREA("POST /v1/areas/{area}/delete", OperationKind.CHANGE_SETTING),
     VERSIONS("GET /v1/versions", null),
+    VERSION_CHANGES("GET /v1/versions/changes", null),
+    SAVED_RECORDS("GET /v1/versions/records/{collection}", null),
     QUEUES("GET /v1/queues", null),
     TICKETS("GET /v1/tickets", null),
     EXPLAIN("GET /v1/matches/{id}", null);

@@ -28,6 +28,7 @@ import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
 import io.muster.console.operate.OperationText;
+import io.muster.console.release.VersionShapes;
 import io.muster.console.report.ClusterReport;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -152,6 +154,9 @@ public final class DirectCluster implements Cluster
             case GAMES ->
                 page(listed.get().gameTypes().stream().map((game) -> Cluster.arguments().put("name", game)).toList());
             case VERSIONS -> page(versions().list());
+            case VERSION_CHANGES -> versions().changes(arguments);
+            case SAVED_RECORDS -> Cluster.arguments().set("items",
+                JSON.valueToTree(versions().review().running().recordsOf(arguments.path("collection").asText())));
             case SNAPSHOTS -> page(snapshots());
             case SETTINGS -> page(KnownSettings.read(processes()).rows(arguments.path("all").asBoolean()));
             case CRASH -> new CrashReader(cluster).of(id);
@@ -171,7 +176,7 @@ public final class DirectCluster implements Cluster
 
     private VersionChanges versions()
     {
-        return new VersionChanges(cluster, this::processes);
+        return new VersionChanges(cluster, this::processes, world);
     }
 
     @Override
@@ -186,6 +191,23 @@ public final class DirectCluster implements Cluster
     public void download(final VersionFile file, final Path target)
     {
         cluster.versions().fetch(file, target);
+    }
+
+    /**
+     * Returns a sample of the stored documents that the records of a bundle read, as {@code items}; or the
+     * {@code reason} for which there is none.
+     */
+    public ObjectNode sampleFor(final Path bundle)
+    {
+        try
+        {
+            final Set<String> collections = VersionShapes.of(bundle).savedRecords().keySet();
+            return collections.isEmpty() ? Cluster.arguments() : world.sample(collections);
+        }
+        catch (final CodedException ex)
+        {
+            return Cluster.arguments().put("reason", ex.getMessage());
+        }
     }
 
     private TicketReports tickets()
@@ -244,7 +266,7 @@ public final class DirectCluster implements Cluster
     {
         final OperationPlan plan = plan(change);
         final Operation begun = operations.begin(plan.request());
-        return new BegunOperation(begun, (listener) -> plan.stepsOrNull() != null ?
+        return new BegunOperation(plan.withWarnings(begun), (listener) -> plan.stepsOrNull() != null ?
             operations.run(begun, plan.stepsOrNull()) :
             awaitEnd(begun, (running) -> listener.accept(OperationText.progress(running))));
     }
@@ -278,7 +300,7 @@ public final class DirectCluster implements Cluster
             case "replace-ranges" -> new QueueChanges(new MatchNodes(listed.get()), reason)
                 .replace(target, change.path("by").asText(), operations);
             case "deploy" -> versions().deploy(target, change, reason);
-            case "rollback" -> versions().rollBack(target, reason);
+            case "rollback" -> versions().rollBack(target, change.path("force").asBoolean(), reason);
             case "finalize" ->
                 new UpgradeFinalizer(processes(), target).plan(change.path("withoutBackup").asBoolean(), reason);
             default -> throw new IllegalArgumentException(kind + " has steps of its own");

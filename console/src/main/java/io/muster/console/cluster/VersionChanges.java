@@ -9,6 +9,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.VersionAction;
+import io.muster.console.cluster.world.WorldCalls;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
@@ -51,12 +52,14 @@ final class VersionChanges
 
     private final LocalCluster cluster;
     private final Supplier<LocalCluster> processes;
+    private final WorldCalls world;
 
     /** @param processes returns the nodes whose names are known. */
-    VersionChanges(final LocalCluster cluster, final Supplier<LocalCluster> processes)
+    VersionChanges(final LocalCluster cluster, final Supplier<LocalCluster> processes, final WorldCalls world)
     {
         this.cluster = cluster;
         this.processes = processes;
+        this.world = world;
     }
 
     /** Returns the versions with the names of their games, newest first. */
@@ -120,7 +123,25 @@ final class VersionChanges
         return find("state=" + state).map((row) -> row.path("version").asText()).orElse("");
     }
 
-    /** @param change has the options {@code share}, {@code crashes} and {@code replaces}, or some of them. */
+    ReleaseReview review()
+    {
+        return new ReleaseReview(cluster, world, list(), level());
+    }
+
+    private ReleaseReview reviewOf(final String name, final JsonNode change)
+    {
+        return review()
+            .ofDeployment(name, change.path("share").asInt(WHOLE_SHARE) < WHOLE_SHARE, change.has("replaces"));
+    }
+
+    /** Returns the findings of the deployment of a {@code version} with a {@code share}, or else of a rollback. */
+    JsonNode changes(final JsonNode query)
+    {
+        return (query.has("version") ? reviewOf(query.path("version").asText(), query) : review().ofRollback())
+            .toJson();
+    }
+
+    /** @param change may have the options {@code share}, {@code crashes}, {@code replaces} and {@code force}. */
     OperationPlan deploy(final String name, final JsonNode change, final String reason)
     {
         prepare();
@@ -130,20 +151,27 @@ final class VersionChanges
             return new Bundle(file);
         });
         final int share = change.path("share").asInt(WHOLE_SHARE);
+        final boolean isForced = change.path("force").asBoolean();
+        final ReleaseReview planned = reviewOf(name, change);
         return new OperationPlan(OperationRequest.of(OperationKind.DEPLOY, OperationTarget.CLUSTER, reason)
-            .withTimeout(TIMEOUT).withParameters("target=" + name + " share=" + share), (operation, progress) ->
+            .withTimeout(TIMEOUT).withParameters("target=" + name + " share=" + share + auditOf(isForced)),
+            (operation, progress) ->
             {
                 final String current = in("current");
                 if (!change.path("replaces").asText(current).equals(current))
                 {
                     throw ErrorCode.VERSION_REFUSED.exception("another deployment has made " + current + " current");
                 }
-                return current.equals(name) ? name + " is current already." : release(name, bundle, progress,
-                    message(name, VersionAction.SWITCH).share((short)share)
+                // The lock of the operation begins only after the plan.
+                final ReleaseReview review = planned.current().equals(current) ? planned : reviewOf(name, change);
+                review.require(isForced);
+                final String result = current.equals(name) ? name + " is current already." :
+                    release(name, bundle, progress, message(name, VersionAction.SWITCH).share((short)share)
                     .crashesMax(change.path("crashes").asInt(CRASHES))
                     .replaced(current.isEmpty() ? Keyword.NONE : Keyword.of(current))) + (share == WHOLE_SHARE ?
                     " is current." : " gets " + share + "% of the new instances.");
-            }, true);
+                return result + review.remember();
+            }, true, planned.require(isForced));
     }
 
     private String release(
@@ -235,7 +263,7 @@ final class VersionChanges
     }
 
     /** Withdraws the trial, or else the current version. @param expected that version, or empty for any. */
-    OperationPlan rollBack(final String expected, final String reason)
+    OperationPlan rollBack(final String expected, final boolean isForced, final String reason)
     {
         prepare();
         final String trial = in("trial");
@@ -246,13 +274,18 @@ final class VersionChanges
                 name.isEmpty() ? "no version is deployed" : "a rollback would withdraw " + name + ", not " + expected);
         }
         return new OperationPlan(OperationRequest.of(OperationKind.ROLLBACK, OperationTarget.CLUSTER, reason)
-            .withTimeout(TIMEOUT).withParameters("target=" + name), (operation, progress) ->
+            .withTimeout(TIMEOUT).withParameters("target=" + name + auditOf(isForced)), (operation, progress) ->
             {
                 trySend(bytesOf(message(name, VersionAction.WITHDRAW), new byte[0]));
                 final String current = in("current");
                 return name + " is withdrawn; " +
                     (current.isEmpty() ? "the game nodes run their own jars." : current + " is current.");
-            }, false);
+            }, false, review().ofRollback().require(isForced));
+    }
+
+    private static String auditOf(final boolean isForced)
+    {
+        return isForced ? " force=true" : "";
     }
 
     private static ChangeVersionEncoder message(final String name, final VersionAction action)

@@ -2,22 +2,26 @@ package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.release.DocumentFields;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The command {@code account set-field}. */
 @Command(
     name = "set-field",
     header = "Correct fields of a document of JSON, such as that of a @Saved record.",
     description = "It is refused while a game has loaded the collection. `account documents` shows the fields.",
-    footer = "  ./muster account set-field ada daily main streak=7 gear.hat='\"straw\"' --reason ticket-81")
+    footer = "  ./muster account set-field ada daily main streak=7 gear.hat=straw --reason ticket-81")
 final class SetFieldCommand implements MusterCommand
 {
     @Mixin
@@ -48,8 +52,9 @@ final class SetFieldCommand implements MusterCommand
             .findFirst().orElseThrow(() -> ErrorCode.OPTION_INVALID.exception(
             account + " has no document " + collection + "/" + name + "; nothing was changed"));
         final ObjectNode fields = JsonArgument.objectOf("the document", document.path("text").asText());
-        values.forEach((path, json) ->
-            set(fields, path, JsonArgument.objectOf(path, "{\"value\":" + json + "}").get("value")));
+        final DocumentFields checked = new DocumentFields(fields, records(),
+            (path, json) -> JsonArgument.objectOf(path, "{\"value\":" + json + "}").get("value"));
+        values.forEach(checked::set);
         request.put("collection", collection).put("name", name).put("version", document.path("version").asLong())
             .put("text", fields.toString());
         options.printChange(
@@ -57,22 +62,21 @@ final class SetFieldCommand implements MusterCommand
         return 0;
     }
 
-    /** A misspelt field would be stored and never read, so only a field that exists can be set. */
-    private static void set(final ObjectNode fields, final String path, final JsonNode value)
+    /** The admin API of 0.4 knows no records. The present values of the document then tell the types. */
+    private List<String> records()
     {
-        final int dot = path.indexOf('.');
-        if (dot > 0 && fields.get(path.substring(0, dot)) instanceof ObjectNode nested)
+        try
         {
-            set(nested, path.substring(dot + 1), value);
+            return options.cluster().call(ClusterCall.SAVED_RECORDS, Cluster.arguments().put("collection", collection))
+                .path("items").valueStream().map(JsonNode::asText).toList();
         }
-        else if (fields.has(path))
+        catch (final CodedException ex)
         {
-            fields.set(path, value);
-        }
-        else
-        {
-            throw ErrorCode.OPTION_INVALID.exception("there is no field " + path + "; there are " +
-                fields.propertyStream().map(Map.Entry::getKey).collect(Collectors.joining(", ")));
+            if (ex.error() != ErrorCode.API_PATH_UNKNOWN)
+            {
+                throw ex;
+            }
+            return List.of();
         }
     }
 }

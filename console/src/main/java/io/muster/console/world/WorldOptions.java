@@ -58,7 +58,7 @@ final class WorldOptions
         return begun.finish(new ProgressLine(notes()));
     }
 
-    private Cluster cluster()
+    Cluster cluster()
     {
         options.refuseWithServer("--hosts", "--config", "--data");
         if (cluster == null)

@@ -206,9 +206,8 @@ class ServicesTest
     {
         operator.run("leaderboard put laps");
         resultOf(ada.services().call("club.race", "{}"));
-        operator.runRemote("account set-field KindAda card main level=\"high\" --reason typo");
-        assertEquals(RefusalCode.DOCUMENT_UNREADABLE, refusalOf(ada.services().call("club.level", "{}")).code());
-        operator.run("account set-field KindAda card main level=3 --reason ticket-81");
+        assertTrue(operator.execute("account set-field KindAda card main level=\"high\"").err().contains("type int"));
+        operator.runRemote("account set-field KindAda card main level=3 --reason ticket-81");
         assertEquals("3", resultOf(ada.services().call("club.level", "{}")));
         assertTrue(operator.run("audit").contains("ticket-81"));
     }

@@ -12,12 +12,21 @@ import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
 import io.muster.game.runner.ServiceSet;
 import io.muster.node.capture.CaptureReader;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,39 +43,87 @@ public record CallReplay(Path capture, long version, CallInput input, CallResult
     /** @throws CodedException CALL_NOT_CAPTURED. */
     public static CallReplay of(final List<Path> captures, final long callId)
     {
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        CallReplay last = null;
-        long lastNs = Long.MIN_VALUE;
-        for (final Path capture : captures)
-        {
-            try (CaptureReader reader = new CaptureReader(capture, true))
-            {
-                for (CallInput input = null; reader.next();)
-                {
-                    if (reader.direction() != CaptureWay.CALL || reader.captured().peer() != callId)
-                    {
-                        continue;
-                    }
-                    if (FrameSchema.templateId(reader.buffer(), reader.offset()) == RunCallDecoder.TEMPLATE_ID)
-                    {
-                        input = CallMessages.inputOf(
-                            new RunCallDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header));
-                    }
-                    else if (input != null && reader.captured().timeNs() >= lastNs)
-                    {
-                        final CallRanDecoder ran =
-                            new CallRanDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
-                        last = new CallReplay(capture, ran.version(), input, resultOf(ran));
-                        lastNs = reader.captured().timeNs();
-                    }
-                }
-            }
-        }
-        if (last == null)
+        final TreeMap<Long, CallReplay> byTime = new TreeMap<>();
+        captures.forEach((it) -> read(it, new CaptureReader(it, true), (id) -> id == callId, byTime::put));
+        if (byTime.isEmpty())
         {
             throw ErrorCode.CALL_NOT_CAPTURED.exception("there is no call " + callId + " in " + captures);
         }
-        return last;
+        return byTime.lastEntry().getValue();
+    }
+
+    /**
+     * Returns the newest calls of each method, the newest first.
+     *
+     * @param timeNs after which no older files are read.
+     */
+    public static List<CallReplay> newest(final List<Path> captures, final int callsMax, final long timeNs)
+    {
+        final long endNs = System.nanoTime() + timeNs;
+        final Comparator<CallReplay> order = Comparator.<CallReplay>comparingLong((it) -> -it.input.nowMs())
+            .thenComparingLong((it) -> it.input.id());
+        final Map<String, TreeSet<CallReplay>> byMethod = new HashMap<>();
+        final BiConsumer<Long, CallReplay> keep = (ranNs, call) ->
+        {
+            final TreeSet<CallReplay> calls =
+                byMethod.computeIfAbsent(call.input.trigger() + call.input.name(), (key) -> new TreeSet<>(order));
+            calls.remove(call);
+            if (!isIncomplete(call.live) && calls.add(call) && calls.size() > callsMax)
+            {
+                calls.pollLast();
+            }
+        };
+        for (final Path capture : captures)
+        {
+            int files = 1;
+            do
+            {
+                files *= 2;
+                read(capture, CaptureReader.ofNewest(capture, files), (id) -> true, keep);
+            }
+            while (files < CaptureReader.fileCount(capture) && System.nanoTime() - endNs < 0);
+        }
+        return byMethod.values().stream().flatMap(Set::stream).sorted(order).toList();
+    }
+
+    /** True if a run has ended because its input lacks something that the method reads. */
+    public static boolean isIncomplete(final CallResult result)
+    {
+        return result.effects().stream().anyMatch((it) -> it.kind() == CallEffect.Verb.WANT);
+    }
+
+    /** Passes on each run of some calls with the time of its end, and closes the reader. */
+    private static void read(
+        final Path capture,
+        final CaptureReader reader,
+        final LongPredicate isWanted,
+        final BiConsumer<Long, CallReplay> receiver)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final Map<Long, CallInput> running = new HashMap<>();
+        try (reader)
+        {
+            while (reader.next())
+            {
+                if (reader.direction() != CaptureWay.CALL || !isWanted.test(reader.captured().peer()))
+                {
+                    continue;
+                }
+                final long id = reader.captured().peer();
+                if (FrameSchema.templateId(reader.buffer(), reader.offset()) == RunCallDecoder.TEMPLATE_ID)
+                {
+                    running.put(id, CallMessages.inputOf(
+                        new RunCallDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header)));
+                }
+                else if (running.containsKey(id))
+                {
+                    final CallRanDecoder ran =
+                        new CallRanDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
+                    receiver.accept(reader.captured().timeNs(),
+                        new CallReplay(capture, ran.version(), running.remove(id), resultOf(ran)));
+                }
+            }
+        }
     }
 
     private static CallResult resultOf(final CallRanDecoder message)

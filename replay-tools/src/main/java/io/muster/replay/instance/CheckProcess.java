@@ -1,9 +1,11 @@
 package io.muster.replay.instance;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.game.GameType;
 import io.muster.game.guard.GameThread;
 import io.muster.game.jar.GameJar;
+import io.muster.game.jar.JarVersion;
 import io.muster.game.typed.TypedGameType;
 import io.muster.node.error.CodedException;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -21,7 +23,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The child process of a {@link VersionCheck}. Its first query loads the new version; each other is an instance. */
+/** The child process of a {@link VersionCheck}. Its first query loads the new version. */
 final class CheckProcess
 {
     /** A step is stopped after this processor time, which leaves room for code that is not compiled yet. */
@@ -39,8 +41,10 @@ final class CheckProcess
     /**
      * @param bundle   the new version in the first query, which has nothing else; then null.
      * @param journals files with the messages of the instance, each after its length.
+     * @param sample   stored documents. A query with neither a game nor a sample replays the calls of the captures.
      */
-    record CheckQuery(String bundle, RecordedGame game, List<String> captures, List<String> journals, long timeMs)
+    record CheckQuery(
+        String bundle, RecordedGame game, List<String> captures, List<String> journals, JsonNode sample, long timeMs)
     {
     }
 
@@ -48,7 +52,15 @@ final class CheckProcess
     {
         final CheckProcess process = new CheckProcess();
         System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-        ChildProcess.serve(CheckQuery.class, (it) -> it.bundle != null ? process.load(it.bundle) : process.watch(it));
+        ChildProcess.serve(CheckQuery.class, (it) -> it.bundle != null ? process.load(it.bundle) :
+            it.game != null ? process.watch(it) : process.checkServices(it));
+    }
+
+    private ObjectNode checkServices(final CheckQuery query)
+    {
+        final ServiceCheck services = new ServiceCheck(JarVersion.of(newTypes.get(0)), query.timeMs);
+        return query.sample.isArray() ? services.documents(query.sample) :
+            services.calls(query.captures.stream().map(Path::of).toList());
     }
 
     private ObjectNode load(final String bundle)

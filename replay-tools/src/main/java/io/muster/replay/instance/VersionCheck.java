@@ -1,6 +1,8 @@
 package io.muster.replay.instance;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.text.ValueText;
 
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  *   skipped:  [{instance, reason}]   instances that could not be compared
  *   notes:    [{instance, note}]     about instances that count as same, such as a crash that is gone
  *   leftOut:  [{count, reason}]      instances that were not tried
+ *   calls, documents: the reports of a {@link ServiceCheck}
  * </pre>
  * A finding of the kind {@code differs} has field, was and now, and one of the kind {@code throws} an exception.
  */
@@ -58,6 +61,7 @@ public final class VersionCheck
      *
      * @param captures     directories of game nodes, which may still be written to.
      * @param instancesMax is lowered to {@link #INSTANCES_MAX}.
+     * @param sample       stored documents as {@code items}, or the {@code reason} for which there are none.
      * @param progress     receives a line before each stage and each instance.
      * @throws CodedException GAME_JAR_UNUSABLE, FILE_UNWRITABLE, NOT_UP.
      */
@@ -65,6 +69,7 @@ public final class VersionCheck
         final List<Path> captures,
         final Path bundle,
         final int instancesMax,
+        final JsonNode sample,
         final Duration time,
         final Consumer<String> progress)
     {
@@ -79,7 +84,11 @@ public final class VersionCheck
             check.checkAll(journals, startNs + time.toNanos(), progress);
             journals.leftOut.forEach((reason, count) ->
                 check.report.withArray("leftOut").addObject().put("count", count).put("reason", reason));
-            return check.report;
+            progress.accept("reading stored documents");
+            check.report.set(
+                "documents", sample.has("items") ? check.checkServices(sample.get("items"), time) : sample);
+            progress.accept("replaying the captured calls");
+            return check.report.set("calls", check.checkServices(null, time));
         }
         catch (final IOException ex)
         {
@@ -95,7 +104,7 @@ public final class VersionCheck
     private Set<String> startChild()
     {
         child = new ChildProcess(CheckProcess.class);
-        final ObjectNode loaded = ask(new CheckProcess.CheckQuery(bundle.toString(), null, null, null, 0));
+        final ObjectNode loaded = ask(new CheckProcess.CheckQuery(bundle.toString(), null, null, null, null, 0));
         if (loaded == null)
         {
             throw ErrorCode.GAME_JAR_UNUSABLE.exception(bundle + " hangs or ends the process while it is loaded");
@@ -138,7 +147,7 @@ public final class VersionCheck
         }
         final ObjectNode outcome = ask(new CheckProcess.CheckQuery(null, game,
             captures.stream().map(Path::toString).toList(), parts.stream().map((it) -> it.file().toString()).toList(),
-            INSTANCE_MS_MAX));
+            null, INSTANCE_MS_MAX));
         if (outcome == null || outcome.path("restart").asBoolean())
         {
             child.kill();
@@ -152,6 +161,25 @@ public final class VersionCheck
         final ObjectNode ended = ChildProcess.JSON.createObjectNode();
         final String fault = "the game has ended or blocked the process of the replay";
         ended.putObject("finding").put("kind", "throws").put("text", fault).put("exception", fault);
+        return ended;
+    }
+
+    /** Documents and calls each have half as much time as the games. @param documents null for the calls. */
+    private ObjectNode checkServices(final JsonNode documents, final Duration time)
+    {
+        if (child == null || !child.isAlive())
+        {
+            startChild();
+        }
+        final ObjectNode outcome = ask(new CheckProcess.CheckQuery(
+            null, null, captures.stream().map(Path::toString).toList(), null, documents, time.toMillis() / 2));
+        if (outcome != null)
+        {
+            return ChildProcess.orThrow(outcome);
+        }
+        final ObjectNode ended = ChildProcess.JSON.createObjectNode();
+        ended.putArray("findings").addObject().put("kind", "throws")
+            .put("text", "the new version has ended or blocked the process of the check");
         return ended;
     }
 

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.muster.node.text.PlainJson.JSON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -190,7 +191,8 @@ class VersionReplayTest
     void shouldReportWhatANewVersionDoesOtherwiseButNotItsOtherTypes()
     {
         final ObjectNode report = VersionCheck.run(
-            List.of(dir.resolve("game-1"), dir.resolve("game-2")), newJar, 12, VersionCheck.TIME, (line) -> {});
+            List.of(dir.resolve("game-1"), dir.resolve("game-2")), newJar, 12, JSON.createObjectNode(),
+            VersionCheck.TIME, (line) -> {});
 
         assertEquals(List.of(
             "tick 41, snapshot: Sum.sum was 6, now 7",
@@ -208,8 +210,8 @@ class VersionReplayTest
     @Test
     void shouldSayHowManyInstancesAreLeftOut()
     {
-        final ObjectNode report =
-            VersionCheck.run(List.of(dir.resolve("game-1")), newJar, 3, Duration.ZERO, (line) -> {});
+        final ObjectNode report = VersionCheck.run(
+            List.of(dir.resolve("game-1")), newJar, 3, JSON.createObjectNode(), Duration.ZERO, (line) -> {});
 
         assertEquals("[{\"count\":5,\"reason\":\"older than the newest 3\"}," +
             "{\"count\":3,\"reason\":\"the time of the check has ended\"}]", report.get("leftOut").toString());

@@ -206,14 +206,15 @@ final class DevServer implements Node
 
     /**
      * Puts the given value of {@code master.strict} into the log, which may have another value from an earlier run.
-     * The log of an earlier release is first raised to the level that has the setting, and versions.
+     * The log of an earlier release is first raised to the level that has the setting, versions and the edition.
      */
     private void applySettings()
     {
+        final int level = Capability.RELEASE_SHAPES.level();
         final Optional<NodeStatus> master = server.cluster().status(server.node(ProcessKind.MASTER));
-        if (master.filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < Capability.VERSIONS.level()).isPresent())
+        if (master.filter((it) -> it.number(NodeStatus.FEATURE_LEVEL) < level).isPresent())
         {
-            change("/settings/feature-level?level=" + Capability.VERSIONS.level());
+            change("/settings/feature-level?level=" + level);
         }
         if (master.filter((it) -> it.number(NodeStatus.STRICT) == (isStrict ? 1 : 0)).isEmpty())
         {

@@ -9,6 +9,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
+import java.io.PrintWriter;
+
 /** The options of all commands that change the current version. */
 final class ChangeOptions
 {
@@ -25,7 +27,9 @@ final class ChangeOptions
     /** Shows the progress of an operation, and prints its result. Returns the exit status. */
     int finish(final BegunOperation begun, final CommandSpec spec)
     {
-        final Operation ended = begun.finish(new ProgressLine(spec.commandLine().getErr()));
+        final PrintWriter err = spec.commandLine().getErr();
+        final Operation ended = begun.warn(err::println).finish(new ProgressLine(err));
+        begun.operation().row().optional("warnings").ifPresent((it) -> ended.row().set("warnings", it));
         spec.commandLine().getOut().println(isJson ? JsonFileOption.pretty(ended.row()) :
             "Version " + ended.text("phase") + " (" + ended + ")");
         return 0;

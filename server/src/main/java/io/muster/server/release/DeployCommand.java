@@ -37,9 +37,9 @@ import java.util.Optional;
         "With --server the token needs the role deployer or admin." },
     exitCodeList = {
         "0:deployed; or the dry run or the check is done",
-        "1:the check has found games that throw or differ",
+        "1:the check has found games or calls that throw or differ, or unreadable documents",
         "2:the project is not valid",
-        "4:refused; the current version stays" },
+        "4:refused, or the dry run would be; the current version stays" },
     footer = {
         "  ./muster deploy my-game --data /var/lib/muster",
         "  ./muster deploy my-game --check",
@@ -53,14 +53,17 @@ public final class DeployCommand implements MusterCommand
     @Mixin
     private ChangeOptions options;
 
+    @Mixin
+    private ForceOption force;
+
     @Parameters(paramLabel = "PROJECT",
         description = "a project of `muster new`; a jar, or a directory with one; or a name from `muster versions`")
     private Path root;
 
-    @Option(names = "--dry-run", description = "only print what would change, and which clients would be locked out")
+    @Option(names = "--dry-run", description = "only print what would change, and which data or clients would break")
     private boolean isDryRun;
 
-    @Option(names = "--check", description = "only replay recorded games with the version, and report differences")
+    @Option(names = "--check", description = "only try the version on recorded games and calls, and on documents")
     private boolean isCheck;
 
     @Option(names = "--instances", paramLabel = "N", defaultValue = "100",
@@ -88,7 +91,7 @@ public final class DeployCommand implements MusterCommand
             throw ErrorCode.OPTION_INVALID.exception("--share is a whole percentage from 1% to 100%, not " + share);
         }
         final Cluster cluster = options.cluster.cluster();
-        final ObjectNode trial = Cluster.arguments()
+        final ObjectNode trial = force.addTo(Cluster.arguments())
             .put("share", Integer.parseInt(share.replaceAll("\\D", ""))).put("crashes", crashesMax);
         final String name = String.valueOf(root.getFileName());
         final Optional<VersionFile> stored = VersionFile.named(name + ".jar").filter((file) -> !Files.exists(root) &&
@@ -100,7 +103,7 @@ public final class DeployCommand implements MusterCommand
             release.warn(this::warn);
             if (isDryRun)
             {
-                new DryRun(release, cluster, spec.commandLine().getOut()).print();
+                new DryRun(release, cluster, spec.commandLine().getOut()).print(trial);
             }
             return isCheck ? check(release) :
                 isDryRun ? 0 : options.finish(release.begin(cluster, options.reason, trial), spec);
@@ -145,6 +148,6 @@ public final class DeployCommand implements MusterCommand
         {
             ReplayCheck.print(report, spec.commandLine().getOut());
         }
-        return report.path("findings").isEmpty() ? 0 : 1;
+        return report.findValues("findings").stream().allMatch(JsonNode::isEmpty) ? 0 : 1;
     }
 }

@@ -1,11 +1,13 @@
 package io.muster.server.release;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.game.typed.wire.GameShape;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.PrintWriter;
@@ -24,7 +26,8 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
 {
     private static final String TYPES = "types/";
 
-    void print()
+    /** @param options of the operation. @throws CodedException VERSION_REFUSED if the deployment would be. */
+    void print(final ObjectNode options)
     {
         requireGames();
         requireLeaderboards();
@@ -38,9 +41,39 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         final List<String> lockedOut = cluster.items(ClusterCall.VERSIONS).stream()
             .filter((row) -> row.path("state").asText().matches("current|trial|jar") || row.path("players").asInt() > 0)
             .flatMap(this::lockedOut).toList();
+        final JsonNode changes = changes(options);
+        Cluster.itemsOf(changes).stream().filter((it) -> !it.path("harm").asText().equals("outdated"))
+            .forEach((it) -> out.println("warning: " + it.path("text").asText()));
         lockedOut.forEach(out::println);
-        out.println(lockedOut.isEmpty() ? "No client would be locked out. Nothing was changed." :
-            "Such clients would finish their games, and then get the event outdated. Nothing was changed.");
+        final List<String> harms = changes.findValuesAsText("harm");
+        out.println((!lockedOut.isEmpty() ? "Such clients would finish their games, and then get the event outdated. " :
+            harms.contains("data") || harms.contains("clients") ? "" : "No client would be locked out. ") +
+            "Nothing was changed.");
+        if (changes.path("needsForce").asBoolean() && !options.has("force"))
+        {
+            throw ErrorCode.VERSION_REFUSED.exception(
+                "the deployment would lose data or break clients, so it needs --force");
+        }
+    }
+
+    /** A dry run also works where no version can be uploaded yet, and with the admin API of 0.4. */
+    private JsonNode changes(final ObjectNode options)
+    {
+        final ObjectNode query = options.deepCopy().retain("share");
+        try
+        {
+            return cluster.call(ClusterCall.VERSION_CHANGES, query.put("version", cluster.upload(release.bundle)));
+        }
+        catch (final CodedException ex)
+        {
+            if (query.has("version") ? ex.error() != ErrorCode.API_PATH_UNKNOWN :
+                ex.error() != ErrorCode.VERSION_REFUSED && ex.error() != ErrorCode.ROLE_MISSING)
+            {
+                throw ex;
+            }
+            out.println("Documents, timers and methods are not compared: " + ex.getMessage());
+            return Cluster.arguments();
+        }
     }
 
     private void requireLeaderboards()

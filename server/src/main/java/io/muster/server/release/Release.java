@@ -130,10 +130,11 @@ public final class Release
         return cluster.begin(Cluster.change("deploy", cluster.upload(bundle), reason).setAll(options));
     }
 
-    /** Makes the version current. */
+    /** Makes the version current on the server of its author, who gets each finding as a warning. */
     public void deploy(final Cluster cluster, final String reason)
     {
-        begin(cluster, reason, Cluster.arguments()).finish((progress) -> {}).requireDone();
+        begin(cluster, reason, Cluster.arguments().put("force", true)).warn(System.out::println)
+            .finish((progress) -> {}).requireDone();
     }
 
     /** Returns the name of the current version of a cluster. */

@@ -22,7 +22,8 @@ record ReplayCheck(Release release, ClusterOption options, ProgressLine line)
         try
         {
             return options.data().isEmpty() ? runRemotely(instancesMax) :
-                new Recordings(options.requireData().toString(), "").check(release.bundle, instancesMax, line::begin);
+                new Recordings(options.requireData().toString(), "")
+                .check(release.bundle, instancesMax, options.direct().sampleFor(release.bundle), line::begin);
         }
         finally
         {
@@ -60,8 +61,25 @@ record ReplayCheck(Release release, ClusterOption options, ProgressLine line)
             out.println("instance " + it.path("instance").asText() + " is skipped: " + it.path("reason").asText()));
         report.path("leftOut").forEach((it) ->
             out.println("left out: " + it.path("count").asText() + ", since " + it.path("reason").asText()));
+        printPart(report.path("calls"), "Replayed calls: ", ". Unchanged: ", out);
+        printPart(report.path("documents"), "Sampled documents: ", ". Readable: ", out);
         out.println("Replayed games: " + report.path("checked").asInt() + ". Unchanged: " +
             report.path("same").asInt() + ". Different or throwing: " + report.path("findings").size() +
             ". Nothing was deployed.");
+    }
+
+    private static void printPart(final JsonNode part, final String checked, final String same, final PrintWriter out)
+    {
+        part.path("findings").forEach((it) -> out.println(it.path("text").asText() +
+            (it.path("count").asInt() > 1 ? " (and " + (it.path("count").asInt() - 1) + " more)" : "")));
+        if (part.has("reason"))
+        {
+            out.println(checked + "none, because of " + part.path("reason").asText());
+        }
+        else if (part.path("checked").asInt() + part.path("skipped").asInt() > 0)
+        {
+            out.println(checked + part.path("checked").asInt() + same + part.path("same").asInt() + ". Skipped: " +
+                part.path("skipped").asInt() + ".");
+        }
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
     name = "rollback",
     header = "Withdraw the trial, or else go back to the version before the current one.",
     description = "Instances of the withdrawn version play to their end. Each further rollback goes back one more" +
-        " version, up to eight.",
+        " version, up to eight. With an edition, a rollback that would make stored data unreadable needs --force.",
     footer = { "  ./muster rollback", "  ./muster rollback --from 3k8f0d2m7q1x --reason \"shop is empty\"" })
 public final class RollbackCommand implements MusterCommand
 {
@@ -23,6 +23,9 @@ public final class RollbackCommand implements MusterCommand
     @Mixin
     private ChangeOptions options;
 
+    @Mixin
+    private ForceOption force;
+
     @Option(names = "--from", paramLabel = "VERSION", description = "refuse if another version would be withdrawn")
     private String expected = "";
 
@@ -30,6 +33,6 @@ public final class RollbackCommand implements MusterCommand
     public Integer call()
     {
         return options.finish(
-            options.cluster.cluster().begin(Cluster.change("rollback", expected, options.reason)), spec);
+            options.cluster.cluster().begin(force.addTo(Cluster.change("rollback", expected, options.reason))), spec);
     }
 }

@@ -37,7 +37,8 @@ public record StartDeployment(Cluster cluster, Path bundle, Path history)
         if (!version.equals(current))
         {
             VersionParts.reportDeletions(cluster, System.out::println, () ->
-                cluster.run(Cluster.change("deploy", cluster.upload(bundle), "start of a server")));
+                cluster.begin(Cluster.change("deploy", cluster.upload(bundle), "start of a server"))
+                .warn(System.out::println).finish((progress) -> {}).requireDone());
         }
         own.remove(version);
         own.add(version);

@@ -70,7 +70,8 @@ function view(question, values)
     const checks = isLive() ? question.checks : [[false, 'This page is live']];
     const items = lines => lines.map(line => html`<li>${line}</li>`);
     return html`${heading(title + '?')}<div class="ask-body"><p class="lead">${notice}</p>
-        <section ${!warnings.length && 'hidden'}><h3>Games that cannot move</h3><ul>${items(warnings)}</ul></section>
+        <section ${!warnings.length && 'hidden'}><h3>${question.warningsTitle ?? 'Games that cannot move'}</h3>
+        <ul>${items(warnings)}</ul></section>
         <div class="fields">${fields}</div>
         <section class="checks"><h3>${checks.some(([holds]) => holds === false) ? 'Not possible now' : 'Preconditions'}
         ${quiet('checked every second')}</h3><ul>${checks.map(checkLine)}</ul></section>

@@ -13,6 +13,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,6 +89,32 @@ public final class WorldCalls
     public ShardAddition shardAddition(final JsonNode arguments, final Requester requester)
     {
         return new ShardAddition(worldNodes, operations, arguments, requester);
+    }
+
+    /** Returns the texts of the history of shapes, the oldest first. */
+    public List<String> shapeHistory()
+    {
+        final List<String> texts = new ArrayList<>();
+        JsonNode page = JSON.createObjectNode().put("next", 0);
+        while (page.has("next"))
+        {
+            page = worldNodes.ask("/releases/history", JSON.createObjectNode().set("after", page.get("next")));
+            page.path("items").forEach((it) -> texts.add(it.asText()));
+        }
+        return texts;
+    }
+
+    /** Adds a text to the history of shapes. A repeat is harmless. */
+    public void rememberShape(final String text)
+    {
+        worldNodes.ask("/releases/remember", JSON.createObjectNode().put("text", text));
+    }
+
+    /** Returns the documents that some accounts have in some collections, as {@code items}. */
+    public ObjectNode sample(final Set<String> collections)
+    {
+        return worldNodes.ask(
+            "/releases/sample", JSON.createObjectNode().set("collections", JSON.valueToTree(collections)));
     }
 
     /** Only the masters know who is online. Without them {@code isOnline} is null, and the rest is still shown. */
