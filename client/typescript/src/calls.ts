@@ -21,6 +21,9 @@ interface Call {
     isWrite: boolean;
     attempts: number;
     dueMs: number;
+
+    /** The parts of the result of a service so far. */
+    result: string;
     reply: Deferred<Message>;
 }
 
@@ -49,7 +52,7 @@ export class Calls {
             throw new Refusal('CALLS_TOO_MANY');
         }
         const reply = new Deferred<Message>();
-        this.#pending.push({ id: this.nextId(), name, parts, isWrite, attempts: 0, dueMs: 0, reply });
+        this.#pending.push({ id: this.nextId(), name, parts, isWrite, attempts: 0, dueMs: 0, result: '', reply });
         this.send();
         return reply.promise;
     }
@@ -73,7 +76,16 @@ export class Calls {
     /** An earlier attempt of a write may have been stored, so the lack of a world node never refuses a write. */
     onReply(id: number, reply: Message): void {
         const call = this.#pending.find(it => it.id === id);
-        if (call && reply.message !== 'Refused' && reply.message !== 'CallRefused') {
+        if (call && reply.message === 'ServiceReplied') {
+            reply.result = call.result += reply.result;
+        }
+        if (call && reply.message === 'ServiceReplied' && reply.nextStart) {
+            // The call keeps its place and its world node. The new id drops the repeats of the last part.
+            call.parts = [{ ...call.parts[0], start: reply.nextStart }];
+            call.id = this.nextId();
+            call.attempts--;
+            call.dueMs = 0;
+        } else if (call && reply.message !== 'Refused' && reply.message !== 'CallRefused') {
             this.#take(call).resolve(reply);
         } else if (call && (reply.message === 'Refused' || reply.message === 'CallRefused') &&
             !isTemporary(reply) && !(call.isWrite && reply.code === 'NO_WORLD_NODE')) {

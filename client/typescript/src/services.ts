@@ -19,7 +19,7 @@ export class Services {
      * CALL_DECLINED, and the code of its author as the message.
      */
     async call<T>(method: string, values: object = {}): Promise<T> {
-        const parts = [{ method, arguments: JSON.stringify(values) }];
+        const parts = [{ method, takesParts: true, arguments: JSON.stringify(values) }];
         return JSON.parse((await this.session.write('CallService', parts, 'ServiceReplied')).result) as T;
     }
 

@@ -92,7 +92,14 @@ export class Store {
     constructor(private readonly session: Session) {}
 
     async balances(): Promise<Map<string, number>> {
-        return balancesOf(await this.session.call('ReadBalances', {}, 'BalancesRead'));
+        for (let all: Message<'BalancesRead'> | undefined; ;) {
+            const reply: Message<'BalancesRead'> = await this.session.call('ReadBalances',
+                { takesParts: true, start: all?.balances.length, version: all?.version }, 'BalancesRead');
+            all = reply.version === all?.version ? { ...reply, balances: [...all.balances, ...reply.balances] } : reply;
+            if (!reply.hasMore) {
+                return balancesOf(all);
+            }
+        }
     }
 
     /**

@@ -57,7 +57,22 @@ namespace Muster
 
         internal Store(Session session) => _session = session;
 
-        public Task<IReadOnlyDictionary<string, long>> BalancesAsync() => BalancesAsync(_session, new ReadBalances());
+        public async Task<IReadOnlyDictionary<string, long>> BalancesAsync()
+        {
+            var balances = new Dictionary<string, long>();
+            for (long version = 0; ;)
+            {
+                BalancesRead page = await _session.CallAsync<BalancesRead>(
+                    new ReadBalances { TakesParts = true, Start = balances.Count, Version = version });
+                balances = page.Version == version ? balances : new();
+                version = page.Version;
+                page.Balances.ForEach(it => balances[it.Asset] = it.Amount);
+                if (!page.HasMore)
+                {
+                    return balances;
+                }
+            }
+        }
 
         /// <summary>
         /// Passes all balances to a listener: now, after each change from outside the player's game, after a game's

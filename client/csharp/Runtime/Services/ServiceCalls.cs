@@ -36,7 +36,10 @@ namespace Muster
         public async Task<string> CallAsync(string method, string arguments = "{}") =>
             (await _session.WriteAsync<ServiceReplied>((writer, number) => new[]
             {
-                new CallService { Writer = writer, Number = number, Method = method, Arguments = arguments },
+                new CallService
+                {
+                    Writer = writer, Number = number, Method = method, Arguments = arguments, TakesParts = true,
+                },
             })).Result;
 
         /// <summary>

@@ -82,7 +82,16 @@ namespace Muster
                 CallRefused refused => (refused.Code, refused.UntilMs, refused.Detail),
                 _ => (RefusalCode.None, 0L, ""),
             };
-            if (call != null && code == RefusalCode.None)
+            if (call != null && reply is ServiceReplied replied)
+            {
+                replied.Result = call.Result += replied.Result;
+            }
+            if (call?.Parts[0] is CallService request && reply is ServiceReplied { NextStart: > 0 } part)
+            {
+                // The call keeps its place and its world node. The new id drops the repeats of the last part.
+                (request.Start, call.Id, call.Attempts, call.DueMs) = (part.NextStart, NextId(), call.Attempts - 1, 0);
+            }
+            else if (call != null && code == RefusalCode.None)
             {
                 Take(call).Resolve(reply);
             }
@@ -114,7 +123,10 @@ namespace Muster
             internal Call(long id, IReadOnlyList<Message> parts, bool isWrite, Deferred<Message> reply) =>
                 (Id, Parts, IsWrite, Reply) = (id, parts, isWrite, reply);
 
-            internal long Id { get; }
+            internal long Id { get; set; }
+
+            /// <summary>The parts of the result of a service so far.</summary>
+            internal string Result { get; set; } = "";
 
             internal IReadOnlyList<Message> Parts { get; }
 

@@ -34,14 +34,15 @@ export class Calls
 
     /**
      * @param {string} name
+     * @param {object} [values]
      * @returns {Promise<Message>} the reply.
      */
-    call(name)
+    call(name, values = {})
     {
         return new Promise((resolve, reject) =>
         {
             this.#channel.requireOpen();
-            const call = { name, callId: this.nextId(), attempt: 0, resolve, reject };
+            const call = { ...values, name, callId: this.nextId(), attempt: 0, resolve, reject };
             this.#pending.set(call.callId, call);
             this.#channel.send(name, call);
         });

@@ -157,7 +157,15 @@ export class Player
     /** @returns {Promise<Map<string, bigint>>} the currencies and items of the account. */
     async balances()
     {
-        const { balances } = await this.#calls.call('ReadBalances');
+        let balances = [];
+        for (let version = 0n, hasMore = true; hasMore;)
+        {
+            const page =
+                await this.#calls.call('ReadBalances', { takesParts: 'TRUE', start: balances.length, version });
+            balances = page.version === version ? balances.concat(page.balances) : page.balances;
+            version = page.version;
+            hasMore = page.hasMore === 'TRUE';
+        }
         return new Map(balances.map(({ asset, amount }) => [asset, amount]));
     }
 

@@ -36,6 +36,9 @@ final class Architecture
     /** Every module may use the reader of JSON. It is in game-api, which can depend on no other module. */
     private static final String JSON = "io.muster.game.json";
 
+    /** World nodes and rehearsals refuse by the same code. */
+    private static final String LIMITS = "io.muster.game.limit";
+
     /**
      * A row of the table of modules in ARCHITECTURE.md: a module, its purpose, and the modules that it may use. The
      * packages of {@code failover-tests} begin with the first half of the module's name, and so do those of {@code
@@ -76,7 +79,8 @@ final class Architecture
                 .toArray(String[]::new);
             final List<JavaClass> own = all.that(resideInAPackage("io.muster." + module + "..")).stream().toList();
             dependencies(Set.copyOf(own)::contains,
-                resideInAPackage("io.muster..").and(not(resideInAnyPackage(packages))).and(not(resideInAPackage(JSON))))
+                resideInAPackage("io.muster..").and(not(resideInAnyPackage(packages)))
+                .and(not(resideInAnyPackage(JSON, LIMITS))))
                 .forEach(errors::add);
         });
         all.stream()
@@ -137,7 +141,8 @@ final class Architecture
             classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner", "io.muster.game.service")
                 .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
-                    "io.muster.game", "io.muster.game.runner", "io.muster.game.service", JSON, "org.agrona..", "java..")
+                    "io.muster.game", "io.muster.game.runner", "io.muster.game.service", JSON, LIMITS,
+                    "org.agrona..", "java..")
                     .or(describe("arrays", JavaClass::isArray))),
             noClasses().that().resideInAPackage("io.muster.game.samples..")
                 .should().dependOnClassesThat(resideInAnyPackage("io.aeron..", "io.muster.node..")))

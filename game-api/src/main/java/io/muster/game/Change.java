@@ -1,5 +1,6 @@
 package io.muster.game;
 
+import io.muster.codecs.world.StoreLimits;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,10 +23,10 @@ public final class Change
     }
 
     /** Maximum length of a name or a reason, in bytes of UTF-8. */
-    public static final int NAME_BYTES_MAX = 48;
+    public static final int NAME_BYTES_MAX = StoreLimits.NAME_BYTES_MAX;
 
     /** Upper limit of an amount and of a balance: 2^53 - 1, which JavaScript holds exactly. */
-    public static final long AMOUNT_MAX = (1L << 53) - 1;
+    public static final long AMOUNT_MAX = StoreLimits.BALANCE_MAX;
 
     /** The expected version of a change that applies to any version. */
     public static final long ANY_VERSION = -1;

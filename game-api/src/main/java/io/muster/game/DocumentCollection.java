@@ -1,5 +1,6 @@
 package io.muster.game;
 
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.runner.SavedDocuments;
 
 /**
@@ -14,7 +15,7 @@ import io.muster.game.runner.SavedDocuments;
 public record DocumentCollection(String name, int bytesMax, boolean isPublic, boolean isWritable)
 {
     /** Upper limit of {@link #bytesMax}. */
-    public static final int BYTES_MAX = 65_536;
+    public static final int BYTES_MAX = StoreLimits.DOCUMENT_BYTES_MAX;
 
     /** The collection of {@link Account#rating ratings}. It is always loaded, and no game can write it. */
     public static final String RATINGS = "ratings";

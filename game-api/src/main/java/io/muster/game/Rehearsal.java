@@ -211,9 +211,7 @@ public final class Rehearsal extends LegacyRehearsal
         final long id = player.accountId();
         check(id > 0 && player.account().equals(new Account(id)),
             "the account needs a positive id and no contents: set those with store().preset");
-        check(IntStream.range(0, seatsMax())
-            .noneMatch((it) -> isTaken(it) && runner.stage().player(it).accountId() == id),
-            "the account has a seat already");
+        check(!isPlaying(id), "the account has a seat already");
         if (!setup.type().usesStore())
         {
             return player;
@@ -229,6 +227,12 @@ public final class Rehearsal extends LegacyRehearsal
     {
         IntStream.range(0, seatsMax()).filter((it) -> isTaken(it) && runner.stage().player(it).accountId() == accountId)
             .forEach((seat) -> runner.queueChange(seat, change));
+    }
+
+    boolean isPlaying(final long accountId)
+    {
+        return !isOver() && IntStream.range(0, seatsMax())
+            .anyMatch((it) -> isTaken(it) && runner.stage().player(it).accountId() == accountId);
     }
 
     /** Removes a player that leaves. */

@@ -1,12 +1,15 @@
 package io.muster.game;
 
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.WriteOutcome.Cause;
+import io.muster.game.limit.AccountLimits;
 import io.muster.game.runner.GameTrade;
 import io.muster.game.runner.GameWrite;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,11 +26,6 @@ import java.util.TreeMap;
  */
 public final class RehearsalStore
 {
-    /** The limits of an account. They equal those of the real store, whose codecs this module must not need. */
-    static final int DOCUMENTS_MAX = 1_024;
-    static final int DOCUMENT_BYTES_MAX = 1 << 20;
-    static final int BALANCES_MAX = 512;
-
     private final Map<Long, Account> accounts = new HashMap<>();
     private final Map<Long, List<Change>> ledgers = new HashMap<>();
     /** The fence of the last seat of each account. Only that seat may change documents. */
@@ -35,6 +33,9 @@ public final class RehearsalStore
 
     /** The rehearsal of that seat, which is told of the changes that others make. */
     private final Map<Long, Rehearsal> watchers = new HashMap<>();
+
+    /** Grants that nobody could refuse any more, and that their accounts cannot take yet. */
+    private final List<Map.Entry<Long, Change>> debts = new ArrayList<>();
     private long lastVersion;
 
     /** Creates a store whose accounts are empty. */
@@ -92,7 +93,10 @@ public final class RehearsalStore
     WriteOutcome apply(final GameWrite write, final long fence, final Rehearsal writer)
     {
         final Change last = write.changes().get(write.changes().size() - 1);
-        return GameTrade.is(last) ? trade(write, GameTrade.of(last), writer) : applyOwn(write, fence, writer);
+        final WriteOutcome outcome =
+            GameTrade.is(last) ? trade(write, GameTrade.of(last), writer) : applyOwn(write, fence, writer);
+        payDebts();
+        return outcome;
     }
 
     private WriteOutcome trade(final GameWrite write, final GameTrade trade, final Rehearsal writer)
@@ -109,14 +113,50 @@ public final class RehearsalStore
             final List<Change> both = new ArrayList<>();
             wanted.forEach((asset, amount) -> both.add(Change.spend(asset, amount, reason)));
             both.addAll(given);
-            change(write.accountId(), change(trade.account(), both) != Cause.NONE ? given :
+            pay(write.accountId(), change(trade.account(), both) != Cause.NONE ? given :
                 wanted.keySet().stream().map((asset) -> Change.grant(asset, wanted.get(asset), reason)).toList());
         }
         return outcome;
     }
 
-    /** For {@link ServiceRehearsal}: like {@link #preset}, but returns a refusal. */
-    Cause change(final long accountId, final List<Change> changes)
+    /** Applies the changes of a call. Returns NONE, or the code of the refusal. */
+    String commit(final long accountId, final List<Change> changes)
+    {
+        final Rehearsal game = watchers.get(accountId);
+        final boolean isOfSeat = game != null && game.runner().setup().type().collections().stream()
+            .anyMatch((loaded) -> changes.stream().anyMatch((it) -> it.collection().equals(loaded.name())));
+        if (isOfSeat && game.isPlaying(accountId))
+        {
+            return "DOCUMENT_IN_PLAY";
+        }
+        final Cause cause = change(accountId, changes);
+        if (isOfSeat && cause == Cause.NONE)
+        {
+            // A late save of the last seat would replace the newer documents.
+            holders.merge(accountId, 1L, Long::sum);
+        }
+        payDebts();
+        return cause.name();
+    }
+
+    /** Applies each grant now, or as soon as the account can take it. */
+    void pay(final long accountId, final List<Change> grants)
+    {
+        grants.forEach((it) -> debts.add(Map.entry(accountId, it)));
+        payDebts();
+    }
+
+    private void payDebts()
+    {
+        debts.removeIf((it) -> change(it.getKey(), List.of(it.getValue())) == Cause.NONE);
+    }
+
+    boolean canTake(final long accountId, final Map<String, Long> amounts)
+    {
+        return AccountLimits.canTake(account(accountId).balances(), freeBalancesOf(account(accountId)), amounts);
+    }
+
+    private Cause change(final long accountId, final List<Change> changes)
     {
         return applyOwn(new GameWrite(0, accountId, changes), fenceOf(accountId), null).cause();
     }
@@ -189,18 +229,22 @@ public final class RehearsalStore
 
     private static Cause changeBalance(final Map<String, Long> balances, final Change change)
     {
-        final long amount = balances.merge(change.name(), change.delta(), Long::sum);
-        if (amount < 0)
-        {
-            return Cause.BALANCE_TOO_LOW;
-        }
-        return amount > Change.AMOUNT_MAX ? Cause.BALANCE_TOO_HIGH : Cause.NONE;
+        final long before = balances.getOrDefault(change.name(), 0L);
+        balances.put(change.name(), before + change.delta());
+        return Cause.valueOf(AccountLimits.refusalOf(before, change.delta()));
     }
 
     private static boolean isOverfull(final Account account)
     {
-        return account.documents().size() > DOCUMENTS_MAX || account.balances().size() > BALANCES_MAX ||
-            account.documents().stream().mapToLong((it) -> it.contents().capacity()).sum() > DOCUMENT_BYTES_MAX;
+        final LongSummaryStatistics counted = account.documents().stream()
+            .filter((it) -> !it.collection().equals(DocumentCollection.RATINGS))
+            .mapToLong((it) -> it.contents().capacity()).summaryStatistics();
+        return AccountLimits.isOverfull(counted.getCount(), counted.getSum(), freeBalancesOf(account));
+    }
+
+    private static int freeBalancesOf(final Account account)
+    {
+        return StoreLimits.ACCOUNT_BALANCES_MAX - account.balances().size();
     }
 
     /** Returns a store with the same contents, which continues independently. */
@@ -210,6 +254,7 @@ public final class RehearsalStore
         copy.accounts.putAll(accounts);
         ledgers.forEach((id, entries) -> copy.ledgers.put(id, new ArrayList<>(entries)));
         copy.holders.putAll(holders);
+        copy.debts.addAll(debts);
         copy.lastVersion = lastVersion;
         return copy;
     }

@@ -1,17 +1,18 @@
 package io.muster.game;
 
+import io.muster.game.limit.AccountLimits;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallEffect.Verb;
-import io.muster.game.runner.Json;
+import io.muster.game.runner.CallResult;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies the effects of rehearsed calls, all or none, with the rules of a world node. */
@@ -35,9 +36,17 @@ final class RehearsedEffects
         this.store = store;
     }
 
-    /** Returns NONE, or the code of the refusal. */
-    String apply(final long accountId, final List<CallEffect> effects)
+    /**
+     * Returns NONE, or the code of the refusal.
+     *
+     * @param hasCaller false for a timer or a hook, whose full receiver is owed its assets.
+     */
+    String apply(final long accountId, final List<CallEffect> effects, final boolean hasCaller)
     {
+        if (hasCaller && !haveReceiversRoom(effects))
+        {
+            return "RECEIVER_FULL";
+        }
         final List<Change> changes = new ArrayList<>();
         for (final CallEffect it : effects)
         {
@@ -52,12 +61,53 @@ final class RehearsedEffects
             }
             changes.addAll(changesOf(it, offer));
         }
-        final WriteOutcome.Cause cause = store.change(accountId, changes);
-        if (cause == WriteOutcome.Cause.NONE)
+        final String code = hasTooManyTimers(accountId, effects) ? "OWNER_FULL" : store.commit(accountId, changes);
+        if (code.equals(CallResult.NONE))
         {
             effects.forEach((it) -> deliver(accountId, it));
         }
-        return cause.name();
+        return code;
+    }
+
+    private boolean haveReceiversRoom(final List<CallEffect> effects)
+    {
+        return effects.stream().filter((it) -> it.kind() == Verb.TRANSFER).collect(Collectors.groupingBy(
+            CallEffect::account, Collectors.toMap(CallEffect::name, CallEffect::amount, Long::sum)))
+            .entrySet().stream().allMatch((it) -> store.canTake(it.getKey(), it.getValue()));
+    }
+
+    private boolean hasTooManyTimers(final long accountId, final List<CallEffect> effects)
+    {
+        final List<CallEffect> before =
+            waiting.stream().filter((it) -> it.accountId == accountId).map(Due::effect).toList();
+        return AccountLimits.hasTooManyTimers(
+            timersAfter(before.stream()), timersAfter(Stream.concat(before.stream(), effects.stream())));
+    }
+
+    private static int timersAfter(final Stream<CallEffect> effects)
+    {
+        final Set<List<Object>> timers = new HashSet<>();
+        effects.forEach((it) ->
+        {
+            if (it.kind() == Verb.SCHEDULE || it.kind() == Verb.OFFER)
+            {
+                timers.add(List.of(it.kind(), it.name()));
+            }
+            else if (it.kind() == Verb.CANCEL || it.kind() == Verb.WITHDRAW)
+            {
+                timers.remove(List.of(it.kind() == Verb.CANCEL ? Verb.SCHEDULE : Verb.OFFER, it.name()));
+            }
+        });
+        return timers.size();
+    }
+
+    /** Answers a question of a call as a world node does. */
+    String fact(final long accountId, final String question)
+    {
+        return waiting.stream().filter((it) -> it.effect.kind() == Verb.OFFER &&
+            question.equals("offer " + it.accountId + " " + it.effect.name()) &&
+            (it.accountId == accountId || it.effect.account() == accountId))
+            .map((it) -> it.effect.text()).findFirst().orElse("");
     }
 
     private Due offerOf(final long accountId, final CallEffect effect)
@@ -90,8 +140,8 @@ final class RehearsedEffects
 
     private static List<Change> side(final CallEffect offer, final String name, final int sign)
     {
-        return ((Map<?, ?>)((Map<?, ?>)Json.parse("offer", offer.text())).get(name)).entrySet().stream()
-            .map((it) -> add((String)it.getKey(), sign * (Long)it.getValue())).toList();
+        return CallEffect.sideOf(offer.text(), name).entrySet().stream()
+            .map((it) -> add(it.getKey(), sign * it.getValue())).toList();
     }
 
     private static Change add(final String asset, final long delta)
@@ -109,13 +159,13 @@ final class RehearsedEffects
         }
         switch (it.kind())
         {
-            case TRANSFER -> store.change(it.account(), List.of(add(it.name(), it.amount())));
+            case TRANSFER -> store.pay(it.account(), List.of(add(it.name(), it.amount())));
             case OFFER, SCHEDULE -> waiting.add(new Due(accountId, it.amount(), it));
             case SEND -> waiting.add(new Due(it.account(), 0, it));
             case WITHDRAW -> waiting.remove(offerOf(accountId, it));
             case ACCEPT ->
             {
-                store.change(it.account(), side(offerOf(accountId, it).effect, "wanted", 1));
+                store.pay(it.account(), side(offerOf(accountId, it).effect, "wanted", 1));
                 waiting.remove(offerOf(accountId, it));
             }
             case CLAIM -> keys.add(it.text());
@@ -124,18 +174,23 @@ final class RehearsedEffects
         }
     }
 
-    /** Removes and returns the first timer or offer that is due at a time, or returns null. */
-    Due takeDue(final long nowMs)
+    /** Removes and returns the first timer or offer that is due at a time and has not been tried, or returns null. */
+    Due takeDue(final long nowMs, final Set<Due> tried)
     {
-        final Due first =
-            waiting.stream().filter((it) -> it.dueMs <= nowMs).min(Comparator.comparingLong(Due::dueMs)).orElse(null);
+        final Due first = waiting.stream().filter((it) -> it.dueMs <= nowMs && !tried.contains(it))
+            .min(Comparator.comparingLong(Due::dueMs)).orElse(null);
         waiting.remove(first);
         return first;
     }
 
+    void keep(final Due due)
+    {
+        waiting.add(due);
+    }
+
     void refund(final Due offer)
     {
-        store.change(offer.accountId, side(offer.effect, "given", 1));
+        store.pay(offer.accountId, side(offer.effect, "given", 1));
     }
 
     List<String> textsOf(final Verb kind, final long accountId, final Function<CallEffect, String> text)

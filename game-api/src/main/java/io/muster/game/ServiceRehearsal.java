@@ -3,6 +3,9 @@ package io.muster.game;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
+import io.muster.game.runner.Editions;
+import io.muster.game.runner.Json;
+import io.muster.game.runner.JsonValues;
 import io.muster.game.runner.RunningCall;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Call;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Runs services in a test, without a cluster. Every account exists, and the clock moves only when the test moves it.
@@ -34,10 +39,15 @@ public final class ServiceRehearsal
     /** The time at which a rehearsal begins: the start of the year 2030 in UTC. */
     public static final long START_MS = 1_893_456_000_000L;
 
+    /** The outcomes that use up a timer or a hook. After any other, it waits for room or for a corrected release. */
+    private static final Pattern FINAL =
+        Pattern.compile("NONE|CALL_DECLINED|BALANCE_.*|RECEIVER_.*|KEY_CLAIMED|OFFER_UNKNOWN");
+
     private final RehearsedEffects effects;
     private final Set<Long> created = new HashSet<>();
     private final GameRandom keys = new GameRandom(1);
     private final ServiceSet services;
+    private final Class<?> project;
 
     private long nowMs = START_MS;
     private long calls;
@@ -52,6 +62,7 @@ public final class ServiceRehearsal
     public ServiceRehearsal(final RehearsalStore store, final Class<?>... services)
     {
         this.services = ServiceSet.of(services);
+        project = services.length == 0 ? ServiceRehearsal.class : services[0];
         effects = new RehearsedEffects(store);
     }
 
@@ -74,19 +85,57 @@ public final class ServiceRehearsal
      */
     public <T> T call(final long accountId, final Function<Call, T> method)
     {
-        if (accountId != 0 && created.add(accountId))
-        {
-            fire(accountId, Hook.ACCOUNT_CREATED, "", "null");
-        }
         final List<T> result = new ArrayList<>();
-        final RunningCall call = new RunningCall(inputOf(accountId, "", "", ""), false);
-        apply(accountId, call.run(() ->
+        complete(accountId, () ->
         {
-            result.add(method.apply(call));
-            return "";
-        }));
-        advance(Duration.ZERO);
+            final RunningCall call = new RunningCall(inputOf(accountId, "", "", ""), false);
+            final CallResult ran = call.run(() ->
+            {
+                result.add(method.apply(call));
+                return jsonOf(result.get(0));
+            });
+            // A test without the edition may leave out the service of a timer that never fires.
+            return Editions.of(project) > 0 ? services.checkTimers(ran) : ran;
+        });
         return result.get(0);
+    }
+
+    /** A test may also return what no method can, such as a document or null. That has no length to check. */
+    private static String jsonOf(final Object result)
+    {
+        try
+        {
+            return Json.print(JsonValues.treeOf(result));
+        }
+        catch (final IllegalArgumentException | ClassCastException ex)
+        {
+            return "";
+        }
+    }
+
+    /**
+     * Makes a call as a player does, and returns the JSON of its result. Unlike a lambda, this also checks the
+     * arguments against their types and annotations, and that players may call the method.
+     *
+     * @param method    such as {@code shop.buy}.
+     * @param arguments a JSON object with the parameters by name.
+     */
+    public String call(final long accountId, final String method, final String arguments)
+    {
+        return complete(accountId, () -> services.run(inputOf(accountId, "PLAYER", method, arguments)));
+    }
+
+    private String complete(final long accountId, final Supplier<CallResult> run)
+    {
+        require(create(accountId));
+        final CallResult result = run.get();
+        if (result.code().equals(CallResult.DECLINED))
+        {
+            throw new CallRefusal(result.text());
+        }
+        require(apply(accountId, result, true));
+        advance(Duration.ZERO);
+        return result.text();
     }
 
     /** Makes a call without a result. */
@@ -103,17 +152,18 @@ public final class ServiceRehearsal
     public void advance(final Duration time)
     {
         final long endMs = nowMs + time.toMillis();
-        for (RehearsedEffects.Due due = effects.takeDue(endMs); due != null; due = effects.takeDue(endMs))
+        final Set<RehearsedEffects.Due> tried = new HashSet<>();
+        for (RehearsedEffects.Due due = effects.takeDue(endMs, tried); due != null; due = effects.takeDue(endMs, tried))
         {
             nowMs = Math.max(nowMs, due.dueMs());
             if (due.effect().kind() == CallEffect.Verb.OFFER)
             {
                 effects.refund(due);
             }
-            else
+            else if (!create(due.accountId()).equals(CallResult.NONE) || !FINAL.matcher(fire(due)).matches())
             {
-                final String[] recordAndValue = due.effect().text().split(" ", 2);
-                fire(due.accountId(), Hook.TIMER, recordAndValue[0], recordAndValue[1]);
+                tried.add(due);
+                effects.keep(due);
             }
         }
         nowMs = endMs;
@@ -137,33 +187,51 @@ public final class ServiceRehearsal
         return effects.textsOf(CallEffect.Verb.EVENT, accountId, (it) -> it.name() + " " + it.text());
     }
 
-    /** As in a cluster, nobody receives the refusal of a timer or a hook. */
-    private void fire(final long accountId, final Hook hook, final String name, final String value)
+    /** Runs the hook of a new account. Returns NONE, or the refusal that holds up all calls of the account. */
+    private String create(final long accountId)
     {
-        if (hook == Hook.TIMER && services.find(hook.name(), name) == null)
+        final String hook = Hook.ACCOUNT_CREATED.name();
+        if (accountId != 0 && !created.contains(accountId))
         {
-            throw new IllegalStateException("no method has @On(Hook.TIMER) for the record " + name);
+            final String code = apply(accountId, services.run(inputOf(accountId, hook, "", "null")), false);
+            if (services.find(hook, "") != null && !FINAL.matcher(code).matches())
+            {
+                return code;
+            }
+            created.add(accountId);
         }
-        final CallResult result = services.run(inputOf(accountId, hook.name(), name, value));
-        if (result.code().equals(CallResult.NONE))
+        return CallResult.NONE;
+    }
+
+    /** As in a cluster, nobody receives the refusal of a timer. */
+    private String fire(final RehearsedEffects.Due timer)
+    {
+        final String[] recordAndValue = timer.effect().text().split(" ", 2);
+        if (services.find(Hook.TIMER.name(), recordAndValue[0]) == null)
         {
-            effects.apply(accountId, result.effects());
+            throw new IllegalStateException("no method has @On(Hook.TIMER) for the record " + recordAndValue[0]);
         }
-        rethrow(result.failure());
+        return apply(timer.accountId(),
+            services.run(inputOf(timer.accountId(), Hook.TIMER.name(), recordAndValue[0], recordAndValue[1])), false);
     }
 
     private CallInput inputOf(final long accountId, final String trigger, final String name, final String value)
     {
         final UnsafeBuffer key = new UnsafeBuffer(new byte[GameRandom.KEY_BYTES]);
         key.putLong(0, keys.nextLong(), ByteOrder.LITTLE_ENDIAN);
-        return new CallInput(++calls, trigger, name, value, nowMs, key, store().account(accountId), null);
+        return new CallInput(++calls, trigger, name, value, nowMs, key, store().account(accountId), null, null,
+            (question) -> effects.fact(accountId, question), Call.RESULT_BYTES_MAX);
     }
 
-    private void apply(final long accountId, final CallResult result)
+    private String apply(final long accountId, final CallResult result, final boolean hasCaller)
     {
         rethrow(result.failure());
-        final String code = result.code().equals(CallResult.NONE) ? effects.apply(accountId, result.effects()) :
-            result.code().equals(CallResult.DECLINED) ? result.text() : result.code();
+        return result.code().equals(CallResult.NONE) ?
+            effects.apply(accountId, result.effects(), hasCaller) : result.code();
+    }
+
+    private static void require(final String code)
+    {
         if (!code.equals(CallResult.NONE))
         {
             throw new CallRefusal(code);

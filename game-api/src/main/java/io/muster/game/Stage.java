@@ -1,5 +1,6 @@
 package io.muster.game;
 
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.runner.ConfigFiles;
 import io.muster.game.runner.GameTrade;
 import org.agrona.DirectBuffer;
@@ -28,7 +29,7 @@ public interface Stage extends LegacyStage
     int TIMERS_MAX = 256;
 
     /** Maximum number of changes of one {@link #write}. */
-    int WRITE_CHANGES_MAX = 32;
+    int WRITE_CHANGES_MAX = StoreLimits.CHANGES_MAX;
     /** Maximum number of {@link #score scores} of one tick. */
     int SCORES_PER_TICK_MAX = 4_096;
 

@@ -54,7 +54,7 @@ public record WriteOutcome(long number, long accountId, Cause cause, long versio
         WRITE_MALFORMED,
         /** The account has had no seat in this instance, or so many accounts have left since that it is forgotten. */
         OWNER_FOREIGN,
-        /** The account would exceed 1,024 documents, 1 MiB of documents or 512 balances. */
+        /** The account would exceed 1,024 documents, 1 MiB of documents or 8,192 balances. */
         OWNER_FULL,
         /** The account was deleted. */
         OWNER_DELETED,

@@ -248,13 +248,7 @@ class RehearsalStoreTest
     @Test
     void shouldHaveTheLimitsOfTheRealStore()
     {
-        assertEquals(
-            List.of(StoreLimits.DOCUMENT_BYTES_MAX, StoreLimits.NAME_BYTES_MAX, StoreLimits.CHANGES_MAX,
-                StoreLimits.OWNER_DOCUMENTS_MAX, StoreLimits.OWNER_BYTES_MAX, StoreLimits.OWNER_BALANCES_MAX,
-                StoreLimits.BALANCE_MAX, StoreLimits.ANY_VERSION, StoreLimits.ABSENT),
-            List.of(DocumentCollection.BYTES_MAX, Change.NAME_BYTES_MAX, Stage.WRITE_CHANGES_MAX,
-                RehearsalStore.DOCUMENTS_MAX, RehearsalStore.DOCUMENT_BYTES_MAX, RehearsalStore.BALANCES_MAX,
-                Change.AMOUNT_MAX, Change.ANY_VERSION, Change.ABSENT));
+        assertEquals(List.of(StoreLimits.ANY_VERSION, StoreLimits.ABSENT), List.of(Change.ANY_VERSION, Change.ABSENT));
         final int changeBytes = WriteOwnerEncoder.ChangesEncoder.sbeBlockLength() + Change.NAME_BYTES_MAX +
             WriteOwnerEncoder.ChangesEncoder.nameHeaderLength() +
             WriteOwnerEncoder.ChangesEncoder.contentsHeaderLength();

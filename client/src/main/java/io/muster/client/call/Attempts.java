@@ -45,6 +45,13 @@ public final class Attempts
         dueNs = nowNs + SlotTable.REPEAT_NS * Math.min(PAUSE_STEPS_MAX, 1 + count++ / 2);
     }
 
+    /** Makes the last attempt again at once, so that the world node that has replied sends the next part too. */
+    void onPart()
+    {
+        count = Math.max(0, count - 1);
+        isWaiting = false;
+    }
+
     /** Makes the next attempt due at once, since the reply to the last one was lost with its connection. */
     public void onReconnected()
     {

@@ -8,6 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** A call without a reply. Each attempt sends all of its messages. */
 final class Call
@@ -17,12 +18,15 @@ final class Call
 
     final CompletableFuture<DirectBuffer> reply;
     final Attempts attempts = new Attempts();
-    final long id;
     final int replyTemplateId;
     final boolean isWrite;
 
-    private final List<UnsafeBuffer> messages;
+    long id;
+    Function<DirectBuffer, PendingCalls.Encoding> onPart = (frame) -> null;
+
+    private List<UnsafeBuffer> messages;
     private int nextMessage;
+    private boolean isContinued;
 
     Call(
         final long id,
@@ -54,6 +58,15 @@ final class Call
         }
     }
 
+    /** Asks for the next part of the reply. The new id drops the repeats of the last part. */
+    void continueWith(final long newId, final UnsafeBuffer message)
+    {
+        id = newId;
+        messages = List.of(message);
+        isContinued = true;
+        attempts.onPart();
+    }
+
     void onReconnected()
     {
         nextMessage = 0;
@@ -62,6 +75,6 @@ final class Call
 
     void giveUp(final RefusalCode code)
     {
-        reply.completeExceptionally(new CallRefusedException(code, "", 0, attempts.isSent()));
+        reply.completeExceptionally(new CallRefusedException(code, "", 0, isContinued || attempts.isSent()));
     }
 }

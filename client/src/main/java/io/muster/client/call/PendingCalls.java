@@ -14,6 +14,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The calls of a player that have no reply. They are repeated, also after a lost connection or a new login of the same
@@ -62,6 +63,19 @@ public final class PendingCalls implements Facet
     public CompletableFuture<DirectBuffer> write(final int replyTemplateId, final List<Encoding> parts)
     {
         return add(newCallId(), replyTemplateId, true, parts);
+    }
+
+    /**
+     * Starts a write whose reply may have several parts. Later writes wait for the last part.
+     *
+     * @param onPart takes each part once, and returns the message that asks for the next part, or null.
+     */
+    public CompletableFuture<DirectBuffer> write(
+        final int replyTemplateId, final Encoding message, final Function<DirectBuffer, Encoding> onPart)
+    {
+        final CompletableFuture<DirectBuffer> reply = write(replyTemplateId, List.of(message));
+        calls.stream().filter((call) -> call.reply == reply).forEach((call) -> call.onPart = onPart);
+        return reply;
     }
 
     /**
@@ -120,6 +134,12 @@ public final class PendingCalls implements Facet
         final Call call = callOf(frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN));
         if (call != null && call.replyTemplateId == templateId)
         {
+            final Encoding next = call.onPart.apply(frame);
+            if (next != null)
+            {
+                call.continueWith(newCallId(), encode(next));
+                return;
+            }
             final byte[] copy = new byte[frame.capacity()];
             frame.getBytes(0, copy);
             calls.remove(call);

@@ -4,6 +4,7 @@ import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
 import io.muster.codecs.ArgumentsStringEncoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallServiceEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NoticesReadDecoder;
@@ -14,10 +15,10 @@ import io.muster.codecs.world.StoreLimits;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** The facet of services. Applications use it as {@link PlayerServices}. */
 public final class ServiceSession implements PlayerServices, Facet
@@ -51,11 +52,17 @@ public final class ServiceSession implements PlayerServices, Facet
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.PAYLOAD_TOO_LARGE));
         }
         final long number = ++lastNumber;
-        return calls.write(ServiceRepliedDecoder.TEMPLATE_ID, List.of((buffer, header) -> new CallServiceEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).writer(writer).number(number).method(method).arguments(arguments)
-            .limit()))
-            .thenApply((frame) -> new ServiceRepliedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())
-                .result());
+        final StringBuilder result = new StringBuilder();
+        final IntFunction<PendingCalls.Encoding> from = (start) -> (buffer, header) -> new CallServiceEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).writer(writer).number(number).takesParts(BooleanType.TRUE)
+            .start(start).method(method).arguments(arguments).limit();
+        return calls.write(ServiceRepliedDecoder.TEMPLATE_ID, from.apply(0), (frame) ->
+        {
+            final ServiceRepliedDecoder part =
+                new ServiceRepliedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
+            result.append(part.result());
+            return part.nextStart() > 0 ? from.apply(part.nextStart()) : null;
+        }).thenApply((last) -> result.toString());
     }
 
     @Override

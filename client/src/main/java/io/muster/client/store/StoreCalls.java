@@ -52,8 +52,23 @@ public final class StoreCalls implements PlayerStore
     @Override
     public CompletableFuture<Map<String, Long>> balances()
     {
-        return calls.call(BalancesReadDecoder.TEMPLATE_ID, (buffer, header) ->
-            new ReadBalancesEncoder().wrapAndApplyHeader(buffer, 0, header).limit()).thenApply(StoreCalls::balancesOf);
+        return balancesAfter(new TreeMap<>(), 0);
+    }
+
+    private CompletableFuture<Map<String, Long>> balancesAfter(final Map<String, Long> earlier, final long version)
+    {
+        final PendingCalls.Encoding message = (buffer, header) -> new ReadBalancesEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).takesParts(BooleanType.TRUE).start(earlier.size()).version(version)
+            .limit();
+        return calls.call(BalancesReadDecoder.TEMPLATE_ID, message).thenCompose((frame) ->
+        {
+            final BalancesReadDecoder page =
+                new BalancesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
+            final Map<String, Long> all = page.version() == version ? earlier : new TreeMap<>();
+            all.putAll(balancesOf(frame));
+            return page.hasMore() == BooleanType.TRUE ?
+                balancesAfter(all, page.version()) : CompletableFuture.completedFuture(all);
+        });
     }
 
     @Override

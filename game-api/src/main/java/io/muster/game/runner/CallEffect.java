@@ -2,6 +2,8 @@ package io.muster.game.runner;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,7 +17,7 @@ public record CallEffect(Verb kind, String collection, String name, long account
     /** The kinds, with the names of the schema. Each comment names the fields of its kind. */
     public enum Verb
     {
-        /** The call must run again with a document; with all of a collection if the name is empty. */
+        /** The call must run again with a document, or without a collection a balance; all if the name is empty. */
         WANT,
 
         /** The call has read a document, or all of a collection if the name is empty. */
@@ -65,6 +67,15 @@ public record CallEffect(Verb kind, String collection, String name, long account
 
         /** The account, and contents as for SCHEDULE. */
         SEND
+    }
+
+    /** Returns the amounts of an offer. @param side {@code given} or {@code wanted}. */
+    public static Map<String, Long> sideOf(final String terms, final String side)
+    {
+        final Map<String, Long> amounts = new TreeMap<>();
+        ((Map<?, ?>)((Map<?, ?>)Json.parse("offer", terms)).get(side))
+            .forEach((asset, amount) -> amounts.put((String)asset, ((Number)amount).longValue()));
+        return amounts;
     }
 
     /** Returns the contents as a text. */

@@ -4,6 +4,7 @@ import io.muster.game.Account;
 import org.agrona.DirectBuffer;
 
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * All that a run of a call depends on, beside its version.
@@ -14,6 +15,9 @@ import java.util.Set;
  * @param key         for the random numbers.
  * @param account     has a document with the version 0 for a document that does not exist.
  * @param collections those of which the account has all documents; null if it has all of every collection.
+ * @param assets      those whose balances the account has, also if they are 0; null if it has all.
+ * @param facts       returns the answer to a question about something outside the account, or null if it is not here.
+ * @param resultBytesMax what the caller can receive; 0 for a run with the rules of feature level 6.
  */
 public record CallInput(
     long id,
@@ -23,6 +27,31 @@ public record CallInput(
     long nowMs,
     DirectBuffer key,
     Account account,
-    Set<String> collections)
+    Set<String> collections,
+    Set<String> assets,
+    UnaryOperator<String> facts,
+    int resultBytesMax)
 {
+    /** The collection under which effects and messages name facts. */
+    public static final String FACTS = ".muster";
+
+    /** Creates an input of feature level 6. */
+    public CallInput(
+        final long id,
+        final String trigger,
+        final String name,
+        final String arguments,
+        final long nowMs,
+        final DirectBuffer key,
+        final Account account,
+        final Set<String> collections)
+    {
+        this(id, trigger, name, arguments, nowMs, key, account, collections, null, (question) -> null, 0);
+    }
+
+    /** True from feature level 7 on: the run has the higher limits, and can ask for facts. */
+    boolean isLarge()
+    {
+        return resultBytesMax > 0;
+    }
 }

@@ -1,6 +1,5 @@
 package io.muster.game.runner;
 
-import io.muster.game.Account;
 import io.muster.game.AttributeSchema;
 import io.muster.game.Change;
 import io.muster.game.Document;
@@ -17,12 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,21 +30,22 @@ public final class RunningCall implements Call
     private static final int KEY_BYTES_MAX = 4_096;
     private static final int OFFER_ASSETS_MAX = 16;
 
+    /** The limits of feature level 6, where reads count as effects too. */
+    private static final int FORMER_EFFECTS_MAX = 256;
+    private static final int FORMER_EFFECT_BYTES_MAX = 80 * 1024;
+
     /** The name of a row has 13 digits for its time. */
     private static final long TIME_MS_MAX = 9_999_999_999_999L;
 
     final StoredValues stored = new StoredValues();
 
     private final List<CallEffect> effects = new ArrayList<>();
-    private final Set<List<Object>> reads = new HashSet<>();
-    private final Map<String, Long> balances;
-
-    /** By collection and name. A null value is a document that does not exist. */
-    private final Map<String, Map<String, Document>> documents = new HashMap<>();
+    private final CallReads reads;
     private final GameRandom random = new GameRandom(0);
     private final CallInput input;
     private final boolean isCheck;
 
+    private int count;
     private int bytes;
     private boolean hasDrawn;
 
@@ -74,9 +71,7 @@ public final class RunningCall implements Call
     {
         this.input = input;
         this.isCheck = isCheck;
-        balances = new TreeMap<>(input.account().balances());
-        input.account().documents().forEach((it) -> collection(it.collection()).put(it.name(),
-            it.version() == Change.ABSENT ? null : it));
+        reads = new CallReads(input, this);
         random.useKey(input.key());
     }
 
@@ -87,7 +82,7 @@ public final class RunningCall implements Call
         Throwable thrown = null;
         try
         {
-            text = within(method.get());
+            text = resultOf(method.get());
         }
         catch (final Throwable ex)
         {
@@ -102,6 +97,19 @@ public final class RunningCall implements Call
             thrown instanceof CallRefusal refusal ? new CallResult(CallResult.DECLINED, refusal.code(), effects, null) :
             new CallResult(thrown instanceof SavedDocuments.Unreadable ? "DOCUMENT_UNREADABLE" : "CALL_FAILED", "",
             effects, thrown, hasDrawn);
+    }
+
+    private String resultOf(final String json)
+    {
+        if (!input.isLarge() || isCheck)
+        {
+            return within(json);
+        }
+        final int length = utf8(json).length;
+        refuseUnless(length <= input.resultBytesMax(), "PAYLOAD_TOO_LARGE", length > RESULT_BYTES_MAX ?
+            "a result has at most " + RESULT_BYTES_MAX + " bytes of JSON" :
+            "a result above " + VALUE_BYTES_MAX + " bytes needs a newer SDK");
+        return json;
     }
 
     /** Refuses the call with a code of the schema, unless a condition holds. */
@@ -148,15 +156,13 @@ public final class RunningCall implements Call
     @Override
     public long balance(final String asset)
     {
-        read(Verb.READ_BALANCE, "", named(asset));
-        return balances.getOrDefault(asset, 0L);
+        return reads.balance(named(asset));
     }
 
     @Override
     public Map<String, Long> balances()
     {
-        read(Verb.READ_BALANCE, "", "");
-        return new Account(0, balances, List.of()).balances();
+        return reads.balances();
     }
 
     @Override
@@ -176,7 +182,7 @@ public final class RunningCall implements Call
         if (delta != 0)
         {
             add(Verb.ADD, named(asset), 0, delta, "");
-            balances.merge(asset, delta, Long::sum);
+            reads.add(asset, delta);
         }
     }
 
@@ -190,9 +196,8 @@ public final class RunningCall implements Call
     public <T extends Record> Map<String, T> loadAll(final Class<T> record)
     {
         final String collection = SavedDocuments.collectionOf(record);
-        readDocuments(collection, "");
         final Map<String, T> values = new TreeMap<>();
-        collection(collection).values().stream().filter(Objects::nonNull)
+        reads.documents(collection, "").values().stream().filter(Objects::nonNull)
             .forEach((it) -> values.put(it.name(), stored.read(record, it)));
         return values;
     }
@@ -209,14 +214,13 @@ public final class RunningCall implements Call
     {
         final String collection = SavedDocuments.collectionOf(record);
         add(new CallEffect(Verb.DELETE, collection, named(name), 0, 0, new byte[0]));
-        collection(collection).put(name, null);
+        reads.collection(collection).put(name, null);
     }
 
     @Override
     public Document document(final String collection, final String name)
     {
-        readDocuments(wordOf(collection), named(name));
-        return collection(collection).get(name);
+        return reads.documents(wordOf(collection), named(name)).get(name);
     }
 
     @Override
@@ -227,30 +231,14 @@ public final class RunningCall implements Call
         final byte[] copy = new byte[contents.capacity()];
         contents.getBytes(0, copy);
         add(new CallEffect(Verb.PUT, wordOf(collection), named(name), 0, 0, copy));
-        collection(collection).put(name, new Document(collection, name, Change.ANY_VERSION, contents));
-    }
-
-    private void readDocuments(final String collection, final String name)
-    {
-        if (input.collections() != null && !input.collections().contains(collection) &&
-            !collection(collection).containsKey(name))
-        {
-            read(Verb.WANT, collection, name);
-            refuseUnless(false, CallResult.NONE, "");
-        }
-        read(Verb.READ, collection, name);
-    }
-
-    private Map<String, Document> collection(final String name)
-    {
-        return documents.computeIfAbsent(name, (same) -> new HashMap<>());
+        reads.collection(collection).put(name, new Document(collection, name, Change.ANY_VERSION, contents));
     }
 
     @Override
     public void transfer(final long toAccountId, final String asset, final long amount)
     {
         add(Verb.TRANSFER, named(asset), other(toAccountId), amountOf(amount, 1), "");
-        balances.merge(asset, -amount, Long::sum);
+        reads.add(asset, -amount);
     }
 
     @Override
@@ -264,20 +252,31 @@ public final class RunningCall implements Call
         final long id = random.nextLong() & Change.AMOUNT_MAX;
         add(Verb.OFFER, Long.toString(id), other(toAccountId), timeOf(expiresMs),
             Json.print(JsonValues.treeOf(Map.of("given", given, "wanted", wanted))));
-        given.forEach((asset, amount) -> balances.merge(asset, -amount, Long::sum));
+        given.forEach((asset, amount) -> reads.add(asset, -amount));
         return id;
     }
 
     @Override
     public void accept(final long fromAccountId, final long offerId)
     {
-        add(Verb.ACCEPT, unsettled(offerId), other(fromAccountId), 0, "");
+        reads.settle(add(Verb.ACCEPT, unsettled(offerId), other(fromAccountId), 0, ""));
     }
 
     @Override
     public void withdraw(final long offerId)
     {
-        add(Verb.WITHDRAW, unsettled(offerId), 0, 0, "");
+        final String name = unsettled(offerId);
+        final CallEffect own = effects.stream()
+            .filter((it) -> input.isLarge() && it.kind() == Verb.OFFER && it.name().equals(name)).findFirst()
+            .orElse(null);
+        if (effects.remove(own))
+        {
+            CallEffect.sideOf(own.text(), "given").forEach(reads::add);
+        }
+        else
+        {
+            reads.settle(add(Verb.WITHDRAW, name, 0, 0, ""));
+        }
     }
 
     private String unsettled(final long offerId)
@@ -358,29 +357,36 @@ public final class RunningCall implements Call
         return json;
     }
 
-    private void read(final Verb kind, final String collection, final String name)
+    private CallEffect add(final Verb kind, final String name, final long account, final long amount, final String text)
     {
-        if (reads.add(List.of(kind, collection, name)))
-        {
-            add(new CallEffect(kind, collection, name, 0, 0, new byte[0]));
-        }
+        return add(new CallEffect(kind, "", name, account, amount, utf8(text)));
     }
 
-    private void add(final Verb kind, final String name, final long account, final long amount, final String text)
-    {
-        add(new CallEffect(kind, "", name, account, amount, utf8(text)));
-    }
-
-    private void add(final CallEffect effect)
+    CallEffect add(final CallEffect effect)
     {
         if (isCheck && effect.kind().compareTo(Verb.READ_BALANCE) > 0)
         {
             throw new IllegalStateException("a check has no effects, but this one has: " + effect);
         }
         bytes += effect.contents().length;
-        refuseUnless(effects.size() < EFFECTS_MAX && bytes <= EFFECT_BYTES_MAX, "PAYLOAD_TOO_LARGE",
-            "a call has at most " + EFFECTS_MAX + " effects with " + EFFECT_BYTES_MAX + " bytes");
+        count += input.isLarge() ? weightOf(effect.kind()) : 1;
+        final int countMax = input.isLarge() ? EFFECTS_MAX : FORMER_EFFECTS_MAX;
+        final int bytesMax = input.isLarge() ? EFFECT_BYTES_MAX : FORMER_EFFECT_BYTES_MAX;
+        refuseUnless(count <= countMax && bytes <= bytesMax, "PAYLOAD_TOO_LARGE",
+            "a call has at most " + countMax + " effects with " + bytesMax + " bytes");
         effects.add(effect);
+        return effect;
+    }
+
+    /** A trade changes many balances. Its weight bounds the entries that one call adds to the ledger. */
+    private static int weightOf(final Verb kind)
+    {
+        return switch (kind)
+        {
+            case WANT, READ, READ_BALANCE -> 0;
+            case OFFER, ACCEPT, WITHDRAW -> OFFER_ASSETS_MAX;
+            default -> 1;
+        };
     }
 
     private String named(final String name)

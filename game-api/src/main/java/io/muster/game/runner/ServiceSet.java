@@ -148,8 +148,13 @@ public final class ServiceSet
         {
             return new CallResult(method == null ? "METHOD_UNKNOWN" : "METHOD_FORBIDDEN", "", List.of(), null);
         }
-        final CallResult result =
-            ContextLoaders.call(method.method().getDeclaringClass().getClassLoader(), () -> method.run(input));
+        return checkTimers(
+            ContextLoaders.call(method.method().getDeclaringClass().getClassLoader(), () -> method.run(input)));
+    }
+
+    /** Returns a result, or a failure if it has a timer that no method takes. */
+    public CallResult checkTimers(final CallResult result)
+    {
         return result.effects().stream()
             .filter((it) -> it.kind() == CallEffect.Verb.SCHEDULE || it.kind() == CallEffect.Verb.SEND)
             .map((it) -> new String(it.contents(), StandardCharsets.UTF_8).split(" ", 2)[0])

@@ -1,5 +1,6 @@
 package io.muster.game.service;
 
+import io.muster.codecs.world.StoreLimits;
 import io.muster.game.Document;
 import io.muster.game.GameEvent;
 import io.muster.game.GameRandom;
@@ -18,13 +19,19 @@ import java.util.Map;
  */
 public interface Call
 {
-    /** Effects and reads of one call. Beyond this limit or the next two the call is refused with PAYLOAD_TOO_LARGE. */
-    int EFFECTS_MAX = 256;
+    /**
+     * Effects of one call, where an offer, its acceptance and its withdrawal each count as 16. Beyond this limit or the
+     * next three the call is refused with PAYLOAD_TOO_LARGE.
+     */
+    int EFFECTS_MAX = 1_024;
 
     /** Bytes of all documents that a call saves, and of its other effects. */
-    int EFFECT_BYTES_MAX = 80 * 1024;
+    int EFFECT_BYTES_MAX = 512 * 1024;
 
-    /** Bytes of the JSON of a result, a notice or the value of a timer. */
+    /** Bytes of the JSON of a result. */
+    int RESULT_BYTES_MAX = StoreLimits.RESULT_BYTES_MAX;
+
+    /** Bytes of the JSON of a notice, of the value of a timer, and of a result for an SDK of release 0.4. */
     int VALUE_BYTES_MAX = 16_000;
 
     /** Returns the account for which the call runs; 0 for a job, and for a backend that names no account. */

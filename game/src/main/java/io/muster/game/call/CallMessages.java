@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Converts between the messages of calls and the objects of the game API. */
@@ -57,8 +58,12 @@ public final class CallMessages
         final String arguments = message.arguments();
         final byte[] key = new byte[GameRandom.KEY_BYTES];
         message.getKey(key, 0, key.length);
+        final Account account = new Account(message.accountId(), balances, documents);
         return new CallInput(message.callId(), message.trigger().name(), name, arguments, message.timeMs(),
-            new UnsafeBuffer(key), new Account(message.accountId(), balances, documents), collections);
+            new UnsafeBuffer(key), account, collections,
+            message.lacksBalances() == BooleanType.TRUE ? balances.keySet() : null,
+            (it) -> Optional.ofNullable(account.document(CallInput.FACTS, it)).map(Document::text).orElse(null),
+            Math.max(0, message.resultBytesMax()));
     }
 
     /** Returns a CallRan. */

@@ -84,9 +84,10 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    public CompletableFuture<OwnerState> read(
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
     {
-        return store.read(owner, fence, collections);
+        return store.read(owner, fence, collections, assets);
     }
 
     @Override
@@ -106,6 +107,12 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
     {
         return store.page(list, range);
+    }
+
+    @Override
+    public CompletableFuture<ListPage> find(final ListKey list, final long id)
+    {
+        return store.find(list, id);
     }
 
     @Override

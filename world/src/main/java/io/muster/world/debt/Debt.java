@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Change;
 import io.muster.world.store.ListEntry;
 import io.muster.world.store.OwnerState;
@@ -71,12 +70,9 @@ record Debt(
         return new Debt(accountId, writer, newAttempt, amounts, reason, newCause, callId);
     }
 
-    /** True if the first asset is within the limits of an account. */
+    /** True if the assets are within the limits of an account. */
     boolean fits(final OwnerState account)
     {
-        final long balance = account.balances().getOrDefault(amounts.firstKey(), 0L);
-        return account.code() == RefusalCode.NONE &&
-            amounts.get(amounts.firstKey()) <= StoreLimits.BALANCE_MAX - balance &&
-            (balance > 0 || account.balances().size() < StoreLimits.OWNER_BALANCES_MAX);
+        return account.code() == RefusalCode.NONE && account.canTake(amounts);
     }
 }

@@ -195,7 +195,7 @@ public final class Debts
             }
 
             return debt.amounts().size() > 1 ? payEach(debt).thenCompose((ignored) -> close(number)) :
-                store.read(debt.accountId(), 0, Set.of()).thenCompose((account) ->
+                store.read(debt.accountId(), 0, Set.of(), debt.amounts().keySet()).thenCompose((account) ->
                     debt.fits(account) ? attemptAgain(number, debt) : CompletableFuture.completedFuture(false));
         });
     }

@@ -1,6 +1,5 @@
 package io.muster.world.document;
 
-import io.muster.codecs.BalancesReadEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DocumentPartEncoder;
 import io.muster.codecs.DocumentReadEncoder;
@@ -19,7 +18,6 @@ import io.muster.world.store.Store;
 
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Handles the calls with which players read documents and balances. A read fails at once while the store is away. */
@@ -33,6 +31,7 @@ public final class PlayerReads
     private final Outbox outbox;
     private final DeclaredCollections collections;
     private final Profiles profiles;
+    private final BalancePages balances;
 
     public PlayerReads(
         final Store store,
@@ -44,6 +43,7 @@ public final class PlayerReads
         this.outbox = outbox;
         this.collections = collections;
         this.profiles = profiles;
+        balances = new BalancePages(store, outbox);
     }
 
     public void on(final Caller caller, final ReadDocumentDecoder call)
@@ -100,20 +100,13 @@ public final class PlayerReads
 
     public void on(final Caller caller, final ReadBalancesDecoder call)
     {
-        final RefusalCode code = caller.accountId() == 0 ? RefusalCode.ACCOUNT_REQUIRED : RefusalCode.NONE;
-        read(caller, code, caller.accountId(), Set.of(), (state) -> replyWithBalances(caller, state));
+        balances.on(caller, call);
     }
 
+    /** Replies with the balances of a guild, which fit into one page. */
     public void replyWithBalances(final Caller caller, final OwnerState state)
     {
-        outbox.reply(caller, (buffer, header) ->
-        {
-            final BalancesReadEncoder reply = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
-            final BalancesReadEncoder.BalancesEncoder balances =
-                reply.callId(caller.callId()).balancesCount(state.balances().size());
-            new TreeMap<>(state.balances()).forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
-            return reply.limit();
-        });
+        balances.reply(caller, state, 0, false);
     }
 
     private RefusalCode refusalOf(final Caller caller, final long owner, final long collection)
@@ -132,7 +125,7 @@ public final class PlayerReads
             RefusalCode.NONE : RefusalCode.OWNER_FOREIGN;
     }
 
-    /** Reads the owner, or refuses the call if there is a code or the read fails. */
+    /** Reads some collections, or else the balances. Refuses the call if there is a code or the read fails. */
     public void read(
         final Caller caller,
         final RefusalCode code,
@@ -145,7 +138,7 @@ public final class PlayerReads
             outbox.refuse(caller, code);
             return;
         }
-        store.read(owner, 0, wanted).thenAccept((state) ->
+        store.read(owner, 0, wanted, wanted.isEmpty() ? null : Set.of()).thenAccept((state) ->
         {
             if (state.code() == RefusalCode.NONE)
             {

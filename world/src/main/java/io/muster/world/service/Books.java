@@ -35,7 +35,7 @@ record Books(List<Document> documents)
     /** A deleted owner has no documents. The future fails if the store is away. */
     static CompletableFuture<Books> read(final Store store, final long owner)
     {
-        return store.read(owner, 0, Set.of(StoreLimits.SERVICES)).thenApply((state) ->
+        return store.read(owner, 0, Set.of(StoreLimits.SERVICES), Set.of()).thenApply((state) ->
         {
             Futures.requireUnlessDeleted(state.code());
             return of(state);
@@ -45,7 +45,7 @@ record Books(List<Document> documents)
     /** Like {@link #read}, with the documents of the inbox, which may be many. */
     static CompletableFuture<Books> readWithInbox(final Store store, final long owner)
     {
-        return store.read(owner, 0, Set.of(StoreLimits.SERVICES, StoreLimits.INBOX)).thenApply((state) ->
+        return store.read(owner, 0, Set.of(StoreLimits.SERVICES, StoreLimits.INBOX), Set.of()).thenApply((state) ->
         {
             Futures.requireUnlessDeleted(state.code());
             return new Books(state.documents());

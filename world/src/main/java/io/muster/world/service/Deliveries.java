@@ -133,7 +133,7 @@ final class Deliveries
     /** The receiver was checked before the commit, but may have been erased since. */
     private CompletableFuture<?> payLate(final long owner, final Task credit)
     {
-        return store.read(credit.account(), 0, Set.of()).thenCompose((receiver) ->
+        return store.read(credit.account(), 0, Set.of(), Set.of()).thenCompose((receiver) ->
         {
             Futures.requireUnlessDeleted(receiver.code());
             return receiver.code() == RefusalCode.NONE ? send(owner, credit).thenApply((ignored) -> null) :

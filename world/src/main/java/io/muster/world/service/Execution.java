@@ -12,9 +12,9 @@ import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.CommitOutcome;
 import io.muster.world.store.Document;
+import io.muster.world.store.OwnerState;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One attempt of a call: it reads the owner, lets a game node run the method, and commits the effects with the reply.
@@ -31,11 +29,8 @@ import java.util.stream.Stream;
  */
 final class Execution
 {
-    /** Runs of one attempt, for documents that are wanted and after conflicts. */
+    /** Runs of one attempt, beside those that end with a want. After so many conflicts the sender must repeat. */
     private static final int RUNS_MAX = 64;
-
-    /** Collections that are read for a method before it wants them. */
-    private static final int LEARNT_MAX = 8;
 
     /** The time for which a call waits for the last writes of a seat that has ended. */
     private static final long SEAT_WAIT_MS = 3_000;
@@ -51,10 +46,10 @@ final class Execution
     /** The name of the method for the ledger and the statistics. */
     final String label;
 
-    private final List<Run.Effect> wanted = new ArrayList<>();
     private final Set<Long> reserved = new TreeSet<>();
     private final ServiceParts parts;
     private final Draws draws;
+    private final Wants wants;
 
     private List<Change> unfinished = List.of();
     private int runs;
@@ -71,6 +66,7 @@ final class Execution
         timeMs = parts.nowMs();
         final Catalog.Method method = parts.catalog.find(request.trigger(), request.name());
         label = method == null ? CallStatistics.UNKNOWN : method.label();
+        wants = new Wants(parts, request, label);
         isCreationTried = !Owners.isAccount(request.owner()) || request.trigger() == Trigger.ACCOUNT_CREATED ||
             request.trigger() == Trigger.ACCOUNT_DELETED || request.isCheck();
     }
@@ -98,12 +94,9 @@ final class Execution
 
     private CompletableFuture<Reply> read()
     {
-        final Set<Long> collections = new TreeSet<>(parts.collections.getOrDefault(label, Set.of()));
-        wanted.forEach((it) -> collections.add(it.collection()));
-        final Set<Long> withBooks = new HashSet<>(collections);
-        withBooks.add(StoreLimits.SERVICES);
-        return parts.store.read(request.owner(), 0, withBooks).thenCompose((state) ->
+        return wants.read().thenCompose((input) ->
         {
+            final OwnerState state = input.state;
             final Books books = Books.of(state);
             Futures.require(books.has(Books.CLOSED) && request.trigger() != Trigger.ACCOUNT_DELETED ?
                 RefusalCode.OWNER_DELETED : state.code());
@@ -128,7 +121,7 @@ final class Execution
             unfinished = parts.deliveries.unfinished(books);
             draws.load(books, label);
 
-            return run(new RunInput(state, collections, wanted));
+            return run(input);
         });
     }
 
@@ -142,9 +135,10 @@ final class Execution
 
     private CompletableFuture<Reply> run(final RunInput input)
     {
-        if (++runs > RUNS_MAX || !input.fits(request.arguments()))
+        final boolean isGivenUp = ++runs - wants.count() > RUNS_MAX;
+        if (isGivenUp || !input.fits(request.arguments()))
         {
-            return runs > RUNS_MAX && wanted.size() < RUNS_MAX / 2 ? keepingDraw(Reply.of(RefusalCode.RATE_LIMITED)) :
+            return isGivenUp ? keepingDraw(Reply.of(RefusalCode.RATE_LIMITED)) :
                 refuse(RefusalCode.PAYLOAD_TOO_LARGE, "the documents that the call reads are too many or too large");
         }
         final byte[] key = draws.key();
@@ -160,12 +154,9 @@ final class Execution
         draws.onRan(run);
         if (!run.all(EffectKind.WANT).isEmpty())
         {
-            wanted.addAll(run.all(EffectKind.WANT));
-            parts.collections.compute(label, (same, known) -> Stream.concat(known == null ? Stream.empty() :
-                known.stream(), wanted.stream().map(Run.Effect::collection)).distinct().limit(LEARNT_MAX)
-                .collect(Collectors.toSet()));
-            return read();
+            return Futures.each(run.all(EffectKind.WANT), wants::add).thenCompose((ignored) -> read());
         }
+        wants.learn(run);
         if (draws.skips(run))
         {
             runs--;
@@ -234,7 +225,7 @@ final class Execution
             request.owner(), 0, new Commit.Reads(List.of(request.work()), Set.of(), Map.of(), false), List.of(), null,
             false, false)).thenApply((outcome) -> outcome.code() == RefusalCode.VERSION_CONFLICT);
         return isGone.thenCompose((is) -> is ? Futures.of(freeing(DONE_ELSEWHERE)) :
-            runs < 4 ? read() : parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> read()));
+            runs - wants.count() < 4 ? read() : parts.pauses.of(PAUSE_MS).thenCompose((ignored) -> read()));
     }
 
     private boolean isOfInbox()

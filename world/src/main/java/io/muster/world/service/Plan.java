@@ -6,6 +6,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.AccountLimits;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +30,6 @@ import java.util.stream.Collectors;
 /** Turns the effects of one run into the reads and changes of a commit. A step refuses by failing its future. */
 final class Plan
 {
-    /** Timers and offers of one owner. A call that adds one beyond it gets OWNER_FULL. */
-    static final int WAITING_MAX = 256;
-
     /** Beyond so many tasks of an owner that wait for their delivery, a call with further tasks waits too. */
     private static final int UNDELIVERED_MAX = 512;
     /** The node of a commit does its work at once. Other nodes find the work after this time. */
@@ -165,8 +164,7 @@ final class Plan
     private void finish()
     {
         final int others = tasks.size();
-        Receivers.transfersOf(run).forEach((account, amounts) ->
-            later(Task.Sort.CREDIT, account, "", call.label, new Task.Terms(amounts, null)));
+        Receivers.transfersOf(run).forEach(this::credit);
         Collections.rotate(tasks, -others);
         // The names sort in this order, which so holds also if another node does the work.
         tasks.forEach((it) -> ready.add(it.put(call.timeMs + GRACE_MS,
@@ -183,13 +181,25 @@ final class Plan
             .forEach(changes::add);
         final List<Change> added = replaced.values().stream().filter(Objects::nonNull).toList();
         final long named = waiting.stream().filter((it) -> !DueNames.keyOf(it.name()).startsWith("w")).count();
-        Futures.require(added.size() > removed.size() && named + added.size() - removed.size() > WAITING_MAX ?
+        Futures.require(AccountLimits.hasTooManyTimers(named, named + added.size() - removed.size()) ?
             RefusalCode.OWNER_FULL : RefusalCode.NONE);
         changes.addAll(added);
         if (!added.isEmpty())
         {
             // Two calls that set a timer of the same name side by side must not both succeed.
             changes.add(Books.touch(Books.FENCE));
+        }
+    }
+
+    /** A credit is one write of its receiver, so many assets need several credits. */
+    private void credit(final long account, final SortedMap<String, Long> amounts)
+    {
+        final String next = amounts.keySet().stream().skip(StoreLimits.CHANGES_MAX).findFirst().orElse(null);
+        later(Task.Sort.CREDIT, account, "", call.label,
+            new Task.Terms(next == null ? amounts : amounts.headMap(next), null));
+        if (next != null)
+        {
+            credit(account, amounts.tailMap(next));
         }
     }
 
@@ -203,7 +213,8 @@ final class Plan
     {
         final List<Document> documents = new ArrayList<>(List.of(books.get(Books.FENCE)));
         final Set<Long> collections = new HashSet<>();
-        for (final Run.Effect read : run.all(EffectKind.READ))
+        for (final Run.Effect read :
+            run.all(EffectKind.READ).stream().filter((it) -> input.has(it.collection())).toList())
         {
             documents.addAll(read.name().isEmpty() ? input.documentsOf(read.collection()) :
                 List.of(input.documentOf(read.collection(), read.name())));

@@ -2,13 +2,10 @@ package io.muster.world.service;
 
 import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
 
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -52,14 +49,8 @@ record Receivers(Store store, Profiles profiles)
     /** A receiver whose shard is away gets its assets later. */
     private CompletableFuture<Void> requireRoom(final long accountId, final Map<String, Long> amounts)
     {
-        return store.read(accountId, 0, Set.of()).thenAccept((state) ->
-        {
-            final Map<String, Long> after = new HashMap<>(state.balances());
-            amounts.forEach((asset, amount) -> after.merge(asset, amount, Long::sum));
+        return store.read(accountId, 0, Set.of(), amounts.keySet()).thenAccept((state) ->
             Futures.require(state.code() == RefusalCode.OWNER_DELETED ? RefusalCode.RECEIVER_UNKNOWN :
-                after.size() > StoreLimits.OWNER_BALANCES_MAX ||
-                    Collections.max(after.values()) > StoreLimits.BALANCE_MAX ?
-                RefusalCode.RECEIVER_FULL : RefusalCode.NONE);
-        });
+            state.canTake(amounts) ? RefusalCode.NONE : RefusalCode.RECEIVER_FULL));
     }
 }

@@ -3,8 +3,16 @@ package io.muster.world.service;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * The outcome of a call.
@@ -17,6 +25,9 @@ import java.nio.charset.StandardCharsets;
 public record Reply(RefusalCode code, String text, long callId, boolean changesBalances, boolean isRepeat)
 {
     private static final int HEAD_BYTES = 2 * Long.BYTES + Short.BYTES;
+
+    /** Begins a compressed text in a receipt. No UTF-8 has this byte. */
+    private static final byte GZIP = -1;
 
     static Reply of(final RefusalCode code)
     {
@@ -33,15 +44,47 @@ public record Reply(RefusalCode code, String text, long callId, boolean changesB
         }
         final long callId = head.getLong();
         final RefusalCode code = RefusalCode.get(head.getShort());
-        return new Reply(code, new String(receipt, HEAD_BYTES, receipt.length - HEAD_BYTES, StandardCharsets.UTF_8),
-            callId, code == RefusalCode.NONE, true);
+        return new Reply(code, textOf(receipt), callId, code == RefusalCode.NONE, true);
+    }
+
+    private static String textOf(final byte[] receipt)
+    {
+        if (receipt.length == HEAD_BYTES || receipt[HEAD_BYTES] != GZIP)
+        {
+            return new String(receipt, HEAD_BYTES, receipt.length - HEAD_BYTES, StandardCharsets.UTF_8);
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(receipt, HEAD_BYTES + 1, receipt.length)))
+        {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     byte[] toReceipt(final long digest)
     {
-        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        final byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+        final byte[] bytes = plain.length > ResultParts.PART_BYTES_MAX ? compressed(plain) : plain;
         return ByteBuffer.allocate(HEAD_BYTES + bytes.length).putLong(digest).putLong(callId)
             .putShort((short)code.value()).put(bytes).array();
+    }
+
+    /** An account keeps hundreds of receipts, and a menu may ask for a whole inventory each time that it opens. */
+    private static byte[] compressed(final byte[] plain)
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(GZIP);
+        try (OutputStream out = new GZIPOutputStream(bytes))
+        {
+            out.write(plain);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        return bytes.toByteArray();
     }
 
     /** True if the method may not have run for lack of a database, a game node or room. */

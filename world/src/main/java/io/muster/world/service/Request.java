@@ -2,6 +2,7 @@ package io.muster.world.service;
 
 import io.muster.codecs.Trigger;
 import io.muster.codecs.match.TextHash;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.NewEntry;
@@ -17,8 +18,17 @@ import java.util.concurrent.TimeUnit;
  * @param list    the list that keeps the first reply, or null.
  * @param receipt the id of the call in that list.
  * @param work    the document of the timer, hook or job, which the call deletes; or null.
+ * @param takesParts true if the caller can receive a result that is longer than one message.
  */
-record Request(long owner, Trigger trigger, String name, String arguments, String list, long receipt, Document work)
+record Request(
+    long owner,
+    Trigger trigger,
+    String name,
+    String arguments,
+    String list,
+    long receipt,
+    Document work,
+    boolean takesParts)
 {
     /** The list with the replies to players. They repeat a call only while they wait for its reply. */
     static final String CALLS = "calls";
@@ -28,6 +38,19 @@ record Request(long owner, Trigger trigger, String name, String arguments, Strin
 
     private static final Retention OF_CALLS = new Retention(256, TimeUnit.DAYS.toMillis(7));
     private static final Retention OF_KEYS = new Retention(1_000_000, TimeUnit.DAYS.toMillis(30));
+
+    /** Creates a request that is not of a player. */
+    Request(
+        final long owner,
+        final Trigger trigger,
+        final String name,
+        final String arguments,
+        final String list,
+        final long receipt,
+        final Document work)
+    {
+        this(owner, trigger, name, arguments, list, receipt, work, trigger == Trigger.BACKEND);
+    }
 
     /** Returns a request that nobody repeats: a check, or a hook with a document of its own. */
     static Request of(final long owner, final Trigger hook, final String value)
@@ -44,6 +67,11 @@ record Request(long owner, Trigger trigger, String name, String arguments, Strin
     long digest()
     {
         return TextHash.of(name + " " + arguments);
+    }
+
+    int resultBytesMax()
+    {
+        return takesParts ? StoreLimits.RESULT_BYTES_MAX : ResultParts.PART_BYTES_MAX;
     }
 
     boolean isCheck()

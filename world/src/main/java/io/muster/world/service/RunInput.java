@@ -1,5 +1,6 @@
 package io.muster.world.service;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.RunCallEncoder;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Document;
@@ -8,13 +9,15 @@ import io.muster.world.store.OwnerState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
- * The part of an account that a run gets. An account may be larger than a message, so a run gets small collections
- * whole, and otherwise the documents that an earlier run has wanted.
+ * The part of an account that a run gets. An account may be large, so a run gets small collections whole, and
+ * otherwise the documents and balances that an earlier run has wanted.
  */
 final class RunInput
 {
@@ -29,16 +32,32 @@ final class RunInput
 
     private final Set<Long> whole = new TreeSet<>();
     private final List<Document> documents = new ArrayList<>();
+    private final Map<String, Long> amounts;
+    private final Set<Long> collections;
+    private final boolean isLarge;
 
-    /** @param collections those that were read. */
-    RunInput(final OwnerState state, final Set<Long> collections, final List<Run.Effect> wanted)
+    /**
+     * @param wanted  the names of documents, for each collection that was read. An empty name stands for all.
+     * @param assets  those that the read has named.
+     * @param isLarge true if the cluster has the limits of level 7.
+     */
+    RunInput(
+        final OwnerState state,
+        final Map<Long, Set<String>> wanted,
+        final Set<String> assets,
+        final List<Document> facts,
+        final boolean isLarge)
     {
         this.state = state;
+        this.isLarge = isLarge;
+        collections = wanted.keySet();
+        amounts = state.hasAllBalances() ? state.balances() :
+            assets.stream().collect(Collectors.toMap((it) -> it, (it) -> state.balances().getOrDefault(it, 0L)));
+        documents.addAll(facts);
         for (final long collection : collections)
         {
             final List<Document> all = documentsOf(collection);
-            final List<String> names =
-                wanted.stream().filter((it) -> it.collection() == collection).map(Run.Effect::name).toList();
+            final Set<String> names = wanted.get(collection);
             if (names.contains("") || bytesOf(documents) + bytesOf(all) <= WHOLE_BYTES_MAX)
             {
                 whole.add(collection);
@@ -49,6 +68,12 @@ final class RunInput
                 names.forEach((name) -> documents.add(documentOf(collection, name)));
             }
         }
+    }
+
+    /** True if a collection was read from the store. Of any other, a run can only have read its own writes. */
+    boolean has(final long collection)
+    {
+        return collections.contains(collection);
     }
 
     List<Document> documentsOf(final long collection)
@@ -68,10 +93,10 @@ final class RunInput
         return some.stream().mapToInt((it) -> ENTRY_BYTES + StoreLimits.NAME_BYTES_MAX + it.contents().length).sum();
     }
 
-    /** True if the message with some arguments is within its limit. */
+    /** True if the message with some arguments can be sent. A game node of level 6 takes no packet in parts. */
     boolean fits(final String arguments)
     {
-        return bytesOf(documents) + arguments.getBytes(StandardCharsets.UTF_8).length + 1_024 +
+        return isLarge || bytesOf(documents) + arguments.getBytes(StandardCharsets.UTF_8).length + 1_024 +
             whole.size() * Long.BYTES + state.balances().size() * (ENTRY_BYTES / 2 + StoreLimits.NAME_BYTES_MAX) <=
             StoreLimits.MESSAGE_BYTES_MAX;
     }
@@ -86,10 +111,12 @@ final class RunInput
     /** Adds the groups and the data to a message that has its fields. */
     int encode(final RunCallEncoder message, final Request request, final byte[] key)
     {
-        final RunCallEncoder.BalancesEncoder balances = message.balancesCount(state.balances().size());
-        state.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
-        final RunCallEncoder.CollectionsEncoder collections = message.collectionsCount(whole.size());
-        whole.forEach((it) -> collections.next().collection(it));
+        message.resultBytesMax(isLarge ? request.resultBytesMax() : 0)
+            .lacksBalances(state.hasAllBalances() ? BooleanType.FALSE : BooleanType.TRUE);
+        final RunCallEncoder.BalancesEncoder balances = message.balancesCount(amounts.size());
+        amounts.forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+        final RunCallEncoder.CollectionsEncoder complete = message.collectionsCount(whole.size());
+        whole.forEach((it) -> complete.next().collection(it));
         final RunCallEncoder.DocumentsEncoder group = message.documentsCount(documents.size());
         documents.forEach((it) -> group.next().collection(it.collection()).version(it.version()).name(it.name())
             .putContents(it.contents(), 0, it.contents().length));

@@ -20,6 +20,9 @@ final class ServiceParts
 
     /** By the label of a method, the collections that it has wanted. Its next call reads them at once. */
     final Map<String, Set<Long>> collections = new ConcurrentHashMap<>();
+
+    /** By the label of a method, some balances that its last call has read. */
+    final Map<String, Set<String>> assets = new ConcurrentHashMap<>();
     final Store store;
     final Outbox outbox;
     final EventPublisher events;

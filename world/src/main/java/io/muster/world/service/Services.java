@@ -9,7 +9,6 @@ import io.muster.codecs.Capability;
 import io.muster.codecs.CheckTicketDecoder;
 import io.muster.codecs.ReadNoticesDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ServiceRepliedEncoder;
 import io.muster.codecs.ServicesOfferedDecoder;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.match.TextHash;
@@ -141,8 +140,11 @@ public final class Services
         final long receipt = TextHash.mix(call.writer()) + call.number();
         if (admits(caller))
         {
-            parts.lanes.submit(new Request(caller.accountId(), Trigger.PLAYER, call.method(), call.arguments(),
-                Request.CALLS, receipt, null)).thenAccept((reply) -> answer(caller, attempt, reply));
+            final Request request = new Request(caller.accountId(), Trigger.PLAYER, call.method(), call.arguments(),
+                Request.CALLS, receipt, null, call.takesParts() == BooleanType.TRUE);
+            final int start = request.takesParts() ? Math.max(0, call.start()) : 0;
+            (start == 0 ? parts.lanes.submit(request) : ResultParts.stored(parts.store, request))
+                .thenAccept((reply) -> answer(caller, attempt, reply, start));
         }
     }
 
@@ -158,14 +160,11 @@ public final class Services
     }
 
     /** A short outage refuses nothing: the player repeats the call, and gets its real outcome. */
-    private void answer(final Caller caller, final int attempt, final Reply reply)
+    private void answer(final Caller caller, final int attempt, final Reply reply, final int start)
     {
         if (reply.code() == RefusalCode.NONE)
         {
-            parts.outbox.reply(caller, (buffer, header) -> new ServiceRepliedEncoder()
-                .wrapAndApplyHeader(buffer, 0, header)
-                .callId(caller.callId()).changesBalances(reply.changesBalances() ? BooleanType.TRUE : BooleanType.FALSE)
-                .result(reply.text()).limit());
+            parts.outbox.reply(caller, ResultParts.partOf(caller.callId(), reply, start));
         }
         else if (reply.code() != RefusalCode.STORE_AWAY && reply.code() != RefusalCode.STORE_REJECTED)
         {

@@ -12,10 +12,17 @@ final class AppendOperation extends ListWrite
 {
     private final Retention retention;
     private final List<NewEntry> entries;
+    private final int bytesMax;
 
     AppendOperation(final ListKey list, final Retention retention, final List<NewEntry> entries)
     {
+        this(list, retention, entries, ListEntry.BYTES_MAX);
+    }
+
+    AppendOperation(final ListKey list, final Retention retention, final List<NewEntry> entries, final int bytesMax)
+    {
         super(list);
+        this.bytesMax = bytesMax;
         this.retention = retention;
         this.entries = List.copyOf(entries);
     }
@@ -29,7 +36,7 @@ final class AppendOperation extends ListWrite
     @Override
     ListChanges apply(final ListRows list)
     {
-        final boolean isTooLarge = entries.stream().anyMatch((it) -> it.contents().length > ListEntry.BYTES_MAX);
+        final boolean isTooLarge = entries.stream().anyMatch((it) -> it.contents().length > bytesMax);
         if (isTooLarge || entries.size() > Math.min(ListEntry.APPENDED_MAX, retention.entriesMax()))
         {
             result = ListOutcome.refused(isTooLarge ? RefusalCode.DOCUMENT_TOO_LARGE : RefusalCode.WRITE_MALFORMED);

@@ -24,7 +24,10 @@ public record Commit(
     boolean maySeatBeLost,
     boolean isOfPlayer)
 {
-    /** Entries of the ledger that one commit adds. More are refused with PAYLOAD_TOO_LARGE. */
+    /**
+     * Entries of the ledger that one commit adds while nodes of level 6 may share the store. More are refused with
+     * PAYLOAD_TOO_LARGE. From level 7 on only the effects of a call are limited.
+     */
     public static final int ENTRIES_MAX = 48;
 
     /**

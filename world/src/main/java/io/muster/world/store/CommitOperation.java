@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
@@ -25,18 +26,19 @@ final class CommitOperation extends Operation<CommitOutcome>
     /** Null without a receipt. */
     private final AppendOperation append;
 
-    CommitOperation(final Commit commit, final long holderLostAfterMs)
+    CommitOperation(final Commit commit, final long holderLostAfterMs, final int level)
     {
         super(commit.owner(), Kind.WRITE);
         this.commit = commit;
         this.holderLostAfterMs = holderLostAfterMs;
-        formCode = commit.entries() > Commit.ENTRIES_MAX ?
+        this.level = level;
+        formCode = level < Capability.LARGE_ACCOUNTS.level() && commit.entries() > Commit.ENTRIES_MAX ?
             RefusalCode.PAYLOAD_TOO_LARGE : WriteDraft.checkForm(commit.changes());
         changed = changes().filter((it) -> it.kind() != ChangeKind.ADD && !StoreLimits.isInternal(it.collection()))
             .map(Change::collection).collect(Collectors.toSet());
         final Commit.Receipt receipt = commit.receipt();
-        append = receipt == null ? null :
-            new AppendOperation(new ListKey(owner, receipt.list()), receipt.retention(), List.of(receipt.entry()));
+        append = receipt == null ? null : new AppendOperation(new ListKey(owner, receipt.list()), receipt.retention(),
+            List.of(receipt.entry()), StoreLimits.RESULT_BYTES_MAX + ListEntry.BYTES_MAX);
     }
 
     private Stream<Change> changes()
@@ -93,7 +95,7 @@ final class CommitOperation extends Operation<CommitOutcome>
         }
 
         final WriteDraft draft = new WriteDraft(rows, -commit.callId(), nowMs);
-        final RefusalCode code = draft.apply(commit.changes(), false);
+        final RefusalCode code = draft.apply(commit.changes(), false, balancesMax(rows));
         if (code != RefusalCode.NONE)
         {
             return refuse(code);

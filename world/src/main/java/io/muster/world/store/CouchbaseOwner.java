@@ -23,8 +23,11 @@ import java.util.stream.LongStream;
  */
 final class CouchbaseOwner
 {
-    /** Entries of a page of the ledger. One write adds fewer, so the owner's document never holds two pages. */
+    /** Entries of a page of the ledger. Each write moves all full pages out of the owner's document. */
     static final int PAGE_ENTRIES = 64;
+
+    /** More than the pages that the largest call of a service leaves to the next write. */
+    private static final int MOVED_PAGES_MAX = 40;
     /** Marks of seats, operators and match nodes that a write leaves in the owner's document beside its own. */
     static final int MARKS_KEPT = 32;
 
@@ -190,7 +193,7 @@ final class CouchbaseOwner
         }
         else
         {
-            movePage(preparations);
+            movePages(preparations);
             moveMarks(preparations);
         }
         if (changes.list() != null)
@@ -234,9 +237,9 @@ final class CouchbaseOwner
         }
     }
 
-    private void movePage(final List<Runnable> preparations)
+    private void movePages(final List<Runnable> preparations)
     {
-        if (rows.ledger.size() >= PAGE_ENTRIES)
+        while (rows.ledger.size() >= PAGE_ENTRIES)
         {
             final List<LedgerEntry> page = rows.ledger.subList(0, PAGE_ENTRIES);
             final JsonNode json = OwnerJson.of(page);
@@ -263,11 +266,12 @@ final class CouchbaseOwner
 
     /**
      * Deletes the pages of an erased owner. A write that overlaps the erasure can copy a page after its deletion. That
-     * write then finds the tombstone and deletes the page again; if its node crashes, the repeat deletes the last page.
+     * write then finds the tombstone and deletes the page again; after a crash, the repeat deletes the last pages.
      */
     private void removePages()
     {
-        final long first = operation.kind == Operation.Kind.ERASE ? 0 : Math.min(firstPageCopied, pages - 1);
+        final long first = operation.kind == Operation.Kind.ERASE ?
+            0 : Math.min(firstPageCopied, pages - MOVED_PAGES_MAX);
         bucket.inParallel(LongStream.range(Math.max(0, first), pages)
             .<Runnable>mapToObj((page) -> () -> bucket.remove(pageKey(page))).toList());
     }

@@ -192,13 +192,13 @@ public final class DatabaseStore implements Store
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
-        return router.submit(new WriteOperation(write, settings.holderLostAfterMs()));
+        return router.submit(new WriteOperation(write, settings.holderLostAfterMs()).at(level()));
     }
 
     @Override
     public CompletableFuture<CommitOutcome> commit(final Commit commit)
     {
-        return router.submit(new CommitOperation(commit, settings.holderLostAfterMs()));
+        return router.submit(new CommitOperation(commit, settings.holderLostAfterMs(), level()));
     }
 
     @Override
@@ -208,9 +208,11 @@ public final class DatabaseStore implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    public CompletableFuture<OwnerState> read(
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
     {
-        return router.submit(new ReadOperation(owner, fence, collections, settings.holderLostAfterMs()));
+        return router.submit(
+            new ReadOperation(owner, fence, collections, assets, settings.holderLostAfterMs()).at(level()));
     }
 
     @Override
@@ -230,6 +232,12 @@ public final class DatabaseStore implements Store
     public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
     {
         return router.submit(new PageOperation(list, range));
+    }
+
+    @Override
+    public CompletableFuture<ListPage> find(final ListKey list, final long id)
+    {
+        return router.submit(new PageOperation(list, ListRange.NONE, id));
     }
 
     @Override

@@ -53,7 +53,7 @@ final class GroupLoader
         {
             if (owners.putIfAbsent(operation.owner, new OwnerRows()) != null)
             {
-                addKeys(operation.owner, operation.query(), operation.nowMs);
+                addKeys(operation.owner, operation.query(owners.get(operation.owner).head), operation.nowMs);
             }
         }
         loadMarks();

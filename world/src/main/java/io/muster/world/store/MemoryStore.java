@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import org.agrona.concurrent.EpochClock;
 
@@ -20,6 +21,7 @@ import java.util.function.ToLongFunction;
 public final class MemoryStore implements Store
 {
     private static final long HOLDER_LOST_AFTER_MS = 60_000;
+    private static final int LEVEL = MessageHeaderEncoder.SCHEMA_VERSION;
 
     private final Map<Long, OwnerRows> owners = new TreeMap<>();
     private final Set<Long> rejectedOwners = new HashSet<>();
@@ -79,7 +81,7 @@ public final class MemoryStore implements Store
     /** Returns all balances and documents of an owner at once, also during an outage. */
     public synchronized OwnerState peek(final long owner)
     {
-        return inspect(new ReadOperation(owner, 0, null, 0));
+        return inspect(new ReadOperation(owner, 0, null, null, 0).at(LEVEL));
     }
 
     /** Returns the whole ledger of an owner at once, the newest entry first, also during an outage. */
@@ -103,13 +105,13 @@ public final class MemoryStore implements Store
     @Override
     public CompletableFuture<WriteOutcome> write(final Write write)
     {
-        return submit(new WriteOperation(write, holderLostAfterMs));
+        return submit(new WriteOperation(write, holderLostAfterMs).at(LEVEL));
     }
 
     @Override
     public CompletableFuture<CommitOutcome> commit(final Commit commit)
     {
-        return submit(new CommitOperation(commit, holderLostAfterMs));
+        return submit(new CommitOperation(commit, holderLostAfterMs, LEVEL));
     }
 
     @Override
@@ -122,9 +124,10 @@ public final class MemoryStore implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    public CompletableFuture<OwnerState> read(
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
     {
-        return submit(new ReadOperation(owner, fence, collections, holderLostAfterMs));
+        return submit(new ReadOperation(owner, fence, collections, assets, holderLostAfterMs).at(LEVEL));
     }
 
     @Override
@@ -144,6 +147,12 @@ public final class MemoryStore implements Store
     public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
     {
         return submit(new PageOperation(list, range));
+    }
+
+    @Override
+    public CompletableFuture<ListPage> find(final ListKey list, final long id)
+    {
+        return submit(new PageOperation(list, ListRange.NONE, id));
     }
 
     @Override

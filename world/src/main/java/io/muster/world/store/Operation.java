@@ -24,6 +24,9 @@ abstract class Operation<T>
     T result;
     /** Set by a backend instead of applying the operation: the shard to which its row of the owner's slot points. */
     Integer otherShard;
+    /** The feature level in force, for the limits of the owner. */
+    int level;
+
     long queuedNs;
     volatile boolean isStarted;
 
@@ -62,7 +65,24 @@ abstract class Operation<T>
         reachableSinceMs = shardReachableSinceMs;
     }
 
+    Operation<T> at(final int featureLevel)
+    {
+        level = featureLevel;
+        return this;
+    }
+
+    int balancesMax(final OwnerRows rows)
+    {
+        return rows.head.usage().balancesMax(owner, level);
+    }
+
     abstract OwnerQuery query();
+
+    /** Returns the rows that are needed for an owner whose head is known. They may be fewer. */
+    OwnerQuery query(final OwnerHead head)
+    {
+        return query();
+    }
 
     /** Sets the result. @return the rows to store, or null if nothing changes. */
     abstract OwnerChanges apply(OwnerRows rows);

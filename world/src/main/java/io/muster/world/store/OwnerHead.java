@@ -1,5 +1,7 @@
 package io.muster.world.store;
 
+import io.muster.codecs.Capability;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 
 /**
@@ -29,10 +31,12 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
             return new Usage(documents + moreDocuments, bytes + moreBytes, balances + moreBalances);
         }
 
-        boolean isWithinLimits()
+        /** An owner above the lower limit proves that the level is raised, also to a node that has not learnt it. */
+        int balancesMax(final long owner, final int level)
         {
-            return documents <= StoreLimits.OWNER_DOCUMENTS_MAX && bytes <= StoreLimits.OWNER_BYTES_MAX &&
-                balances <= StoreLimits.OWNER_BALANCES_MAX;
+            return Owners.guildIdOf(owner) == 0 &&
+                (level >= Capability.LARGE_ACCOUNTS.level() || balances > StoreLimits.OWNER_BALANCES_MAX) ?
+                StoreLimits.ACCOUNT_BALANCES_MAX : StoreLimits.OWNER_BALANCES_MAX;
         }
 
         /**

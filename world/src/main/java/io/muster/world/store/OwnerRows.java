@@ -41,8 +41,8 @@ final class OwnerRows
             marks.put(changes.mark().writer(), changes.mark());
         }
         changes.documents().forEach((key, row) -> documents.compute(key, (same, old) -> row));
-        balances.putAll(changes.balances());
-        balances.values().removeIf((amount) -> amount == 0);
+        changes.balances().forEach((asset, amount) -> balances.compute(asset, (same, old) ->
+            amount == 0 ? null : amount));
         ledger.addAll(changes.entries());
         if (changes.list() != null)
         {

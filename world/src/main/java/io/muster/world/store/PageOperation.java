@@ -9,10 +9,11 @@ final class PageOperation extends Operation<ListPage>
 {
     private final ListQuery query;
 
-    PageOperation(final ListKey list, final ListRange range)
+    /** @param ids selects the entries in place of the range. */
+    PageOperation(final ListKey list, final ListRange range, final Long... ids)
     {
         super(list.owner(), Kind.LIST_READ);
-        query = new ListQuery(list.name(), List.of(), range);
+        query = new ListQuery(list.name(), List.of(ids), range);
     }
 
     @Override
@@ -25,8 +26,10 @@ final class PageOperation extends Operation<ListPage>
     OwnerChanges apply(final OwnerRows rows)
     {
         final ListRows list = rows.lists.getOrDefault(query.name(), new ListRows());
+        final List<ListEntry> entries = query.ids().isEmpty() ? list.select(query.range(), nowMs) :
+            list.entries.values().stream().filter((it) -> query.ids().contains(it.id())).toList();
         result = rows.head.isErased() ? ListPage.refused(RefusalCode.OWNER_DELETED) :
-            new ListPage(RefusalCode.NONE, list.select(query.range(), nowMs), list.head.last(), list.head.seen());
+            new ListPage(RefusalCode.NONE, entries, list.head.last(), list.head.seen());
         return null;
     }
 

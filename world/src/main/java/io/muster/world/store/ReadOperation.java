@@ -16,17 +16,27 @@ import java.util.stream.Collectors;
 /** The rules of a read, and those by which a seat becomes the holder of the documents. */
 final class ReadOperation extends Operation<OwnerState>
 {
+    /** So many balances are read without a need, which saves most calls of services a second run. */
+    private static final int UNNAMED_BALANCES_MAX = 128;
+
     private final long fence;
     private final boolean isNoted;
     private final Set<Long> collections;
+    private final Set<String> assets;
     private final long holderLostAfterMs;
 
     private boolean isHolderLost;
 
-    ReadOperation(final long owner, final long fence, final Set<Long> collections, final long holderLostAfterMs)
+    ReadOperation(
+        final long owner,
+        final long fence,
+        final Set<Long> collections,
+        final Set<String> assets,
+        final long holderLostAfterMs)
     {
         super(owner, fence == 0 ? Kind.READ : Kind.LOAD);
         this.fence = fence;
+        this.assets = assets;
         isNoted = fence != 0 && collections != null && collections.contains(StoreLimits.SERVICES);
         this.collections = collections == null ? null : collections.stream()
             .filter((it) -> Keyword.isKeyword(it) && !(isNoted && it == StoreLimits.SERVICES))
@@ -37,7 +47,19 @@ final class ReadOperation extends Operation<OwnerState>
     @Override
     OwnerQuery query()
     {
-        return new OwnerQuery(fence == 0 ? List.of() : List.of(fence), Set.of(), collections, null, 0, 0, null);
+        return query(OwnerHead.NEW);
+    }
+
+    @Override
+    OwnerQuery query(final OwnerHead head)
+    {
+        return new OwnerQuery(fence == 0 ? List.of() : List.of(fence), Set.of(), collections,
+            readsAllBalances(head) ? null : assets, 0, 0, null);
+    }
+
+    private boolean readsAllBalances(final OwnerHead head)
+    {
+        return assets == null || head.usage().balances() <= UNNAMED_BALANCES_MAX;
     }
 
     @Override
@@ -83,7 +105,11 @@ final class ReadOperation extends Operation<OwnerState>
             }
         });
         documents.sort(Document.ORDER);
-        return new OwnerState(RefusalCode.NONE, new TreeMap<>(rows.balances), documents, rows.head.entries());
+        final Map<String, Long> balances = new TreeMap<>();
+        (readsAllBalances(rows.head) ? rows.balances.keySet() : assets)
+            .forEach((asset) -> balances.computeIfAbsent(asset, rows.balances::get));
+        return new OwnerState(RefusalCode.NONE, balances, documents, rows.head.entries(), readsAllBalances(rows.head),
+            balancesMax(rows) - rows.head.usage().balances());
     }
 
     /** True if this load has taken the documents from a holder that never released them. */
@@ -103,7 +129,7 @@ final class ReadOperation extends Operation<OwnerState>
     boolean repeats(final Operation<?> earlier, final boolean isLastAndWaiting)
     {
         return isLastAndWaiting && earlier instanceof ReadOperation other && other.fence == fence &&
-            Objects.equals(other.collections, collections);
+            Objects.equals(other.collections, collections) && Objects.equals(other.assets, assets);
     }
 
     @Override

@@ -40,7 +40,13 @@ public interface Store extends AutoCloseable
      * @param collections keywords; null for all. If a seat names {@link io.muster.codecs.world.StoreLimits#SERVICES}
      *                    too, it holds only the other collections against a {@link #commit}.
      */
-    CompletableFuture<OwnerState> read(long owner, long fence, Set<Long> collections);
+    default CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    {
+        return read(owner, fence, collections, null);
+    }
+
+    /** Reads like the method above, but of an owner with many balances only some. @param assets null for all. */
+    CompletableFuture<OwnerState> read(long owner, long fence, Set<Long> collections, Set<String> assets);
 
     /**
      * Reads entries of an owner's ledger, the newest first. The future fails if the database is away.
@@ -57,6 +63,9 @@ public interface Store extends AutoCloseable
 
     /** Reads a page of a list. A list that was never written is empty. The future never fails. */
     CompletableFuture<ListPage> page(ListKey list, ListRange range);
+
+    /** Reads a page with only the entry that has an id, if the list has it. The future never fails. */
+    CompletableFuture<ListPage> find(ListKey list, long id);
 
     /**
      * Replaces the contents of an entry, which keeps its number, id and time. The future never fails.

@@ -4,6 +4,7 @@ import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.AccountLimits;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ final class WriteDraft
     }
 
     /** Applies well-formed changes. @return the first refusal, or NONE. */
-    RefusalCode apply(final List<Change> changes, final boolean isOfPlayer)
+    RefusalCode apply(final List<Change> changes, final boolean isOfPlayer, final int balancesMax)
     {
         for (final Change change : changes)
         {
@@ -81,21 +82,16 @@ final class WriteDraft
             }
         }
         final boolean isTooMuchForPlayer = isOfPlayer && usage.takesReserve(rows.head.usage());
-        return usage.isWithinLimits() && !isTooMuchForPlayer ? RefusalCode.NONE : RefusalCode.OWNER_FULL;
+        return isTooMuchForPlayer ||
+            AccountLimits.isOverfull(usage.documents(), usage.bytes(), balancesMax - usage.balances()) ?
+            RefusalCode.OWNER_FULL : RefusalCode.NONE;
     }
 
     private RefusalCode add(final Change change)
     {
         final long before = balances.getOrDefault(change.name(), rows.balances.getOrDefault(change.name(), 0L));
-        if (change.delta() < -before)
-        {
-            return RefusalCode.BALANCE_TOO_LOW;
-        }
-        if (change.delta() > StoreLimits.BALANCE_MAX - before)
-        {
-            return RefusalCode.BALANCE_TOO_HIGH;
-        }
-        if (change.delta() != 0)
+        final RefusalCode code = RefusalCode.valueOf(AccountLimits.refusalOf(before, change.delta()));
+        if (code == RefusalCode.NONE && change.delta() != 0)
         {
             final long after = before + change.delta();
             balances.put(change.name(), after);
@@ -103,7 +99,7 @@ final class WriteDraft
             entries.add(new LedgerEntry(rows.head.entries() + entries.size() + 1, nowMs, change.name(), change.delta(),
                 after, change.counterAccount(), reasonOf(change), instanceId));
         }
-        return RefusalCode.NONE;
+        return code;
     }
 
     private RefusalCode putOrDelete(final Change change)

@@ -109,8 +109,8 @@ final class WriteOperation extends Operation<WriteOutcome>
             return OwnerChanges.of(rows.head.with(holder), null);
         }
         final WriteDraft draft = new WriteDraft(rows, write.instanceId(), nowMs);
-        final RefusalCode code =
-            refusal != RefusalCode.NONE ? refusal : draft.apply(write.changes(), Mark.isPlayer(write.writer()));
+        final RefusalCode code = refusal != RefusalCode.NONE ? refusal :
+            draft.apply(write.changes(), Mark.isPlayer(write.writer()), balancesMax(rows));
         final long version = code == RefusalCode.NONE ? draft.storedVersion() : 0;
         final Mark mark = new Mark(write.writer(), write.number(), digest, code, version, nowMs);
         final OwnerChanges changes =

@@ -98,7 +98,7 @@ record ProfileReads(Profiles profiles, Store store, DeclaredCollections collecti
             throw ErrorCode.READ_NOT_FOUND.exception("there is no such public collection");
         }
         return profile(call).thenCompose((profile) ->
-            store.read(profile.accountId(), 0, Set.of(collection)).thenApply((state) ->
+            store.read(profile.accountId(), 0, Set.of(collection), Set.of()).thenApply((state) ->
             {
                 if (state.code() != RefusalCode.NONE)
                 {

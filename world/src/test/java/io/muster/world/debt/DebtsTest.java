@@ -35,7 +35,7 @@ class DebtsTest
     @BeforeEach
     void rewardAnAccountWithAllKindsOfAssets()
     {
-        IntStream.range(0, StoreLimits.OWNER_BALANCES_MAX).forEach((kind) -> add("kind" + kind, 1));
+        IntStream.range(0, StoreLimits.ACCOUNT_BALANCES_MAX).forEach((kind) -> add("kind" + kind, 1));
         reward();
     }
 

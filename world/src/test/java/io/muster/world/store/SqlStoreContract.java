@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.SlotTable;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -114,6 +116,24 @@ abstract class SqlStoreContract extends StoreContract
             assertEquals("a a", node.read(name) + " " + second.read(name));
             assertEquals(ErrorCode.DATABASE_TOO_NEW, errorOf(() -> older.migrate(released)));
         }
+    }
+
+    @Test
+    void shouldLetAnAccountGrowOnlyWithItsLevelAndMoveItToAnotherShard()
+    {
+        final DatabaseStore node = node(newDatabase());
+        final long last = LongStream.iterate(1, (it) -> it + 1)
+            .filter((it) -> SlotTable.slotOf(it) == SlotTable.SLOTS - 1).findFirst().orElseThrow();
+        IntStream.range(0, 16).forEach((i) -> node.commit(Commit.of(last, kinds(32 * i, 32 * i + 32))).join());
+        assertEquals(RefusalCode.OWNER_FULL, node.commit(Commit.of(last, kinds(512, 513))).join().code());
+        assertEquals(RefusalCode.PAYLOAD_TOO_LARGE, node.commit(Commit.of(last, kinds(0, 49))).join().code());
+        node.followLevel(Capability.LARGE_ACCOUNTS::level);
+        node.commit(Commit.of(last, kinds(512, 5_000))).join();
+
+        addAndMove(node, newShard());
+
+        assertEquals(5_000, node.read(last, 0, Set.of()).join().balances().size());
+        assertEquals(5_000, valueOf(backendOf(node, 1).database, "SELECT count(*) FROM store_balances"));
     }
 
     @Test

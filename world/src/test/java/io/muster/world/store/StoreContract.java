@@ -5,6 +5,7 @@ import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.ServiceCalls;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
@@ -85,7 +86,7 @@ abstract class StoreContract
     @Test
     void shouldReadNothingOfANewOwner()
     {
-        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of(), 0), read());
+        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of(), 0, true, read().freeBalances()), read());
         assertEquals(List.of(), ledger());
     }
 
@@ -409,8 +410,57 @@ abstract class StoreContract
     }
 
     @Test
+    void shouldKeepThousandsOfBalancesAndReadOnlyThoseThatAreNamed()
+    {
+        raiseLevel();
+        final int most = StoreLimits.ACCOUNT_BALANCES_MAX;
+        for (int from = 0; from < most; from += 1_024)
+        {
+            assertEquals(RefusalCode.NONE, grantKinds(owner, from, from + 1_024));
+        }
+
+        assertEquals(RefusalCode.OWNER_FULL, write(Change.add("more", 1, "")).code());
+        assertEquals(most, read().balances().size());
+        assertEquals(new OwnerState(RefusalCode.NONE, Map.of("a7", 1L), List.of(), most, false, 0),
+            otherNode.read(owner, 0, Set.of(), Set.of("a7", "more")).join());
+        assertEquals(IntStream.range(0, 200).mapToObj((i) -> "a" + (4_999 - i)).toList(),
+            store.ledger(owner, 5_001, 200).join().stream().map(LedgerEntry::asset).toList());
+        assertEquals(RefusalCode.OWNER_FULL, grantKinds(Owners.ofGuild(owner), 0, StoreLimits.OWNER_BALANCES_MAX + 1));
+    }
+
+    @Test
+    void shouldFindALongReceiptByItsId()
+    {
+        final byte[] contents = new byte[StoreLimits.RESULT_BYTES_MAX];
+        new Random(1).nextBytes(contents);
+        Stream.of(new NewEntry(-5, contents), new NewEntry(6, new byte[1])).forEach((it) ->
+            store.commit(Commit.of(owner).with(new Commit.Receipt("calls", new Retention(9, 60_000), it))).join());
+
+        assertArrayEquals(contents, otherNode.find(new ListKey(owner, "calls"), -5).join().entries().get(0).contents());
+        assertEquals(List.of(), otherNode.find(new ListKey(owner, "calls"), 7).join().entries());
+    }
+
+    private void raiseLevel()
+    {
+        Stream.of(store, otherNode).filter(DatabaseStore.class::isInstance)
+            .forEach((node) -> ((DatabaseStore)node).followLevel(Capability.LARGE_ACCOUNTS::level));
+    }
+
+    private RefusalCode grantKinds(final long to, final int first, final int end)
+    {
+        return store.commit(Commit.of(to, kinds(first, end))).join().code();
+    }
+
+    static Change[] kinds(final int first, final int end)
+    {
+        return IntStream.range(first, end).mapToObj((i) -> Change.add("a" + i, 1, "")).toArray(Change[]::new);
+    }
+
+    @Test
     void shouldLimitTheDocumentsAndBalancesOfAnOwner()
     {
+        raiseLevel();
+        grantKinds(owner, StoreLimits.OWNER_BALANCES_MAX, StoreLimits.ACCOUNT_BALANCES_MAX);
         final List<Change> changes = Stream.concat(
             IntStream.range(0, StoreLimits.OWNER_DOCUMENTS_MAX).mapToObj((i) -> put("d" + i, ABSENT, "")),
             IntStream.range(0, StoreLimits.OWNER_BALANCES_MAX).mapToObj((i) -> Change.add("a" + i, 1, ""))).toList();

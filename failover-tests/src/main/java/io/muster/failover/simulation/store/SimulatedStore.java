@@ -109,11 +109,12 @@ final class SimulatedStore implements Store
     }
 
     @Override
-    public CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    public CompletableFuture<OwnerState> read(
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
     {
         return call(OwnerState.refused(RefusalCode.STORE_AWAY), () ->
         {
-            final OwnerState state = rows.read(owner, fence, collections).join();
+            final OwnerState state = rows.read(owner, fence, collections, assets).join();
             if (fence != 0)
             {
                 noStaleSave.onLoad(owner, fence, state.code(), world.nowMs());
@@ -157,6 +158,12 @@ final class SimulatedStore implements Store
     public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
     {
         return call(ListPage.refused(RefusalCode.STORE_AWAY), () -> rows.page(list, range).join());
+    }
+
+    @Override
+    public CompletableFuture<ListPage> find(final ListKey list, final long id)
+    {
+        return call(ListPage.refused(RefusalCode.STORE_AWAY), () -> rows.find(list, id).join());
     }
 
     @Override
