@@ -77,6 +77,8 @@ namespace Muster.Driver
                 "bar.listen" => Done(() => _client.Services.WatchNotices(
                     it => _toasts.AddRange(new object[] { ((Services.Toast)Services.Read(it)!).Words, it.Sender }))),
                 "bar.toasts" => _toasts,
+                "bar.stock" => (await _client.Services.CallAsync("bar.stock", "{\"shelf\":" + a + "}")).Length,
+                "bar.kinds" => (await _client.Store.BalancesAsync()).Count,
                 "bar.call" => await _client.Services.CallAsync(a, b),
                 "store.rating" => await _client.Store.RatingAsync(a, b.Length == 0 ? 0 : Number(b)) is { } rating ?
                     new object[] { rating.Games, rating.Mean > 1_500 } : null,

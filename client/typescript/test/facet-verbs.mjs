@@ -24,6 +24,8 @@ export function facetVerbs(client, take) {
         'bar.treat': (a, b) => bar.treat(a, b),
         'bar.listen': () => void client.services.watchNotices(it => seen.toasts.push(it.value.words, it.sender)),
         'bar.toasts': () => seen.toasts,
+        'bar.stock': async a => JSON.stringify(await bar.stock(Number(a))).length,
+        'bar.kinds': async () => (await client.store.balances()).size,
         'bar.call': (a, b) => client.services.call(a, JSON.parse(b)),
         'store.rating': (a, b) => client.store.rating(a, b).then(it => it && [it.games, it.mean > 1_500]),
         'store.readOf': (a, b) => client.store.read('hall.notes', b, a),

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The service of the SDKs' scenarios. It has no hook that the other tests of the shared cluster would notice. */
 @Service
@@ -74,6 +75,13 @@ final class Bar
     {
         call.claim(receipt);
         call.grant("mugs", 10);
+    }
+
+    @Callable
+    Map<String, Long> stock(final Call call, final int shelf)
+    {
+        IntStream.range(0, 1_000).forEach((i) -> call.grant("é".repeat(20) + (1_000 * shelf + i), 1));
+        return call.balances();
     }
 
     @Callable

@@ -110,6 +110,8 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
             case "bar.listen" -> done(() -> player.services()
                 .watchNotices((it) -> toasts.addAll(List.of(it.as(Treat.class).words, it.sender()))));
             case "bar.toasts" -> toasts;
+            case "bar.stock" -> player.services().call("bar.stock", "{\"shelf\":" + a + "}").thenApply(String::length);
+            case "bar.kinds" -> player.store().balances().thenApply(Map::size);
             case "bar.call" -> player.services().call(a, b);
             case "store.rating" -> (b.isEmpty() ? player.store().rating(a) : player.store().rating(number(b), a))
                 .thenApply((found) -> found.map((it) -> List.of(it.games(), it.mean() > 1_500)));

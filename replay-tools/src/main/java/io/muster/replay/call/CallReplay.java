@@ -16,6 +16,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -138,7 +139,10 @@ public record CallReplay(Path capture, long version, CallInput input, CallResult
             effects.add(new CallEffect(CallEffect.Verb.valueOf(it.kind().name()), Keyword.text(it.collection()), name,
                 it.account(), it.amount(), contents));
         }
-        return new CallResult(code, message.text(), effects, null);
+        final String text = message.text();
+        final byte[] longResult = new byte[message.longResultLength()];
+        message.getLongResult(longResult, 0, longResult.length);
+        return new CallResult(code, text + new String(longResult, StandardCharsets.UTF_8), effects, null);
     }
 
     /** Returns the file of the version that has run. */

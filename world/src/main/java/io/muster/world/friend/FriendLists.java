@@ -94,7 +94,7 @@ public final class FriendLists
     /** Reads a document as it is stored, also that of a deleted account. */
     CompletableFuture<FriendDocument> read(final long accountId)
     {
-        return store.read(accountId, 0, Set.of(StoreLimits.FRIENDS))
+        return store.read(accountId, 0, Set.of(StoreLimits.FRIENDS), Set.of())
             .thenApply((state) -> new FriendDocument(accountId, state));
     }
 }
