@@ -8,6 +8,7 @@ import java.lang.annotation.Target;
 /**
  * The earlier names of a field, a constant, a record, a service, a method or a parameter. Stored documents, waiting
  * timers and older clients may still use these names: {@code record Daily(@Formerly("taken") boolean claimed)}.
+ * The store goes on using the oldest name, so that a rollback reads it too. Therefore the annotation must stay.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({

@@ -27,7 +27,7 @@ public @interface Saved
     String value() default "";
 
     /**
-     * Rises when a field gets a new name, type or meaning. The record then needs a method
+     * Rises when a field gets a new type or meaning; a new name needs only {@link Formerly}. The record needs a method
      * {@code static void upgrade(int from, Map<String, Object> fields)}, which changes the fields of an older document
      * by one version at a time. A field is a Boolean, Long, Double, String, List or Map.
      */

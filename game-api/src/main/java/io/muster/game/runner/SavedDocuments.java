@@ -131,10 +131,4 @@ public final class SavedDocuments
             return Change.store(collection, name, "").ifVersion(Change.ANY_VERSION - 1);
         }
     }
-
-    /** Returns the oldest {@link Saved#version} that can read the documents of a record, by a trial of its steps. */
-    public static int oldestReaderOf(final Class<?> record)
-    {
-        return UpgradeSteps.oldestReaderOf(record);
-    }
 }

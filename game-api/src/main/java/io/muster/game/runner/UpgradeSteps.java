@@ -152,16 +152,6 @@ final class UpgradeSteps
         }
     }
 
-    /** As {@link SavedDocuments#oldestReaderOf}. */
-    static int oldestReaderOf(final Class<?> record)
-    {
-        return 1 + IntStream.range(1, versionOf(record)).filter((from) ->
-        {
-            final WatchedFields watch = trial(record, from, sampleOf(record, Set.of()));
-            return watch.isRedefined || watch.hasConsumed();
-        }).max().orElse(0);
-    }
-
     /**
      * Tries a step on a copy, since the document of a new player has passed no step. The step also gets a sample in
      * which nothing is empty, because after a rollback the earlier version would fill an empty list in its own unit.

@@ -2,6 +2,7 @@ package io.muster.game.typed.processor;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ record OutputFile(ProcessingEnvironment environment, String name)
     {
         try
         {
-            return Files.exists(path()) ? Files.readAllLines(path()) : List.of();
+            return exists() ? Files.readAllLines(Path.of(uri())) : List.of();
         }
         catch (final IOException ex)
         {
@@ -31,7 +32,10 @@ record OutputFile(ProcessingEnvironment environment, String name)
     {
         try
         {
-            Files.deleteIfExists(path());
+            if (exists())
+            {
+                Files.delete(Path.of(uri()));
+            }
             if (!lines.isEmpty())
             {
                 try (OutputStream out =
@@ -47,8 +51,14 @@ record OutputFile(ProcessingEnvironment environment, String name)
         }
     }
 
-    private Path path() throws IOException
+    /** A compiler may keep its output in memory. */
+    private boolean exists() throws IOException
     {
-        return Path.of(environment.getFiler().getResource(StandardLocation.CLASS_OUTPUT, "", name).toUri());
+        return "file".equals(uri().getScheme()) && Files.exists(Path.of(uri()));
+    }
+
+    private URI uri() throws IOException
+    {
+        return environment.getFiler().getResource(StandardLocation.CLASS_OUTPUT, "", name).toUri();
     }
 }
