@@ -401,7 +401,7 @@ public enum ErrorCode
     MOVE_REFUSED(1101, ErrorCode.REFUSED, "an instance cannot move; it continues on its node",
         "the message names the cause; ./muster nodes lists the other game nodes"),
     FIELD_MISFIT(1110, ErrorCode.SYSTEM,
-        "a field of a typed game has a value that players or snapshots do not get whole; the game goes on",
+        "a field of a typed game has a value that players, snapshots or saves do not get whole; the game goes on",
         "raise its @Max, give it a value, or use a type that docs/reference/typed-state.md lists"),
     AREA_REFUSED(1102, ErrorCode.REFUSED, "the master has refused the definition of an area; nothing was changed",
         "the message names the cause; ./muster area lists the areas"),
