@@ -47,6 +47,7 @@ final class ServedProject implements AutoCloseable
     private String builtStamp;
     private String lastStamp;
     private long version = Keyword.NONE;
+    private long changedMs;
     private boolean isWatched;
     private boolean wasCurrent;
     private volatile long versionOfFolder = Keyword.NONE;
@@ -130,6 +131,7 @@ final class ServedProject implements AutoCloseable
         builtStamp = stamp();
         try
         {
+            changedMs = project.changedMs();
             writeBundle(sessionUrl, next, lines::add);
             final Release release = new Release(next).warn(lines::add);
             DurableFiles.rename(next, project.bundle());
@@ -189,7 +191,7 @@ final class ServedProject implements AutoCloseable
     {
         try
         {
-            System.out.println(new StartDeployment(cluster, project.bundle(), history).run());
+            System.out.println(new StartDeployment(cluster, project.bundle(), history, changedMs).run());
         }
         catch (final IOException | CodedException ex)
         {

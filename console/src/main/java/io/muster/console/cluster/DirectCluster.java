@@ -183,7 +183,7 @@ public final class DirectCluster implements Cluster
     public String upload(final Path bundle)
     {
         versions().requireLevel();
-        new Bundle(bundle);
+        versions().read(bundle);
         return cluster.versions().storeBundle(bundle);
     }
 

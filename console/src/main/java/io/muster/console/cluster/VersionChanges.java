@@ -27,6 +27,8 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -123,6 +125,21 @@ final class VersionChanges
         return find("state=" + state).map((row) -> row.path("version").asText()).orElse("");
     }
 
+    /** Checks a bundle, unless the masters have its definitions from an earlier deployment. */
+    Bundle read(final Path file)
+    {
+        try
+        {
+            return find("version=" + Keyword.text(VersionFile.versionOf(file)))
+                .filter((row) -> row.path("state").asText().matches("current|trial|former|withdrawn")).isPresent() ?
+                Bundle.accepted(file) : new Bundle(file);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.VERSION_INCOMPLETE.exception("cannot read " + file + ": " + ex.getMessage(), ex);
+        }
+    }
+
     ReleaseReview review()
     {
         return new ReleaseReview(cluster, world, list(), level());
@@ -148,7 +165,7 @@ final class VersionChanges
         final Bundle bundle = VersionFile.withScratch((file) ->
         {
             cluster.versions().fetch(VersionFile.of(name + ".jar"), file);
-            return new Bundle(file);
+            return read(file);
         });
         final int share = change.path("share").asInt(WHOLE_SHARE);
         final boolean isForced = change.path("force").asBoolean();
@@ -280,7 +297,8 @@ final class VersionChanges
                 final String current = in("current");
                 return name + " is withdrawn; " +
                     (current.isEmpty() ? "the game nodes run their own jars." : current + " is current.");
-            }, false, review().ofRollback().require(isForced));
+            }, false, Stream.concat(review().ofRollback().require(isForced).stream(),
+            VersionParts.ofRollback(list(), cluster.versions()::fetch).stream()).toList());
     }
 
     private static String auditOf(final boolean isForced)

@@ -50,7 +50,7 @@ class DeployTest
         assertEquals("cancelled", operations.find(interrupted).state());
         assertEquals("{\"size\": 1}", operator.run("config get steps").strip());
         assertTrue(operator.run("area").contains("yard"));
-        operator.run("rollback");
+        assertTrue(operator.execute("rollback").err().contains("deletes the area yard"));
         assertFalse(operator.run("area").contains("yard"));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.VersionParts;
 import io.muster.console.create.ClientLanguage;
 import io.muster.console.local.NodeSpec;
 import io.muster.console.local.NodeStatus;
@@ -19,7 +20,6 @@ import io.muster.server.ServerOptions;
 import io.muster.server.project.PageTools;
 import io.muster.server.project.Project;
 import io.muster.server.release.Release;
-import io.muster.server.release.VersionParts;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 

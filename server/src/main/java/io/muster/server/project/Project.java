@@ -9,8 +9,10 @@ import io.muster.node.settings.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +33,8 @@ public final class Project
     public static final Project SAMPLES = new Project(null, List.of(), false, null);
 
     private static final String PAGE = ProjectFiles.PAGE;
+    private static final List<String> SOURCES = Stream.concat(
+        Stream.of("pom.xml", "src/main", "web/package.json", "web/src", PAGE), ProjectFiles.DATA.stream()).toList();
 
     private final Path root;
     /** Empty if the project has sources. */
@@ -123,6 +127,31 @@ public final class Project
     {
         return new ProjectBuild(root, work).fingerprint() +
             ProjectBuild.fingerprint(Stream.of(), ProjectFiles.DATA.stream().map(root::resolve).toList());
+    }
+
+    /**
+     * Returns the time of the last change of the sources, or the highest number if there is none or it is unknown. An
+     * archive restores the time of modification, so this is the time at which a file has changed on this disk.
+     */
+    public long changedMs()
+    {
+        long latestMs = hasSources() ? 0 : Long.MAX_VALUE;
+        for (final String part : hasSources() ? SOURCES : List.<String>of())
+        {
+            try (Stream<Path> files = !Files.exists(root.resolve(part)) ? Stream.empty() :
+                Files.walk(root.resolve(part), FileVisitOption.FOLLOW_LINKS))
+            {
+                for (final Path file : files.toList())
+                {
+                    latestMs = Math.max(latestMs, ((FileTime)Files.getAttribute(file, "unix:ctime")).toMillis());
+                }
+            }
+            catch (final IOException | UncheckedIOException | UnsupportedOperationException ex)
+            {
+                return Long.MAX_VALUE;
+            }
+        }
+        return latestMs;
     }
 
     /** Builds a version, and prints the warnings on standard error. */

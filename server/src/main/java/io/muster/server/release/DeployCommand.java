@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.VersionParts;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -105,8 +107,13 @@ public final class DeployCommand implements MusterCommand
             {
                 new DryRun(release, cluster, spec.commandLine().getOut()).print(trial);
             }
-            return isCheck ? check(release) :
-                isDryRun ? 0 : options.finish(release.begin(cluster, options.reason, trial), spec);
+            else if (!isCheck)
+            {
+                final PrintWriter out = options.isJson ? spec.commandLine().getErr() : spec.commandLine().getOut();
+                VersionParts.reportDeletions(
+                    cluster, out::println, () -> options.finish(release.begin(cluster, options.reason, trial), spec));
+            }
+            return isCheck ? check(release) : 0;
         });
     }
 

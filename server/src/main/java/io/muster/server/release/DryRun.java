@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.VersionParts;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.ZipFiles;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
         out.println(release.name() + (current.equals(Optional.of(release.name())) ? " is current already." :
             current.map((it) -> " would replace " + it + ".").orElse(" would be the first deployed version.")));
         final VersionParts before = VersionParts.current(cluster);
-        final VersionParts after = VersionParts.of(release);
+        final VersionParts after = new VersionParts(release.gameNames(), ZipFiles.checksums(release.bundle));
         printFiles(before.files(), after.files());
         before.lackingIn(after).forEach((part) -> out.println("It would delete " + part + "."));
         final List<String> lockedOut = cluster.items(ClusterCall.VERSIONS).stream()

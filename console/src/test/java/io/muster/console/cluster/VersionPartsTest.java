@@ -1,4 +1,4 @@
-package io.muster.server.release;
+package io.muster.console.cluster;
 
 import org.junit.jupiter.api.Test;
 
