@@ -348,6 +348,14 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
+      - {series: 'muster_world_work_failed{cluster="good"}', values: 0x60}
+      - {series: 'muster_world_work_failed{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterWorkFailed",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
       - {series: 'muster_master_refusals_total{cluster="good",code="SCORES_FULL"}', values: 3x60}
       - {series: 'muster_master_refusals_total{cluster="bad",code="SCORES_FULL"}', values: _x40 1x20}
     promql_expr_test:

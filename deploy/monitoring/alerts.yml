@@ -245,6 +245,13 @@ groups:
         annotations:
           summary: Accounts cannot take rewards or guild assets that they are owed
           runbook: docs/operating/monitoring.md#mustergrantsowed
+      - alert: MusterWorkFailed
+        expr: max by (cluster) (muster_world_work_failed) > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: Timers, hooks or sends of services wait for a release or an operator
+          runbook: docs/operating/monitoring.md#musterworkfailed
       - alert: MusterScoresRefused
         expr: >-
           max by (cluster, code) (

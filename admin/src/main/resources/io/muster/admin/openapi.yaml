@@ -1223,6 +1223,77 @@ paths:
           description: The result.
           content: {application/json: {schema: {$ref: "#/components/schemas/MethodPage"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/services/failed-work:
+    get:
+      operationId: listFailedWork
+      summary: At most 100 failed timers, hooks, jobs and sends of all accounts, the oldest first.
+      x-role: operator
+      x-world-call: {name: FAILED_WORK, page: /services/failed_work}
+      parameters:
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/WorkPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/work:
+    get:
+      operationId: listWork
+      summary: At most 100 timers, offers and other tasks of an account.
+      x-role: operator
+      x-world-call: {name: WORK, page: /accounts/work}
+      parameters:
+        - {$ref: "#/components/parameters/idOrZero"}
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/WorkPage"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/retry-work:
+    post:
+      operationId: retryWork
+      summary: Tries work again, or applies returned work to its sender. The outcome is done, waiting or absent.
+      x-role: operator
+      x-world-call: {name: RETRY_WORK, page: /accounts/retry_work, audit: CHANGE_ACCOUNT}
+      parameters:
+        - {$ref: "#/components/parameters/idOrZero"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WorkRequest"}
+            examples:
+              change: {value: {work: 1f3a5c7e9b2d40, reason: ticket 815}}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/cancel-work:
+    post:
+      operationId: cancelWork
+      summary: Drops work for good, or refunds an offer. The outcome is cancelled or absent.
+      x-role: operator
+      x-world-call: {name: CANCEL_WORK, page: /accounts/cancel_work, audit: CHANGE_ACCOUNT}
+      parameters:
+        - {$ref: "#/components/parameters/idOrZero"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WorkRequest"}
+            examples:
+              change: {value: {work: 1f3a5c7e9b2d40, reason: ticket 815}}
+      responses:
+        "200":
+          description: The result.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Change"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/friends:
     get:
       operationId: listFriends
@@ -2279,6 +2350,13 @@ components:
       required: true
       schema: {type: string, pattern: "^[1-9][0-9]{0,17}$"}
       example: "1"
+    idOrZero:
+      name: id
+      in: path
+      required: true
+      description: An account, or 0 for the account of jobs.
+      schema: {type: string, pattern: "^(0|[1-9][0-9]{0,17})$"}
+      example: "1"
     board:
       name: board
       in: path
@@ -3075,6 +3153,7 @@ components:
         isEmailVerified: {type: boolean}
         credentials: {type: array, items: {$ref: "#/components/schemas/Credential"}}
         balances: {type: array, items: {$ref: "#/components/schemas/Balance"}}
+        offered: {type: array, items: {$ref: "#/components/schemas/Balance"}, description: Assets in open offers.}
         ratings: {type: array, items: {$ref: "#/components/schemas/Rating"}}
         storeProblem: {type: string}
         user: {$ref: "#/components/schemas/User"}
@@ -3135,6 +3214,33 @@ components:
         result: {description: Any JSON value.}
         code: {type: string}
         detail: {type: string}
+        isFinal: {type: boolean, description: False if a repetition with the same key runs the method again.}
+    Work:
+      type: object
+      description: Something that a service has left to do.
+      required: [id, accountId, kind, state]
+      properties:
+        id: {type: string}
+        accountId: {type: integer, format: int64}
+        kind: {type: string, description: "timer, offer, send, hook, job, returned or delivery."}
+        name: {type: string, description: "The record, the hook or the method."}
+        key: {type: string, description: The name of a timer or the id of an offer.}
+        otherId: {type: integer, format: int64, description: The sender or the receiver.}
+        value: {type: string, description: The JSON of the record or of the assets.}
+        state: {type: string, description: "scheduled, delayed or failed."}
+        dueMs: {type: integer, format: int64, description: The next attempt. Returned work has none.}
+        attempts: {type: integer, format: int64}
+        sinceMs: {type: integer, format: int64, description: The first failure.}
+        code: {type: string}
+        detail: {type: string}
+        callId: {type: integer, format: int64}
+    WorkRequest:
+      type: object
+      additionalProperties: false
+      required: [work]
+      properties:
+        work: {type: string, pattern: "^[0-9a-f]{1,16}$"}
+        reason: {$ref: "#/components/schemas/Reason"}
     Method:
       type: object
       description: A method of a service.
@@ -3693,6 +3799,12 @@ components:
         - required: [items]
           properties:
             items: {type: array, items: {$ref: "#/components/schemas/Operation"}}
+    WorkPage:
+      allOf:
+        - {$ref: "#/components/schemas/Page"}
+        - required: [items]
+          properties:
+            items: {type: array, items: {$ref: "#/components/schemas/Work"}}
     OwedGrantPage:
       allOf:
         - {$ref: "#/components/schemas/Page"}

@@ -113,6 +113,7 @@ public final class WorldAgent implements Agent, LinkListener
         final long nowNs = clock.nanoTime();
         longPackets.poll(nowNs);
         counters.debts.setRelease(isShipper ? features.debts().poll(nowNs) : 0);
+        counters.failedWork.setRelease(features.services().failedCount());
         return offerStore() + features.poll(nowNs) + features.services().poll(nowNs, isShipper) +
             outbox.flush(backend, toNodes) +
             outbox.queries().flush(backend, nodeId, nowNs) + backend.poll(nowNs, packets);

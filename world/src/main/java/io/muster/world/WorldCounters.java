@@ -12,6 +12,7 @@ final class WorldCounters
     final AtomicCounter slotEpoch;
     final AtomicCounter malformed;
     final AtomicCounter debts;
+    final AtomicCounter failedWork;
 
     WorldCounters(final Counters counters)
     {
@@ -20,6 +21,7 @@ final class WorldCounters
         slots = counters.counter("slots", "slots that this node serves");
         slotEpoch = counters.counter("slot_epoch", "the epoch of the slot table");
         debts = counters.counter("grants_owed", "parked grants that their accounts cannot take yet");
+        failedWork = counters.counter("work_failed", "timers, hooks and sends that wait for a release or an operator");
         malformed = counters.counter("packets_malformed_total", "messages that were malformed or unknown");
     }
 }

@@ -42,6 +42,7 @@ import io.muster.world.operator.ReleasePages;
 import io.muster.world.operator.ServicePages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
+import io.muster.world.operator.WorkPages;
 import io.muster.world.service.ServiceEnvironment;
 import io.muster.world.store.DatabaseStore;
 import io.muster.world.stream.EventPublisher;
@@ -148,6 +149,7 @@ public final class WorldNode implements Node
         new DocumentPages(store, features.collections()).addTo(commands);
         new ServicePages(features.services(), accounts.operations(), store).addTo(commands);
         new ReleasePages(accounts.operations(), store).addTo(commands);
+        new WorkPages(features.services().work(), accounts.operations()).addTo(commands);
         new ChatPages(features.chat(), events).addTo(commands);
         new AssetPages(features.assets()).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);

@@ -19,7 +19,7 @@ public enum CommandGroup
     CHANGES("Change a cluster",
         "settings start stop restart drain move promote demote replace roll upgrade token"),
     STORAGE("Keep the data", "backup restore snapshot store"),
-    LIVE_GAMES("Manage live games", "queue match area leaderboard asset services call close-instance"),
+    LIVE_GAMES("Manage live games", "queue match area leaderboard asset services call work close-instance"),
     SUPPORT("Support and moderate players", "account users kick guild chat reports notify"),
     DEVELOPERS("Test Muster itself", "bench drill simulate record"),
     /** Also has each command that no group names, such as that of a further module. */

@@ -66,6 +66,11 @@ final class AccountText
             return;
         }
         section(out, "Balances", account.path("balances"), "asset amount");
+        if (!account.path("offered").isEmpty())
+        {
+            section(out, "In open offers, see ./muster work list id:" + account.path("id"), account.path("offered"),
+                "asset amount");
+        }
         section(out, "Ratings", account.path("ratings"), "queue mean deviation games");
     }
 

@@ -60,6 +60,10 @@ public final class CallCommand implements MusterCommand
         {
             options.warn("This is the reply to an earlier call with this key. Nothing has changed now.");
         }
+        if (!reply.path("isFinal").asBoolean(true))
+        {
+            options.warn("The key is still free. If a release is at fault, repeat the call after its correction.");
+        }
         return isApplied ? 0 : ErrorCode.CALL_NOT_MADE.exitStatus();
     }
 }

@@ -59,8 +59,9 @@ public final class AccountExport
             state.documents().stream().filter((document) -> !StoreLimits.isInternal(document.collection()))
                 .forEach((document) -> write(document, documents.addObject()));
             final ArrayNode waiting = json.putArray("waitingWork");
-            state.documents().stream().filter((it) -> DueNames.dueMsOf(it.collection(), it.name()) != Long.MAX_VALUE)
-                .forEach((document) -> write(document, waiting.addObject()));
+            state.documents().stream().filter((it) -> it.collection() == StoreLimits.INBOX ||
+                DueNames.dueMsOf(it.collection(), it.name()) != Long.MAX_VALUE && !DueNames.isAlarm(it))
+                .forEach((document) -> write(withoutFailure(document), waiting.addObject()));
             return new FriendLists(store).toJson(account.id(), profiles).exceptionally((error) ->
             {
                 throw new AccountRefusal(FriendRefusal.codeOf(error));
@@ -84,6 +85,14 @@ public final class AccountExport
             .put("credentialId", it.credentialId()).put("expiresMs", it.expiresMs()));
         rows.guesses(id).stream().map(AccountRows.GuessRow::timeMs).forEach(json.putArray("wrongPasswordsMs")::add);
         return json;
+    }
+
+    /** The last member of failed work has the key of its random numbers. */
+    private static Document withoutFailure(final Document work)
+    {
+        final String json = new String(work.contents(), StandardCharsets.UTF_8);
+        return new Document(work.collection(), work.name(), work.version(),
+            json.replaceFirst("(?s),\"failure\":\\{.*", "}").getBytes(StandardCharsets.UTF_8));
     }
 
     private static void write(final Document document, final ObjectNode json)

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -41,6 +42,8 @@ public final class NodeRequests
     /** More than the bytes of a group entry beside its name and contents, and than those of the fixed fields. */
     private static final int OVERHEAD_BYTES = 64;
 
+    /** By owner, the release of a seat that is at the store. What its end starts must precede the next load. */
+    private final Map<Long, CompletableFuture<Void>> releases = new ConcurrentHashMap<>();
     private final Store store;
     private final Outbox outbox;
     private final UnaryOperator<Write> withWork;
@@ -78,13 +81,18 @@ public final class NodeRequests
             packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet), null,
             packet.followsSeat() == BooleanType.TRUE));
         final CompletableFuture<WriteOutcome> written = write(write);
-        written.thenAccept((outcome) ->
+        final CompletableFuture<Void> noted = written.thenAccept((outcome) ->
         {
             if (outcome.result() == WriteResult.STORED)
             {
                 onStored.accept(write);
             }
         });
+        if (write.isRelease())
+        {
+            releases.put(write.owner(), noted);
+            noted.whenComplete((ignored, error) -> releases.remove(write.owner(), noted));
+        }
         written.thenAccept((outcome) -> outbox.send(nodeId, (buffer, header) ->
         {
             final OwnerWrittenEncoder reply = new OwnerWrittenEncoder().wrapAndApplyHeader(buffer, 0, header)
@@ -150,7 +158,9 @@ public final class NodeRequests
         final long owner = packet.owner();
         final long fence = packet.fence();
         final Supplier<CompletableFuture<OwnerState>> read = () -> fence == 0 ? store.read(owner, 0, collections) :
-            beforeSeat.apply(owner).thenCompose((ignored) -> store.read(owner, fence, collections));
+            releases.getOrDefault(owner, CompletableFuture.completedFuture(null))
+            .thenCompose((ignored) -> beforeSeat.apply(owner))
+            .thenCompose((ignored) -> store.read(owner, fence, collections));
         if (packet.isWatching() != BooleanType.TRUE)
         {
             return read.get();

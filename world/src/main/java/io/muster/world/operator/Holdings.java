@@ -11,6 +11,7 @@ import io.muster.codecs.world.Writers;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.friend.FriendLists;
 import io.muster.world.profile.Profiles;
+import io.muster.world.service.WorkOperations;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
 import io.muster.world.store.LedgerEntry;
@@ -48,12 +49,14 @@ record Holdings(Store store)
         return summary;
     }
 
-    /** Returns the balances and the ratings. */
+    /** Returns the balances, the assets in open offers, and the ratings. */
     ObjectNode summary(final long owner)
     {
-        final OwnerState state = read(owner, Set.of(StoreLimits.RATINGS));
+        final OwnerState state = read(owner, Set.of(StoreLimits.RATINGS, StoreLimits.SERVICES));
         final ObjectNode summary = none().set("balances", balancesOf(state.balances()));
-        state.documents().forEach((document) -> summary.withArray("ratings").add(ratingOf(document)));
+        summary.set("offered", balancesOf(WorkOperations.offeredBy(state)));
+        state.documents().stream().filter((document) -> document.collection() == StoreLimits.RATINGS)
+            .forEach((document) -> summary.withArray("ratings").add(ratingOf(document)));
         return summary;
     }
 

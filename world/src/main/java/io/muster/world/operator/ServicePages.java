@@ -53,7 +53,7 @@ public record ServicePages(Services services, AccountOperations accounts, Store 
         }
         final boolean isOwn = reply.code() == RefusalCode.CALL_DECLINED;
         return result.put("outcome", "refused").put("code", isOwn ? reply.text() : reply.code().name())
-            .put("detail", isOwn ? "" : reply.explanation());
+            .put("detail", isOwn ? "" : reply.explanation()).put("isFinal", reply.isRepeat() || !reply.mayPass());
     }
 
     private static void requireOutcome(final Reply reply)

@@ -110,7 +110,7 @@ final class DueWork
     /** Completes when a seat may load. A player who goes from game to game would otherwise never get that work. */
     CompletableFuture<?> beforeSeat(final long accountId)
     {
-        final CompletableFuture<Void> round = betweenSeats.remove(accountId);
+        final CompletableFuture<Void> round = betweenSeats.get(accountId);
         return round == null ? Futures.DONE : CompletableFuture.anyOf(round, parts.pauses.of(SEAT_WAIT_MS));
     }
 }

@@ -12,6 +12,7 @@ import {
 } from '../lib/parts.mjs';
 import { here, href, route, withQuery } from '../lib/route.mjs';
 import { storePanel } from '../lib/store.mjs';
+import { workChanges, workPanel } from '../lib/work.mjs';
 
 export const title = 'Accounts';
 export const key = 'c';
@@ -39,6 +40,7 @@ export function view({ open, params })
             !id && hasRole('operator') && listPanel(params.afterAccount),
             hasData && panel('Documents', loaded(ofAccount(id, '/documents'), documents)),
             hasData && ledgerPanel(id, params.after),
+            hasData && workPanel(id),
             hasData && panel('Friends and blocks', loaded(ofAccount(id, '/friends'), friends)), storePanel()],
         id && detail(html`Account ${copyable(id)}`, loaded(account, describe)))}`;
 }
@@ -102,8 +104,9 @@ function describe(account)
 const part = (heading, pairs) =>
     html`<h3>${heading}</h3>${pairs.length ? facts(pairs) : html`<p>${quiet('none')}</p>`}`;
 
-const holdings = ({ balances, ratings }) => [
+const holdings = ({ balances, offered, ratings }) => [
     part('Balances', balances.map(({ asset, amount }) => [asset, number(amount)])),
+    offered?.length > 0 && part('In open offers', offered.map(({ asset, amount }) => [asset, number(amount)])),
     part('Ratings', ratings.map(({ queue, mean, deviation, games }) =>
         [queue, `${number(mean)} ± ${number(deviation)}, ${number(games)} games`]))];
 
@@ -171,4 +174,4 @@ const friends = ({ items }) => table('Friends and blocks', [
     ['Relation', other => other.relation]
 ], items);
 
-export const actions = { ...changes, findAccounts, showCall, showDocument };
+export const actions = { ...changes, ...workChanges, findAccounts, showCall, showDocument };

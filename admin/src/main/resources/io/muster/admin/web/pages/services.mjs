@@ -1,13 +1,15 @@
-// Lists the methods of the services, with their rates, times and refusals.
+// Lists the methods of the services, with their rates, times and refusals, and the work that has failed.
 
-import { nowMs, read } from '../lib/api.mjs';
+import { hasRole, nowMs, read } from '../lib/api.mjs';
 import { number } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
 import { box, emptyState, head, link, loaded, quiet, state, table } from '../lib/parts.mjs';
 import { href } from '../lib/route.mjs';
+import { failedWorkPanel, workChanges, workPanel } from '../lib/work.mjs';
 
 export const title = 'Services';
 export const key = 'k';
+export const actions = workChanges;
 
 const READ_MS = 2_000;
 
@@ -22,7 +24,9 @@ export function view()
         samples = [...samples.slice(-1), { data: result.data, atMs: nowMs() }];
     }
     return html`${head(title, 'The methods that run outside games. Counts are since the start of each world node.')}
-        ${box(loaded(result, list))}`;
+        <div class="stack">${box(loaded(result, list))}
+        ${hasRole('operator') && result.data &&
+            [failedWorkPanel(), workPanel(0, 'Jobs and work of the account 0')]}</div>`;
 }
 
 function rateOf({ method, calls })

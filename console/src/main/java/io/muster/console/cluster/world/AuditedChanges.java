@@ -111,6 +111,7 @@ public final class AuditedChanges
         final StringBuilder summary = new StringBuilder(call.word());
         arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
         arguments.optional("collection").ifPresent((collection) -> summary.append(' ').append(collection.asText()));
+        arguments.optional("work").ifPresent((work) -> summary.append(' ').append(work.asText()));
         arguments.optional("asset").ifPresent((asset) -> summary.append(' ').append(asset.asText()));
         arguments.path("assets").forEachEntry((asset, amount) -> summary.append(' ' + asset + '=' + amount));
         arguments.optional("channel").ifPresent((channel) -> summary.append(' ').append(channel.asText()));
