@@ -71,14 +71,17 @@ public final class CallBenchmark
         progress.begin("starting a server");
         try (TemporaryServer server = new TemporaryServer(); PlainShop shop = new PlainShop(folder.resolve("plain.db")))
         {
-            final long pid = server.start(List.of("game.jars=" + ServiceJar.write(folder, SOURCE + SendTimes.SOURCE),
+            final long pid = server.start(List.of(
+                "game.jars=" + ServiceJar.write(folder, SOURCE + SendTimes.SOURCE + LargeAccountCalls.SOURCE),
                 "session.callRate=100000"));
             final List<CallLoad> loads = compare(server.playerEndpoints(), shop);
+            progress.begin("buying with a large account");
+            final LargeAccountCalls large = LargeAccountCalls.measure(server.playerEndpoints(), roundNs);
             progress.begin("sending to one account");
             final SendTimes sends = SendTimes.measure(server.playerEndpoints());
             final CallReport.Idle before = idleOf(pid, "without timers");
             final long set = setTimers(server.playerEndpoints());
-            return new CallReport(sends,
+            return new CallReport(sends, large,
                 loads.get(0), loads.get(1), loads.get(2), loads.get(3), set, before, idleOf(pid, "with timers"));
         }
         catch (final SQLException ex)

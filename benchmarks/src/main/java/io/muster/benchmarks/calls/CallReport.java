@@ -9,7 +9,7 @@ import static io.muster.node.text.PlainJson.JSON;
 
 /** The result of {@code muster bench store --calls}, as a table and as JSON. */
 public record CallReport(
-    SendTimes sends,
+    SendTimes sends, LargeAccountCalls large,
     CallLoad muster, CallLoad plain, CallLoad lone, CallLoad plainLone, long timers, Idle before, Idle after)
 {
     private static final double RATIO_MIN = 1.5;
@@ -35,6 +35,7 @@ public record CallReport(
         out.printf(Locale.ROOT, "%n%-30s %10s %10s%n", "The idle server", "heap, MiB", "cores");
         row(out, "without timers", before);
         row(out, String.format(Locale.ROOT, "with %,d timers", timers), after);
+        large.print(out);
         sends.print(out);
     }
 
@@ -68,6 +69,7 @@ public record CallReport(
             .put("plainP50Ms", plain.ms(50)).put("plainP99Ms", plain.ms(99))
             .put("loneMs", lone.ms(50)).put("plainLoneMs", plainLone.ms(50))
             .put("addedMs", addedMs()).put("addedMsMax", ADDED_MS_MAX);
+        large.writeTo(json.putObject("largeAccount"));
         sends.writeTo(json.putObject("sends"));
         json.putObject("timers").put("count", timers)
             .put("heapBytes", after.heapBytes).put("heapBytesWithout", before.heapBytes)
