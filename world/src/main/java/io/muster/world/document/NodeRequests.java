@@ -157,10 +157,12 @@ public final class NodeRequests
     {
         final long owner = packet.owner();
         final long fence = packet.fence();
-        final Supplier<CompletableFuture<OwnerState>> read = () -> fence == 0 ? store.read(owner, 0, collections) :
+        final Set<String> assets = fence != 0 && packet.afterCollection() == Keyword.NONE ? null : Set.of();
+        final Supplier<CompletableFuture<OwnerState>> read = () -> fence == 0 ?
+            store.read(owner, 0, collections, assets) :
             releases.getOrDefault(owner, CompletableFuture.completedFuture(null))
             .thenCompose((ignored) -> beforeSeat.apply(owner))
-            .thenCompose((ignored) -> store.read(owner, fence, collections));
+            .thenCompose((ignored) -> store.read(owner, fence, collections, assets));
         if (packet.isWatching() != BooleanType.TRUE)
         {
             return read.get();
@@ -180,7 +182,9 @@ public final class NodeRequests
 
         final List<Document> left = state.documents().stream()
             .filter((document) -> isFirst || Document.ORDER.compare(document, after) > 0).toList();
-        final int count = countWithin(left, StoreLimits.MESSAGE_BYTES_MAX - reply.limit() - OVERHEAD_BYTES);
+        // The last document names the next page, so a page has one also if the balances alone make it a long packet.
+        final int count = Math.max(Math.min(1, left.size()),
+            countWithin(left, StoreLimits.MESSAGE_BYTES_MAX - reply.limit() - OVERHEAD_BYTES));
         final OwnerReadEncoder.DocumentsEncoder documents =
             reply.hasMore(count < left.size() ? BooleanType.TRUE : BooleanType.FALSE).documentsCount(count);
         for (final Document document : left.subList(0, count))

@@ -1,6 +1,7 @@
 package io.muster.world.document;
 
 import io.aeron.logbuffer.FragmentHandler;
+import io.muster.codecs.BalancesReadDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
@@ -16,6 +17,8 @@ import io.muster.codecs.ListDocumentsEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerReplyDecoder;
+import io.muster.codecs.ReadBalancesDecoder;
+import io.muster.codecs.ReadBalancesEncoder;
 import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadDocumentEncoder;
 import io.muster.codecs.RefusalCode;
@@ -28,6 +31,7 @@ import io.muster.world.link.Outbox;
 import io.muster.world.link.WorldBackend;
 import io.muster.world.profile.BannedProfiles;
 import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
 import io.muster.world.store.Document;
 import io.muster.world.store.MemoryStore;
 import io.muster.world.store.Write;
@@ -41,6 +45,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -92,6 +97,45 @@ class PlayerCallsTest implements WorldBackend
 
         assertEquals(1, writtenVersion());
         assertEquals("abcdef", new String(store.peek(ADA).documents().get(0).contents(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void shouldListManyBalancesOfOneMomentInPagesAndRefuseThemToAnOlderSdk()
+    {
+        grantKinds(0, StoreLimits.OWNER_BALANCES_MAX);
+        listBalances(BooleanType.FALSE, 0, 0);
+        assertEquals(StoreLimits.OWNER_BALANCES_MAX, balances().balances().count());
+        grantKinds(StoreLimits.OWNER_BALANCES_MAX, 700);
+        listBalances(BooleanType.FALSE, 0, 0);
+        assertEquals(RefusalCode.PAYLOAD_TOO_LARGE, refusal());
+
+        listBalances(BooleanType.TRUE, 0, 0);
+        final int start = balances().balances().count();
+        grantKinds(700, 701);
+
+        listBalances(BooleanType.TRUE, start, 700);
+        assertEquals(700 - start, balances().balances().count());
+        listBalances(BooleanType.TRUE, start, 699);
+        final BalancesReadDecoder again = balances();
+        assertEquals(List.of(701L, "0".repeat(48)), List.of(again.version(), again.balances().next().asset()));
+    }
+
+    private void grantKinds(final int first, final int end)
+    {
+        store.commit(Commit.of(ADA, IntStream.range(first, end)
+            .mapToObj((i) -> Change.add(String.format(Locale.ROOT, "%048d", i), 1, "")).toArray(Change[]::new)));
+    }
+
+    private void listBalances(final BooleanType takesParts, final int start, final long version)
+    {
+        new ReadBalancesEncoder().wrapAndApplyHeader(buffer, 0, encoder).takesParts(takesParts).start(start)
+            .version(version);
+        reads.on(caller(ADA), new ReadBalancesDecoder().wrapAndApplyHeader(buffer, 0, header));
+    }
+
+    private BalancesReadDecoder balances()
+    {
+        return new BalancesReadDecoder().wrapAndApplyHeader(reply(), 0, header);
     }
 
     @Test
