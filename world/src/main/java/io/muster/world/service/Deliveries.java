@@ -16,6 +16,7 @@ import io.muster.world.store.Document;
 import io.muster.world.store.DueNames;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
+import io.muster.world.store.WriteOutcome;
 import io.muster.world.stream.EventType;
 
 import java.nio.charset.StandardCharsets;
@@ -177,12 +178,22 @@ final class Deliveries
         final List<Change> both = new ArrayList<>();
         work.terms().wanted().forEach((asset, amount) -> both.add(Change.move(asset, -amount, work.text())));
         work.terms().given().forEach((asset, amount) -> both.add(Change.move(asset, amount, work.text())));
-        return store.write(new Write(work.account(), work.writer(), 1, 0, 0, false, both)).thenCompose((outcome) ->
+        final Write exchange = new Write(work.account(), work.writer(), 1, 0, 0, false, both);
+        // An empty write takes the id of the exchange, which then diverges, unless an earlier attempt has stored it.
+        final CompletableFuture<Void> vetoed = parts.receivers.allowsTrade(owner, work).thenCompose((isAllowed) ->
+            isAllowed ? Futures.DONE : store.write(new Write(work.account(), work.writer(), 1, 0, 0, false, List.of()))
+                .thenAccept(Deliveries::requireDecided));
+        return vetoed.thenCompose((ignored) -> store.write(exchange)).thenCompose((outcome) ->
         {
-            Futures.require(outcome.result() == WriteResult.UNKNOWN || outcome.code() == RefusalCode.STORE_REJECTED ?
-                RefusalCode.STORE_AWAY : RefusalCode.NONE);
+            requireDecided(outcome);
             return pay(owner, work, outcome.isApplied() ? work.terms().wanted() : work.terms().given());
         });
+    }
+
+    private static void requireDecided(final WriteOutcome outcome)
+    {
+        Futures.require(outcome.result() == WriteResult.UNKNOWN || outcome.code() == RefusalCode.STORE_REJECTED ?
+            RefusalCode.STORE_AWAY : RefusalCode.NONE);
     }
 
     /** The master announces a score that it refuses, as for a game. */

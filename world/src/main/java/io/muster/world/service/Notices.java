@@ -4,6 +4,8 @@ import io.muster.codecs.NoticesReadEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.asset.ReportingStore;
+import io.muster.world.friend.FriendLists;
+import io.muster.world.friend.FriendRefusal;
 import io.muster.world.link.Caller;
 import io.muster.world.store.ListEntry;
 import io.muster.world.store.ListKey;
@@ -14,6 +16,7 @@ import io.muster.world.store.Retention;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,7 +54,7 @@ final class Notices
         (handled > 0 ? parts.store.markSeen(list, handled) : Futures.DONE)
             .thenCompose((ignored) -> parts.store.page(list, ListRange.NONE))
             .thenCompose((head) -> Math.max(handled, head.seen()) >= head.last() ? Futures.of(head) :
-            parts.store.page(list, ListRange.after(Math.max(handled, head.seen()), PAGE_ENTRIES)))
+            pageAfter(parts, list, Math.max(handled, head.seen())))
             .thenAccept((page) ->
             {
                 if (page.code() != RefusalCode.NONE)
@@ -64,6 +67,32 @@ final class Notices
             });
     }
 
+    private static CompletableFuture<ListPage> pageAfter(final ServiceParts parts, final ListKey list, final long after)
+    {
+        return new FriendLists(parts.store).blockedBy(list.owner())
+            .thenCompose((blocked) -> pageWithout(blocked, parts, list, after))
+            .exceptionally((error) -> ListPage.refused(FriendRefusal.codeOf(error)));
+    }
+
+    /** Leaves out the notices that have arrived before their sender was blocked. An empty page is the last one. */
+    private static CompletableFuture<ListPage> pageWithout(
+        final Set<Long> blocked, final ServiceParts parts, final ListKey list, final long after)
+    {
+        return parts.store.page(list, ListRange.after(after, PAGE_ENTRIES)).thenCompose((page) ->
+        {
+            final List<ListEntry> shown = page.entries().stream()
+                .filter((it) -> !blocked.contains(Long.valueOf(fieldsOf(it)[0]))).toList();
+            return shown.isEmpty() && page.entries().size() == PAGE_ENTRIES ?
+                pageWithout(blocked, parts, list, page.entries().get(PAGE_ENTRIES - 1).number()) :
+                Futures.of(new ListPage(page.code(), shown, page.last(), page.seen()));
+        });
+    }
+
+    private static String[] fieldsOf(final ListEntry notice)
+    {
+        return new String(notice.contents(), StandardCharsets.UTF_8).split(" ", 3);
+    }
+
     private static int encode(final NoticesReadEncoder reply, final ListPage page)
     {
         final AtomicInteger bytes = new AtomicInteger();
@@ -72,7 +101,7 @@ final class Notices
         final NoticesReadEncoder.NoticesEncoder notices = reply.noticesCount(entries.size());
         for (final ListEntry entry : entries)
         {
-            final String[] parts = new String(entry.contents(), StandardCharsets.UTF_8).split(" ", 3);
+            final String[] parts = fieldsOf(entry);
             notices.next().number(entry.number()).timeMs(entry.timeMs()).sender(Long.parseLong(parts[0])).name(parts[1])
                 .contents(parts[2]);
         }

@@ -46,6 +46,7 @@ final class Plan
 
     /** By key, what replaces a timer or an offer; null if nothing does. */
     private final Map<String, Change> replaced = new TreeMap<>();
+    private final Map<Long, Receivers.Standing> standings = new HashMap<>();
     private final ServiceParts parts;
     private final Execution call;
     private final RunInput input;
@@ -63,11 +64,11 @@ final class Plan
 
     CompletableFuture<Void> prepare()
     {
-        return parts.receivers.check(run).thenCompose((known) -> Futures.each(run.effects(), (it) -> add(it, known)))
-            .thenRun(this::finish);
+        return parts.receivers.check(call.request, run).thenAccept(standings::putAll)
+            .thenCompose((ignored) -> Futures.each(run.effects(), this::add)).thenRun(this::finish);
     }
 
-    private CompletableFuture<?> add(final Run.Effect it, final Set<Long> known)
+    private CompletableFuture<?> add(final Run.Effect it)
     {
         switch (it.kind())
         {
@@ -78,9 +79,9 @@ final class Plan
             case OFFER -> offer(it);
             case SCORE -> later(Task.Sort.SCORE, 0, Keyword.text(it.collection()), Long.toString(it.amount()), null);
             case EVENT -> laterIf(parts.events.isOn(), Task.Sort.EVENT, it, it.name() + " " + call.label, it.text());
-            case NOTIFY -> laterIf(known.contains(it.account()), Task.Sort.NOTICE, it, it.name(), it.text());
-            case SEND -> laterIf(it.account() == 0 || known.contains(it.account()), Task.Sort.SEND, it,
-                timerOf(it).name(), timerOf(it).text());
+            case NOTIFY ->
+                laterIf(standings.get(it.account()).takesMessages(), Task.Sort.NOTICE, it, it.name(), it.text());
+            case SEND -> send(it);
             case SCHEDULE -> replaced.put("t" + it.name(), timerOf(it).put(it.amount(), "t" + it.name()));
             case CANCEL -> replaced.put("t" + it.name(), null);
             default ->
@@ -90,6 +91,14 @@ final class Plan
             }
         }
         return Futures.DONE;
+    }
+
+    private void send(final Run.Effect effect)
+    {
+        final Task timer = timerOf(effect);
+        final boolean arrives = effect.account() == 0 || standings.get(effect.account()).takesMessages();
+        laterIf(arrives || parts.keepsWork() && Parcels.mayCarryGoods(call.request, run),
+            arrives ? Task.Sort.SEND : Task.Sort.RETURNED, effect, timer.name(), timer.text());
     }
 
     private Task timerOf(final Run.Effect effect)
@@ -160,7 +169,7 @@ final class Plan
             0));
     }
 
-    /** Credits go first, so that a notice of a gift follows the gift. */
+    /** Credits go first, so that a notice of a gift follows the gift. A gift that cannot arrive returns. */
     private void finish()
     {
         final int others = tasks.size();
@@ -195,8 +204,8 @@ final class Plan
     private void credit(final long account, final SortedMap<String, Long> amounts)
     {
         final String next = amounts.keySet().stream().skip(StoreLimits.CHANGES_MAX).findFirst().orElse(null);
-        later(Task.Sort.CREDIT, account, "", call.label,
-            new Task.Terms(next == null ? amounts : amounts.headMap(next), null));
+        later(Task.Sort.CREDIT, standings.get(account) == Receivers.Standing.OPEN ? account : call.request.owner(),
+            "", call.label, new Task.Terms(next == null ? amounts : amounts.headMap(next), null));
         if (next != null)
         {
             credit(account, amounts.tailMap(next));
