@@ -23,7 +23,10 @@ import io.muster.world.store.Write;
 import io.muster.world.stream.EventPublisher;
 
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -220,7 +223,10 @@ public final class Services
     {
         final ObjectNode page = Task.JSON.createObjectNode();
         final ArrayNode items = page.putArray("items");
-        parts.catalog.methods().stream().sorted(Comparator.comparing(Catalog.Method::label)).forEach((it) ->
+        // A renamed method is offered under each of its names.
+        final Set<List<?>> listed = new HashSet<>();
+        parts.catalog.methods().stream().sorted(Comparator.comparing(Catalog.Method::label))
+            .filter((it) -> listed.add(List.of(it.label(), it.trigger(), it.schedule()))).forEach((it) ->
             parts.statistics.describe(it.label(), items.addObject().put("method", it.label())
             .put("trigger", it.trigger().name().toLowerCase(Locale.ROOT).replace('_', '-'))
             .put("schedule", it.schedule())
