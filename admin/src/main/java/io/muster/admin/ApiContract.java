@@ -42,7 +42,7 @@ final class ApiContract
         contract.path("paths").forEach((methods) -> methods.forEach((operation) ->
             ((ObjectNode)operation).putObject("responses").putObject("default").put("description", "")));
         contract.withObject("/components").retain("parameters", "schemas").withObject("/schemas")
-            .retain("Reason", "ReasonRequest");
+            .retain("Reason", "ReasonRequest", "WorkRequest");
         return new JsonObject(contract.toString());
     }
 }
