@@ -235,6 +235,12 @@ public final class RunningCall implements Call
     }
 
     @Override
+    public boolean canReach(final long accountId)
+    {
+        return !input.isLarge() || reads.fact("obstacle " + accountId).isEmpty();
+    }
+
+    @Override
     public void transfer(final long toAccountId, final String asset, final long amount)
     {
         add(Verb.TRANSFER, named(asset), other(toAccountId), amountOf(amount, 1), "");

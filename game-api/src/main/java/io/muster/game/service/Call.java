@@ -100,6 +100,15 @@ public interface Call
     /** Creates or replaces a document of bytes with a whole buffer. */
     void store(String collection, String name, DirectBuffer contents);
 
+    /**
+     * True if another account exists, has no ban, and has not blocked this account. Do not show a player the cause.
+     * Always true in a rehearsal, and until the upgrade from 0.4 is finalized.
+     */
+    default boolean canReach(final long accountId)
+    {
+        return true;
+    }
+
     /** Moves an amount of at least 1 to another account, which may be offline. */
     void transfer(long toAccountId, String asset, long amount);
 

@@ -17,6 +17,7 @@ record Facts(ServiceParts parts, long owner)
         return switch (words[0])
         {
             case "offer" -> termsOf(Books.ownerOf(Long.parseLong(words[1])), words[2]);
+            case "obstacle" -> parts.receivers.obstacleTo(owner, Long.parseLong(words[1]));
             default -> throw new IllegalArgumentException("a run asks for " + question);
         };
     }

@@ -97,6 +97,13 @@ record Receivers(Store store, Profiles profiles)
             .thenAccept((isBlocked) -> Futures.require(isBlocked ? RefusalCode.FRIEND_BLOCKED : RefusalCode.NONE));
     }
 
+    /** Returns the name of the standing of an account, or an empty text if the owner can give it assets. */
+    CompletableFuture<String> obstacleTo(final long owner, final long accountId)
+    {
+        return standingsOf(owner, Set.of(accountId))
+            .thenApply((standings) -> standings.get(accountId) == Standing.OPEN ? "" : standings.get(accountId).name());
+    }
+
     /** True unless the trade of a game would pay a missing account, or a blocker from the account that it blocks. */
     CompletableFuture<Boolean> allowsTrade(final long owner, final Task trade)
     {
@@ -128,7 +135,7 @@ record Receivers(Store store, Profiles profiles)
         return all;
     }
 
-    /** A receiver whose shard is away gets its assets later. */
+    /** A receiver whose shard fails at this point gets its assets later. */
     private CompletableFuture<Void> requireRoom(final long accountId, final Map<String, Long> amounts)
     {
         return store.read(accountId, 0, Set.of(), amounts.keySet()).thenAccept((state) ->

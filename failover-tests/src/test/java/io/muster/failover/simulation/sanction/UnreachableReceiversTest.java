@@ -68,7 +68,7 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
 
     enum Act
     {
-        GIVE, OFFER, ACCEPT, POKE, FLOWERS, MAIL, UNPACK, SHARE, BUY
+        GIVE, OFFER, ACCEPT, POKE, FLOWERS, MAIL, UNPACK, SHARE, BUY, ASK
     }
 
     @Service
@@ -97,6 +97,7 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
                 case GIVE -> call.transfer(other, "gold", 1);
                 case ACCEPT -> call.accept(other, offer);
                 case POKE -> IntStream.range(0, 40).forEach((i) -> call.notify(other, new Poke()));
+                case ASK -> call.require(call.canReach(other), "AWAY");
                 case UNPACK -> call.grant("gold", 1);
                 case SHARE -> LongStream.of(other, NOBODY, CLEO).forEach((id) ->
                 {
@@ -161,9 +162,11 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
             assertEquals("RECEIVER_FULL", call(bob, "now", act, adaId, "0"));
             assertEquals("RECEIVER_UNKNOWN", call(bob, "now", act, NOBODY, "0"));
         }
-        assertEquals("0", call(bob, "now", Act.POKE, adaId, "0").replace("\"", ""));
+        assertEquals("0", call(bob, "now", Act.POKE, adaId, "0"));
         assertGold(10, 10);
         assertEquals(0, storedNotices(adaId));
+        assertEquals(List.of("CALL_DECLINED", "CALL_DECLINED", "0"),
+            Stream.of(adaId, NOBODY, CLEO).map((id) -> call(bob, "now", Act.ASK, id, "0")).toList());
 
         call(bob, "now", Act.BUY, 0, "0");
         assertGold(10, 9);
