@@ -34,8 +34,8 @@ final class HeapRoom
         reservedBytes -= bytes;
     }
 
-    /** True if a step that has allocated so much must stop. */
-    static boolean isFilledBy(final long stepBytes)
+    /** True if a step that has allocated so much must stop. Steps that ask together may share a collection. */
+    static synchronized boolean isFilledBy(final long stepBytes)
     {
         return holdsMoreThan(usedMax(stepBytes));
     }
