@@ -68,7 +68,7 @@ public record ServicePages(Services services, AccountOperations accounts, Store 
         {
             throw reply.isAway() ? ErrorCode.WORLD_DATABASE_AWAY.exception(cause) :
                 reply.code() == RefusalCode.CALL_FAILED ?
-                    ErrorCode.CALL_FAILED.exception("call " + reply.callId() + " has failed") :
+                    ErrorCode.CALL_FAILED.exception(reply.text()) :
                 ErrorCode.CALL_NOT_MADE.exception(cause);
         }
     }
