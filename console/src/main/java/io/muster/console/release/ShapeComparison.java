@@ -96,7 +96,11 @@ final class ShapeComparison
         }
         else if (written.element() != null)
         {
-            Optional.ofNullable(written.key()).ifPresent((key) -> compare(path, key, read.key()));
+            Optional.ofNullable(written.key()).ifPresent((key) ->
+            {
+                compare(path, key, read.key());
+                findMerged(path, key, read.key());
+            });
             compare(path + "[]", written.element(), read.element());
         }
         else if (written.type().equals(ValueShape.ENUM))
@@ -110,12 +114,28 @@ final class ShapeComparison
         else if (written.type().equals(read.type()))
         {
             compareFields(path, written, read);
+            findMerged(path, written, read);
         }
     }
 
     private static String typeOf(final ValueShape shape)
     {
         return shape.type().equals(ValueShape.RECURSION) ? ValueShape.RECORD : shape.type();
+    }
+
+    /** Two fields, or two keys of a map, cannot become one by an annotation, since each has a value. */
+    private void findMerged(final String path, final ValueShape written, final ValueShape read)
+    {
+        for (final ShapePart target : route == ValueRoute.RESULT ? List.<ShapePart>of() : read.parts())
+        {
+            final List<String> sources =
+                written.parts().stream().map(ShapePart::name).filter(target.names()::contains).toList();
+            if (sources.size() > 1 && isConverted == null)
+            {
+                add(path, "@Formerly gives the values of " + String.join(" and ", sources) + " one place",
+                    "Keep them apart");
+            }
+        }
     }
 
     private void compareConstant(final String path, final ShapePart constant, final ValueShape read)
