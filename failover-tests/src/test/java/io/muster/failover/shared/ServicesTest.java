@@ -80,6 +80,9 @@ class ServicesTest
             }
             @Callable int grid(Call call, int side) { return new int[side][side].length; }
             @Callable void quit(Call call) { java.util.OptionalInt.of(7).ifPresent(System::exit); }
+            record Fine() { }
+            @Callable void fine(Call call) { call.schedule("fine", 0, new Fine()); }
+            @On(Hook.TIMER) void fined(Call call, Fine fine) { call.grant("gems", -1); }
             @Callable void spin(Call call) { call.grant("spins", 1); while (call.nowMs() > 0) { } }
             @Callable(Callable.Callers.BACKEND) int redeem(Call call, String code) {
                 call.claim(code);
@@ -147,6 +150,7 @@ class ServicesTest
             failAlone(bob.player(), ada.player());
             sendManyNotices(ada.player(), bob.player());
             correctADocument(ada.player());
+            cancelFailedWork(ada.player());
             playAMatch(ada, bob);
             operator.run("leaderboard close laps --yes");
             awaitBalances(ada.player(), Map.of("created", 1L, "logins", 1L, "rank", 2L, "season", 40L));
@@ -210,6 +214,21 @@ class ServicesTest
         operator.runRemote("account set-field KindAda card main level=3 --reason ticket-81");
         assertEquals("3", resultOf(ada.services().call("club.level", "{}")));
         assertTrue(operator.run("audit").contains("ticket-81"));
+    }
+
+    private void cancelFailedWork(final Player ada)
+    {
+        resultOf(ada.services().call("club.fine", "{}"));
+        players.await(() -> operator.run("work list").contains("WRITE_MALFORMED"));
+        players.await(() -> operator.run("crashes").contains("TIMER Fine"));
+        assertTrue(operator.execute("work retry KindAda --name Fine").out().contains("waiting"));
+        final String export = operator.run("account export KindAda");
+        assertTrue(export.contains("TIMER Fine") && !export.contains("failure"), "the key of a draw is secret");
+        operator.runRemote("work cancel --name Fine --yes --reason ticket-82");
+
+        assertEquals(List.of("Gone"),
+            operator.awaitApi().get("/v1/accounts/" + ada.account().id() + "/work").findValuesAsText("name"));
+        assertTrue(operator.run("audit").contains("ticket-82"));
     }
 
     private void playAMatch(final TestPlayer ada, final TestPlayer bob)

@@ -24,7 +24,7 @@ function actionsOf(row)
 const COLUMNS = [
     ['Work', row => html`${quiet(row.kind)} ${row.name} ${row.otherId > 0 &&
         [row.kind === 'send' ? 'from ' : 'to ', accountLink(row.otherId)]}`, 'text'],
-    ['Value', valueOf, 'text p3'],
+    ['Value', valueOf, 'text'],
     ['State', row => html`${state(row.code ?? row.state, COLOURS[row.state])} ${quiet(row.detail ?? '')}`, 'text'],
     ['Due', row => row.dueMs ? when(row.dueMs, false) : '–', 'p2'],
     ['Actions', actionsOf, 'num']

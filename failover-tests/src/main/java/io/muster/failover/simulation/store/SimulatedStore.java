@@ -43,6 +43,7 @@ final class SimulatedStore implements Store
     final EffectOnce effectOnce = new EffectOnce();
     /** The share of requests and of replies that stall. As many replies are lost. */
     int faultsPerMille;
+    long documentsRead;
 
     private final OwnerOrder ownerOrder = new OwnerOrder();
     private final LedgerSumsToZero ledger = new LedgerSumsToZero();
@@ -119,6 +120,7 @@ final class SimulatedStore implements Store
             {
                 noStaleSave.onLoad(owner, fence, state.code(), world.nowMs());
             }
+            documentsRead += state.documents().size();
             return state;
         });
     }
