@@ -42,7 +42,7 @@ class CertificateDatesTest
 
     private static String pem(final String kind, final byte[] bytes)
     {
-        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
-            .formatted(kind, Base64.getEncoder().encodeToString(bytes));
+        return "-----BEGIN " + kind + "-----\n" + Base64.getEncoder().encodeToString(bytes) +
+            "\n-----END " + kind + "-----\n";
     }
 }

@@ -10,6 +10,8 @@ import io.muster.node.version.ZipFiles;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +96,15 @@ public final class BundleWriter implements AutoCloseable
     {
         pathsIn(Bundle.PAGE).forEach(entries::remove);
         project.page().forEach((path, file) ->
-            entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> Files.copy(file, out))));
+            entries.put(Bundle.PAGE + path, new Entry(file.toFile().length(), (out) -> copy(file, out))));
+    }
+
+    private static void copy(final Path file, final OutputStream out) throws IOException
+    {
+        try (InputStream in = Files.newInputStream(file))
+        {
+            in.transferTo(out);
+        }
     }
 
     private List<String> pathsIn(final String prefix)
