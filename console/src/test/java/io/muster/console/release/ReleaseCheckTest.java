@@ -90,7 +90,7 @@ class ReleaseCheckTest
         assertEquals(List.of("plot", "crop", "days"),
             market.find(Declared.Sort.PLAYER_METHOD, "farm.sow").get(0).value().parts()
             .stream().map(ValueShape.ShapePart::name).toList());
-        assertTrue(market.savedRecords().containsKey("field"));
+        assertTrue(market.savedRecords().containsKey("plot"));
         assertEquals(List.of(),
             new ReleaseCheck(market, market, new ShapeHistory(List.of()), Transition.TRIAL).findings());
     }
