@@ -46,6 +46,10 @@ final class Architecture
      */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z]+)(?:-[a-z]+)?` \\|[^|]*\\|([^|]*)\\|$");
 
+    /** Services use these annotations too, but their package is released. They depend on nothing. */
+    private static final DescribedPredicate<JavaClass> VALUE_LIMITS =
+        describe("@Range and @Max", (type) -> type.getName().matches("io\\.muster\\.game\\.typed\\.(Range|Max)"));
+
     /** The generated codecs are slow to import, and use only each other and Agrona. */
     private static final Pattern GENERATED =
         Pattern.compile(".*/io/muster/codecs/(samples/)?[\\w$]+(En|De)coder\\.class");
@@ -143,7 +147,7 @@ final class Architecture
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
                     "io.muster.game", "io.muster.game.runner", "io.muster.game.service", JSON, LIMITS,
                     "org.agrona..", "java..")
-                    .or(describe("arrays", JavaClass::isArray))),
+                    .or(describe("arrays", JavaClass::isArray)).or(VALUE_LIMITS)),
             noClasses().that().resideInAPackage("io.muster.game.samples..")
                 .should().dependOnClassesThat(resideInAnyPackage("io.aeron..", "io.muster.node..")))
             .flatMap((rule) -> violations(rule).stream()).toList();
@@ -163,7 +167,8 @@ final class Architecture
     /** Packages of a module have no cyclic dependencies; the module's root package composes them. */
     List<String> packageCycles()
     {
-        return violations(slices().matching("io.muster.(*).(**)").should().beFreeOfCycles());
+        return violations(slices().matching("io.muster.(*).(**)").should().beFreeOfCycles()
+            .ignoreDependency(resideInAPackage("io.muster.game.runner"), VALUE_LIMITS));
     }
 
     private Stream<String> only(final String library, final String... modules)

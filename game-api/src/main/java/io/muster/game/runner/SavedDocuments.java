@@ -6,14 +6,18 @@ import io.muster.game.Document;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Saved;
 import io.muster.game.json.JsonText;
-import io.muster.game.typed.Warnings;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Reads and writes the documents of {@link Saved} records. Any thread may call it. */
 public final class SavedDocuments
 {
+    /** The records that a game could not save. Each has one warning in a process. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
     /** The values are stored in their classes, so they do not keep the class loader of a version alive. */
     private static final ClassValue<String> COLLECTIONS = new ClassValue<>()
     {
@@ -126,7 +130,11 @@ public final class SavedDocuments
             {
                 throw ex;
             }
-            Warnings.add(value.getClass().getSimpleName(), "is not saved: " + JsonText.quoted("" + ex.getMessage()));
+            if (WARNED.add(value.getClass().getName()))
+            {
+                System.err.println("muster: M1110 " + value.getClass().getSimpleName() + " is not saved: " +
+                    JsonText.quoted(String.valueOf(ex.getMessage())));
+            }
             // No document has this version, so the whole write is refused as malformed.
             return Change.store(collection, name, "").ifVersion(Change.ANY_VERSION - 1);
         }

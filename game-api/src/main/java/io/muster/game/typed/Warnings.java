@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Tells the author of a game about a field, once in a process: in a test, in {@code dev}, and in the log of a node. */
-public final class Warnings
+final class Warnings
 {
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
@@ -18,8 +18,7 @@ public final class Warnings
         return WARNED.contains(field);
     }
 
-    /** Prints the warning M1110. The method is for the runner of games. */
-    public static void add(final String field, final String problem)
+    static void add(final String field, final String problem)
     {
         if (WARNED.add(field))
         {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** One release of a generated saved record, which has numbers and a bag of items with numbers and a constant. */
 record GeneratedRelease(
-    String name, List<Member> fields, List<Member> itemFields, List<Member> skins, List<String> steps)
+    String name, List<Trait> fields, List<Trait> itemFields, List<Trait> skins, List<String> steps)
 {
     /** By each type of a field, the statement of a step that multiplies the field F of the map {@code it} by ten. */
     private static final Map<String, String> SCALINGS = new TreeMap<>(Map.of(
@@ -25,7 +25,7 @@ record GeneratedRelease(
         "if (it.get(F) instanceof Map m) ((Map<?, Long>)m).entrySet().forEach(e -> e.setValue(10 * e.getValue()));"));
 
     /** A field or a constant. Its id stays the same through renames. */
-    record Member(String id, List<String> names, String type, long unit)
+    record Trait(String id, List<String> names, String type, long unit)
     {
         String name()
         {
@@ -72,9 +72,9 @@ record GeneratedRelease(
         final GeneratedRelease copy = new GeneratedRelease(next, new ArrayList<>(fields), new ArrayList<>(itemFields),
             new ArrayList<>(skins), new ArrayList<>(steps));
         final int part = random.nextInt(5) / 2;
-        final List<Member> members = List.of(copy.fields, copy.itemFields, copy.skins).get(part);
+        final List<Trait> members = List.of(copy.fields, copy.itemFields, copy.skins).get(part);
         final int index = random.nextInt(members.size());
-        final Member old = members.get(index);
+        final Trait old = members.get(index);
         final String name = "m" + next;
         final Consumer<String> addStep = (code) -> copy.steps.add("for (Map<String, Object> it : " +
             (part == 0 ? "List.of(all)" : "(List<Map>)all.get(\"bag\")") + ") { " +
@@ -84,40 +84,40 @@ record GeneratedRelease(
             case 0, 1 -> members.add(part == 2 ? skinOf(name) : fieldOf(name, random));
             case 2 -> members.removeIf((it) -> it == old && members.size() > 1);
             case 3 -> members.set(index,
-                new Member(old.id, Stream.concat(old.names.stream(), Stream.of(name)).toList(), old.type, old.unit));
+                new Trait(old.id, Stream.concat(old.names.stream(), Stream.of(name)).toList(), old.type, old.unit));
             case 4 ->
             {
                 addStep.accept("it.put(\"" + name + "\", it.get(F));");
-                members.set(index, new Member(old.id, List.of(name), old.type, old.unit));
+                members.set(index, new Trait(old.id, List.of(name), old.type, old.unit));
             }
             case 5 ->
             {
                 addStep.accept(SCALINGS.get(old.type));
-                members.set(index, new Member(old.id, old.names, old.type, 10 * old.unit));
+                members.set(index, new Trait(old.id, old.names, old.type, 10 * old.unit));
             }
             default ->
             {
                 addStep.accept("it.put(\"" + name + "\", 0);");
-                members.add(new Member(name, List.of(name), "long", 1));
+                members.add(new Trait(name, List.of(name), "long", 1));
             }
         }
         return copy;
     }
 
-    private static Member fieldOf(final String name, final Random random)
+    private static Trait fieldOf(final String name, final Random random)
     {
-        return new Member(name, List.of(name), List.copyOf(SCALINGS.keySet()).get(random.nextInt(SCALINGS.size())), 1);
+        return new Trait(name, List.of(name), List.copyOf(SCALINGS.keySet()).get(random.nextInt(SCALINGS.size())), 1);
     }
 
-    private static Member skinOf(final String name)
+    private static Trait skinOf(final String name)
     {
-        return new Member(name, List.of(name), "", 1);
+        return new Trait(name, List.of(name), "", 1);
     }
 
     String source()
     {
-        final Function<List<Member>, String> list =
-            (members) -> members.stream().map(Member::source).collect(Collectors.joining(", "));
+        final Function<List<Trait>, String> list =
+            (members) -> members.stream().map(Trait::source).collect(Collectors.joining(", "));
         return "@Saved(value = \"doc\", version = " + (steps.size() + 1) + ") record " + name + "(List<Item> bag, " +
             list.apply(fields) + ") { enum Skin { " + list.apply(skins) + " } record Item(String kind, Skin skin, " +
             list.apply(itemFields) + ") { } " + (steps.isEmpty() ? "" : IntStream.range(0, steps.size())

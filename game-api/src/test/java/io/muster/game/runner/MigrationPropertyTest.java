@@ -1,7 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.Document;
-import io.muster.game.runner.GeneratedRelease.Member;
+import io.muster.game.runner.GeneratedRelease.Trait;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,7 +123,7 @@ class MigrationPropertyTest
         return (Record)JsonValues.STRICT.valueOf(treeOf(player, release.fields(), Map.of("bag", bag)), record, "");
     }
 
-    private static Object treeOf(final Owned owned, final List<Member> fields, final Map<String, Object> others)
+    private static Object treeOf(final Owned owned, final List<Trait> fields, final Map<String, Object> others)
     {
         final Map<String, Object> members = new HashMap<>(others);
         fields.forEach((it) -> members.put(it.name(), it.treeOf(owned.amounts.getOrDefault(it.id(), 0L))));
@@ -132,7 +132,7 @@ class MigrationPropertyTest
 
     private static String skinOf(final Owned item, final GeneratedRelease release)
     {
-        return release.skins().stream().filter((it) -> it.id().equals(item.skin)).map(Member::name)
+        return release.skins().stream().filter((it) -> it.id().equals(item.skin)).map(Trait::name)
             .findAny().orElse(null);
     }
 
