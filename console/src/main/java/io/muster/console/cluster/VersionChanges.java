@@ -55,6 +55,7 @@ final class VersionChanges
     private final LocalCluster cluster;
     private final Supplier<LocalCluster> processes;
     private final WorldCalls world;
+    private long level;
 
     /** @param processes returns the nodes whose names are known. */
     VersionChanges(final LocalCluster cluster, final Supplier<LocalCluster> processes, final WorldCalls world)
@@ -80,11 +81,14 @@ final class VersionChanges
         return versions;
     }
 
+    /** Asks the masters once, since each question waits for a master that hangs. */
     private long level()
     {
-        return cluster.nodes(ProcessKind.MASTER).stream().flatMap((master) -> cluster.status(master).stream())
+        level = level > 0 ? level :
+            cluster.nodes(ProcessKind.MASTER).stream().flatMap((master) -> cluster.status(master).stream())
             .mapToLong((status) -> status.number(NodeStatus.FEATURE_LEVEL)).max()
             .orElseThrow(() -> ErrorCode.REPLICAS_UNREACHABLE.exception("no master replies"));
+        return level;
     }
 
     /** @throws CodedException VERSION_REFUSED if the feature level has no versions. */
