@@ -98,9 +98,10 @@ record Books(List<Document> documents)
     }
 
     /** Returns the tasks without the alarms, in the order in which they are done. */
-    List<Work> work()
+    List<StoredTask> work()
     {
-        return waiting().stream().filter((it) -> !DueNames.isAlarm(it)).map(Work::of).sorted(Work.ORDER).toList();
+        return waiting().stream().filter((it) -> !DueNames.isAlarm(it)).map(StoredTask::of)
+            .sorted(StoredTask.ORDER).toList();
     }
 
     /** Returns the waiting document with a key, or null. */

@@ -50,7 +50,7 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
             .thenAccept((reply) -> Futures.require(reply.isAway() ? reply.code() : RefusalCode.NONE));
     }
 
-    private CompletableFuture<Void> finish(final long accountId, final List<Work> all)
+    private CompletableFuture<Void> finish(final long accountId, final List<StoredTask> all)
     {
         return Futures.each(all, (it) -> it.trigger() == null || it.task().account() == 0 ? Futures.DONE :
             parts.inboxes.giveBack(it.task().account(), accountId, it.task())
@@ -61,7 +61,7 @@ record Closings(ServiceParts parts, Consumer<String> warnings)
             Futures.DONE : parts.deliveries.deliver(accountId, it.document())));
     }
 
-    private void giveUp(final long accountId, final Work hook)
+    private void giveUp(final long accountId, final StoredTask hook)
     {
         final boolean isHopeless = hook.cause() == RefusalCode.OWNER_FULL ||
             hook.cause() != RefusalCode.NONE && parts.nowMs() - hook.task().failure().sinceMs() >= HOOK_WAIT_MS;

@@ -84,9 +84,10 @@ final class Deliveries
     List<Change> unfinished(final Books books)
     {
         return books.waiting().stream()
-            .filter((it) -> DueNames.keyOf(it.name()).startsWith("w") && !underWay.contains(it.name())).map(Work::of)
+            .filter((it) -> DueNames.keyOf(it.name()).startsWith("w") && !underWay.contains(it.name()))
+            .map(StoredTask::of)
             .filter((it) -> !it.task().waits() && (it.task().delays() == 0 || it.task().kind() == Task.Sort.SEND))
-            .sorted(Work.ORDER).map(Work::document)
+            .sorted(StoredTask.ORDER).map(StoredTask::document)
             .map((it) -> Change.put(it.collection(), it.name(), it.version(), it.contents())).toList();
     }
 
@@ -106,11 +107,11 @@ final class Deliveries
     }
 
     /** Returns the work without that which {@link #deliverAll} has, and the work that must follow that. */
-    List<Work> idle(final Books books)
+    List<StoredTask> idle(final Books books)
     {
-        final List<Work> idle = new ArrayList<>();
+        final List<StoredTask> idle = new ArrayList<>();
         boolean isBehind = false;
-        for (final Work work : books.work())
+        for (final StoredTask work : books.work())
         {
             isBehind |= underWay.contains(work.document().name());
             if (!isBehind || work.task().waits() || work.isInInbox())

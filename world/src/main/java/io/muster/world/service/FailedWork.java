@@ -45,7 +45,7 @@ final class FailedWork
      * @param work   null if the task is over, or its database is away.
      * @param isOpen false if the task is over.
      */
-    record Listed(ListEntry entry, long owner, Work work, boolean isOpen)
+    record Listed(ListEntry entry, long owner, StoredTask work, boolean isOpen)
     {
         boolean hasFailed()
         {
@@ -131,7 +131,7 @@ final class FailedWork
     {
         return page(ListRange.after(after, ListRange.ENTRIES_MAX)).thenCompose((page) ->
         {
-            final Map<Long, CompletableFuture<Map<Long, Work>>> byOwner = new HashMap<>();
+            final Map<Long, CompletableFuture<Map<Long, StoredTask>>> byOwner = new HashMap<>();
             final List<CompletableFuture<Listed>> all = page.entries().stream().map((entry) ->
             {
                 final long owner = entry.contents().length == 0 ? 0 : Task.read(entry.contents(), Long.class);
@@ -144,7 +144,7 @@ final class FailedWork
         });
     }
 
-    private CompletableFuture<Map<Long, Work>> workOf(final long owner)
+    private CompletableFuture<Map<Long, StoredTask>> workOf(final long owner)
     {
         return owner == 0 ? Futures.of(Map.of()) : Books.readWithInbox(parts.store, owner).thenApply((books) ->
             books.work().stream().collect(Collectors.toMap((it) -> idOf(owner, it.task()), (it) -> it, (a, b) -> b)));

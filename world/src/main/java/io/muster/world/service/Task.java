@@ -36,7 +36,7 @@ record Task(
     Terms terms,
     Hold hold,
     int delays,
-    Failure failure)
+    TaskFailure failure)
 {
     static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -154,7 +154,7 @@ record Task(
     }
 
     /** Returns this work as it is put off. */
-    Task after(final Failure newFailure)
+    Task after(final TaskFailure newFailure)
     {
         return new Task(kind, id, callId, timeMs, account, name, text, terms, hold, delays + 1, newFailure);
     }

@@ -68,7 +68,7 @@ public final class WorkOperations
     public static Map<String, Long> offeredBy(final OwnerState account)
     {
         final Map<String, Long> sums = new TreeMap<>();
-        Books.of(account).work().stream().map(Work::task).filter((it) -> it.kind() == Task.Sort.OFFER)
+        Books.of(account).work().stream().map(StoredTask::task).filter((it) -> it.kind() == Task.Sort.OFFER)
             .forEach((it) -> it.terms().given().forEach((asset, amount) -> sums.merge(asset, amount, Long::sum)));
         return sums;
     }
@@ -80,7 +80,7 @@ public final class WorkOperations
         return page;
     }
 
-    private static ObjectNode jsonOf(final long owner, final Work work)
+    private static ObjectNode jsonOf(final long owner, final StoredTask work)
     {
         final Task task = work.task();
         final String kind = kindOf(work);
@@ -92,7 +92,7 @@ public final class WorkOperations
                 default -> task.terms() == null ? work.called() : task.text();
             }).put("state", work.hasFailed() ? "failed" : task.delays() > 0 ? "delayed" : "scheduled")
             .put("attempts", task.delays());
-        if (work.dueMs() != Work.NEVER_MS)
+        if (work.dueMs() != StoredTask.NEVER_MS)
         {
             json.put("dueMs", work.dueMs());
         }
@@ -106,19 +106,19 @@ public final class WorkOperations
         }
         if (task.failure() != null)
         {
-            final Failure it = task.failure();
+            final TaskFailure it = task.failure();
             json.put("code", it.code().name()).put("sinceMs", it.sinceMs()).put("callId", it.callId())
                 .put("detail", new Reply(it.code(), it.detail(), 0, false, false).explanation());
         }
         return json.put("value", task.terms() == null ? task.text() : Task.JSON.valueToTree(task.terms()).toString());
     }
 
-    private static String idOf(final Work work)
+    private static String idOf(final StoredTask work)
     {
         return Long.toHexString(work.task().id());
     }
 
-    private static String kindOf(final Work work)
+    private static String kindOf(final StoredTask work)
     {
         if (work.trigger() == null)
         {
@@ -138,7 +138,7 @@ public final class WorkOperations
             .thenApply((left) -> left.isEmpty() ? Outcome.DONE : Outcome.WAITING));
     }
 
-    private List<Change> dueNow(final long owner, final Work work)
+    private List<Change> dueNow(final long owner, final StoredTask work)
     {
         final Task task = work.task();
         if (work.isInInbox() && task.terms() != null)
@@ -158,7 +158,7 @@ public final class WorkOperations
             replace(owner, work, successorsOf(work))).thenApply((ignored) -> Outcome.CANCELLED));
     }
 
-    private List<Change> successorsOf(final Work work)
+    private List<Change> successorsOf(final StoredTask work)
     {
         final Catalog.Method job =
             work.trigger() == Trigger.JOB ? parts.catalog.find(Trigger.JOB, work.called()) : null;
@@ -166,7 +166,7 @@ public final class WorkOperations
             work.trigger() == Trigger.ACCOUNT_CREATED ? List.of(Books.touch(Books.CREATED)) : List.of();
     }
 
-    private CompletableFuture<Void> replace(final long owner, final Work work, final List<Change> successors)
+    private CompletableFuture<Void> replace(final long owner, final StoredTask work, final List<Change> successors)
     {
         return parts.deliveries.commit(Commit.of(owner,
             Stream.concat(Stream.of(Books.delete(work.document())), successors.stream()).toArray(Change[]::new)));
@@ -174,7 +174,8 @@ public final class WorkOperations
 
     /** An offer that was just accepted has the code OFFER_UNKNOWN. */
     private CompletableFuture<Outcome> change(
-        final long owner, final String id, final int attempt, final Function<Work, CompletableFuture<Outcome>> step)
+        final long owner, final String id, final int attempt,
+        final Function<StoredTask, CompletableFuture<Outcome>> step)
     {
         return find(owner, id).thenCompose((found) -> found.map(step).orElse(Futures.of(Outcome.ABSENT)))
             .exceptionallyCompose((error) ->
@@ -187,7 +188,7 @@ public final class WorkOperations
             });
     }
 
-    private CompletableFuture<Optional<Work>> find(final long owner, final String id)
+    private CompletableFuture<Optional<StoredTask>> find(final long owner, final String id)
     {
         return Books.readWithInbox(parts.store, owner)
             .thenApply((books) -> books.work().stream().filter((it) -> idOf(it).equals(id)).findFirst());

@@ -36,7 +36,7 @@ final class WorkRound
     private final long release;
     private final boolean isUnseated;
 
-    private long alarmMs = Work.NEVER_MS;
+    private long alarmMs = StoredTask.NEVER_MS;
     private int untried;
 
     /** @param isUnseated true if a seat of the owner has just ended. */
@@ -53,14 +53,14 @@ final class WorkRound
     {
         return Books.readWithInbox(parts.store, owner).thenCompose((books) ->
         {
-            final List<Work> all = parts.deliveries.idle(books);
+            final List<StoredTask> all = parts.deliveries.idle(books);
             final long startMs = parts.nowMs();
-            untried = (int)all.stream().filter(Work::isInInbox).count();
+            untried = (int)all.stream().filter(StoredTask::isInInbox).count();
             return Futures.each(all, (it) -> step(it, startMs)).thenCompose((ignored) -> setAlarm(books));
         }).handle((ignored, error) -> untried);
     }
 
-    private CompletableFuture<?> step(final Work work, final long startMs)
+    private CompletableFuture<?> step(final StoredTask work, final long startMs)
     {
         final Long heldMs = linesOf(work).stream().map(heldUntilMs::get).filter(Objects::nonNull).findFirst()
             .orElse(null);
@@ -90,7 +90,7 @@ final class WorkRound
             });
     }
 
-    private boolean isDue(final Work work, final long nowMs)
+    private boolean isDue(final StoredTask work, final long nowMs)
     {
         final boolean mayAwaitSeat = work.cause() == RefusalCode.DOCUMENT_IN_PLAY ||
             work.cause() == RefusalCode.NONE && work.task().delays() > 0;
@@ -99,7 +99,7 @@ final class WorkRound
     }
 
     /** Returns the lines of a send: all sends between its two owners, and those with its record. */
-    private static List<String> linesOf(final Work work)
+    private static List<String> linesOf(final StoredTask work)
     {
         final Task task = work.task();
         final String pair = task.kind() + " " + task.account();
@@ -108,17 +108,17 @@ final class WorkRound
     }
 
     /** A seat may last for hours, so it holds up only the sends of one record. */
-    private void onWaiting(final Work work, final RefusalCode cause, final long dueMs)
+    private void onWaiting(final StoredTask work, final RefusalCode cause, final long dueMs)
     {
         alarmMs = work.isInInbox() ? Math.min(alarmMs, dueMs) : alarmMs;
-        if (cause != RefusalCode.NONE && !Failure.isLasting(cause) && !linesOf(work).isEmpty())
+        if (cause != RefusalCode.NONE && !TaskFailure.isLasting(cause) && !linesOf(work).isEmpty())
         {
             heldUntilMs.put(linesOf(work).get(cause == RefusalCode.DOCUMENT_IN_PLAY ? 1 : 0), dueMs);
         }
     }
 
     /** Returns NONE if the work is over, which it is also after a final refusal. */
-    private CompletableFuture<Reply> attempt(final Work work, final byte[] key)
+    private CompletableFuture<Reply> attempt(final StoredTask work, final byte[] key)
     {
         final Reply over = Reply.of(RefusalCode.NONE);
         if (work.trigger() == null)
@@ -140,26 +140,26 @@ final class WorkRound
             reply.mayPass() || reply.isRepeat() || reply.code() == RefusalCode.OWNER_DELETED ? reply : over);
     }
 
-    private Failure failureOf(final Work work, final Reply reply, final byte[] key)
+    private TaskFailure failureOf(final StoredTask work, final Reply reply, final byte[] key)
     {
-        final Failure earlier = work.task().failure();
-        return new Failure(reply.code(), reply.text(), reply.callId(),
+        final TaskFailure earlier = work.task().failure();
+        return new TaskFailure(reply.code(), reply.text(), reply.callId(),
             earlier == null ? parts.nowMs() : earlier.sinceMs(), release, work.order(), key);
     }
 
-    private long nextMsOf(final Work work, final RefusalCode code)
+    private long nextMsOf(final StoredTask work, final RefusalCode code)
     {
         final int delays = work.task().delays();
-        final long delayMsMax = !Failure.isLasting(code) ? DELAY_MS_MAX :
+        final long delayMsMax = !TaskFailure.isLasting(code) ? DELAY_MS_MAX :
             delays < FREQUENT_ATTEMPTS_MAX ? LASTING_DELAY_MS_MAX : TimeUnit.DAYS.toMillis(1);
-        return code == RefusalCode.RECEIVER_UNKNOWN ? Work.NEVER_MS :
+        return code == RefusalCode.RECEIVER_UNKNOWN ? StoredTask.NEVER_MS :
             parts.nowMs() + Math.min(delayMsMax, 1_000L << Math.min(delays, 20));
     }
 
     /** The list of failed work gets its entry first. If that fails, the next attempt follows soon. */
-    private CompletableFuture<Void> putOff(final Work work, final Reply reply, final byte[] key, final long dueMs)
+    private CompletableFuture<Void> putOff(final StoredTask work, final Reply reply, final byte[] key, final long dueMs)
     {
-        final boolean isNews = parts.keepsWork() && Failure.isLasting(reply.code()) && !work.hasFailed();
+        final boolean isNews = parts.keepsWork() && TaskFailure.isLasting(reply.code()) && !work.hasFailed();
         return (isNews ? parts.failed.add(owner, work.task()) : Futures.of(true)).thenCompose((isListed) ->
         {
             if (!isListed)
@@ -176,7 +176,7 @@ final class WorkRound
     private CompletableFuture<Void> setAlarm(final Books books)
     {
         final List<Document> old = books.waiting().stream().filter(DueNames::isAlarm).toList();
-        final List<Change> next = alarmMs == Work.NEVER_MS ? List.of() : List.of(Inboxes.alarm(alarmMs));
+        final List<Change> next = alarmMs == StoredTask.NEVER_MS ? List.of() : List.of(Inboxes.alarm(alarmMs));
         return old.stream().map(Document::name).toList().equals(next.stream().map(Change::name).toList()) ?
             Futures.DONE : parts.deliveries.commit(Commit.of(owner,
             Stream.concat(old.stream().map(Books::delete), next.stream()).toArray(Change[]::new)));

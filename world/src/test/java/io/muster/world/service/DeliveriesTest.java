@@ -69,7 +69,7 @@ class DeliveriesTest
         assertEquals(List.of("1"), notices());
         assertTrue(turn.isCompletedExceptionally());
         assertEquals(books().waiting().stream().map(Document::name).toList(),
-            first.idle(books()).stream().map(Work::document).map(Document::name).toList());
+            first.idle(books()).stream().map(StoredTask::document).map(Document::name).toList());
     }
 
     private Deliveries node()

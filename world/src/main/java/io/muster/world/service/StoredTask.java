@@ -10,22 +10,22 @@ import io.muster.world.store.DueNames;
 import java.util.Comparator;
 
 /** A {@link Task} with the document that holds it. */
-record Work(Document document, Task task)
+record StoredTask(Document document, Task task)
 {
     /** The due time of work that waits for an operator. */
     static final long NEVER_MS = 9_999_999_999_999L;
 
     /**
-     * What the owner sends, then what it has received, then its timers and offers by their times. The store numbers
+     * The order of sent work, then received work, then timers and offers by their times. The store numbers
      * the commits of an owner, so the first two orders depend on no clock.
      */
-    static final Comparator<Work> ORDER = Comparator
-        .<Work>comparingLong((it) -> it.isReceived() ? -1 : it.task.waits() ? it.task.timeMs() : -2)
-        .thenComparingLong(Work::order).thenComparing(Work::key);
+    static final Comparator<StoredTask> ORDER = Comparator
+        .<StoredTask>comparingLong((it) -> it.isReceived() ? -1 : it.task.waits() ? it.task.timeMs() : -2)
+        .thenComparingLong(StoredTask::order).thenComparing(StoredTask::key);
 
-    static Work of(final Document document)
+    static StoredTask of(final Document document)
     {
-        return new Work(document, Task.of(document));
+        return new StoredTask(document, Task.of(document));
     }
 
     String key()
@@ -51,7 +51,7 @@ record Work(Document document, Task task)
 
     boolean hasFailed()
     {
-        return Failure.isLasting(cause());
+        return TaskFailure.isLasting(cause());
     }
 
     /** True if the method has failed, and another release runs now. */

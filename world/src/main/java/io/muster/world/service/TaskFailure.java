@@ -11,7 +11,7 @@ import io.muster.codecs.RefusalCode;
  * @param order   the version of the task's first document, which is its place among the work of its owner.
  * @param key     of the random numbers. All attempts have the same key, so a failure gives no new draw.
  */
-record Failure(RefusalCode code, String detail, long callId, long sinceMs, long release, long order, byte[] key)
+record TaskFailure(RefusalCode code, String detail, long callId, long sinceMs, long release, long order, byte[] key)
 {
     /** True if time alone is unlikely to help. Such work is listed for operators, and holds up no other work. */
     static boolean isLasting(final RefusalCode code)
