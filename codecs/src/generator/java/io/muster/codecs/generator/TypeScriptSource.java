@@ -1,8 +1,13 @@
 package io.muster.codecs.generator;
 
+import uk.co.real_logic.sbe.ir.Token;
+
+import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Generates the types and the layouts of the messages for the TypeScript SDK, whose codec follows the layouts. */
@@ -28,17 +33,25 @@ final class TypeScriptSource
 
             """.formatted(protocol.schemaId(), protocol.version()));
         protocol.enums().forEach((name, values) -> out.append("""
-            const %s = { %s } as const;
+            const %s = [%s] as Readonly<Record<number, %s>>;
             export type %1$s = (typeof %1$s)[keyof typeof %1$s] | 'UNKNOWN';
 
-            """.formatted(name,
-            join(values.stream().map((it) -> it.encoding().constValue() + ": '" + it.name() + "'")))));
+            """.formatted(name, namesByValue(values),
+            values.stream().map((it) -> "'" + it.name() + "'").collect(Collectors.joining(" | ")))));
         out.append("export interface Messages {\n");
         protocol.messages().forEach((it) -> out.append("    %s: %s;\n".formatted(it.name(), typeOf(it.block()))));
         out.append("}\n\nexport const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {\n");
         protocol.messages().forEach((it) -> out.append(
             "    %s: [%d, %s],\n".formatted(it.name(), it.templateId(), layoutOf(it.block(), protocol.version()))));
         return out.append("};\n").toString();
+    }
+
+    /** An array with holes is smaller in the bundle than an object with the values as its keys. */
+    private static String namesByValue(final List<Token> values)
+    {
+        final TreeMap<Long, String> names = new TreeMap<>();
+        values.forEach((it) -> names.put(it.encoding().constValue().longValue(), "'" + it.name() + "'"));
+        return join(LongStream.rangeClosed(0, names.lastKey()).mapToObj((value) -> names.getOrDefault(value, "")));
     }
 
     /** The sentences would add a seventh to the bundle, so they are a module that an application may import. */
