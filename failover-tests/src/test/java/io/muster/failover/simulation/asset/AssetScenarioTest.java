@@ -5,6 +5,7 @@ import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
 import io.muster.failover.simulation.guild.GuildFacet;
 import io.muster.failover.simulation.guild.GuildFeature;
@@ -16,6 +17,7 @@ import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.BalanceChange;
 import io.muster.world.store.Change;
+import io.muster.world.store.Commit;
 import io.muster.world.store.Write;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -60,6 +63,17 @@ final class AssetScenarioTest
         awaitTold(70L, 75L);
         assertEquals(RefusalCode.NONE, move(ada, GuildAction.DEPOSIT, SWORD, 1));
         awaitTold(70L, 75L, 74L);
+    }
+
+    @Test
+    void shouldSeatAnAccountWithThousandsOfAssetsAndKeepItAcrossATakeover()
+    {
+        assertEquals(RefusalCode.NONE, store.rows().commit(Commit.of(adaId, Stream.concat(
+            LongStream.range(0, 8_000).mapToObj((i) -> Change.add("c".repeat(44) + i, 1, "")),
+            Stream.of("a", "b").map((it) -> Change.put(StoreLimits.RATINGS, it, StoreLimits.ABSENT, new byte[1])))
+            .toArray(Change[]::new))).join().code());
+
+        shouldTellAGameOfEachChangeAcrossATakeover();
     }
 
     @Test
