@@ -3857,7 +3857,7 @@
         </group>
         <data name="name" id="5" type="guildString" description="1 to 16 bytes"/>
     </sbe:message>
-    <sbe:message name="ChangeGuild" id="533" semanticType="player>master" sinceVersion="5" description="Requests an action from REMOVE_RANK to DISBAND, except JOIN. The reply is GuildRequestApplied">
+    <sbe:message name="ChangeGuild" id="533" semanticType="player,session>session,master" sinceVersion="5" description="Requests an action from REMOVE_RANK to DISBAND, except JOIN. The session node replaces an invited account that does not exist by 0. The reply is GuildRequestApplied">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int64" description="The other account, if the action has one"/>
