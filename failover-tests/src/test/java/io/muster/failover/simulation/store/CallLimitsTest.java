@@ -40,7 +40,7 @@ class CallLimitsTest
     {
     }
 
-    enum Action
+    enum Deed
     {
         GRANT, GIVE, COUNT, SUM, TEXT, SAVE, LOAD, FORGET, REMIND, OFFER, ACCEPT, WITHDRAW, REGRET
     }
@@ -52,7 +52,7 @@ class CallLimitsTest
         String act(final Call call, final int action, final long a, final long b)
         {
             final LongStream range = LongStream.range(a, b);
-            final Object result = switch (Action.values()[action])
+            final Object result = switch (Deed.values()[action])
             {
                 case GRANT -> each(range, (name) -> call.grant(name, 1));
                 case GIVE -> each(range, (name) -> call.transfer(BOB, name, 1));
@@ -106,47 +106,47 @@ class CallLimitsTest
     void shouldServeAnAccountWithThousandsOfAssets()
     {
         final int most = StoreLimits.ACCOUNT_BALANCES_MAX;
-        check(TOO_LARGE, BOB, Action.GRANT, 0, Call.EFFECTS_MAX + 1);
+        check(TOO_LARGE, BOB, Deed.GRANT, 0, Call.EFFECTS_MAX + 1);
         for (int first = 0; first < most; first += Call.EFFECTS_MAX)
         {
-            check("", BOB, Action.GRANT, first, first + Call.EFFECTS_MAX);
+            check("", BOB, Deed.GRANT, first, first + Call.EFFECTS_MAX);
         }
 
-        check("OWNER_FULL", BOB, Action.GRANT, most, most + 1);
-        check("2", BOB, Action.SUM, most - 2, most + 2);
-        check("5000", BOB, Action.SUM, 0, 5_000);
-        check("" + most, BOB, Action.COUNT, 0, 0);
-        check("", ada, Action.GRANT, most - 100, most + 1);
-        check("RECEIVER_FULL", ada, Action.GIVE, most, most + 1);
-        check("", ada, Action.GIVE, most - 100, most);
+        check("OWNER_FULL", BOB, Deed.GRANT, most, most + 1);
+        check("2", BOB, Deed.SUM, most - 2, most + 2);
+        check("5000", BOB, Deed.SUM, 0, 5_000);
+        check("" + most, BOB, Deed.COUNT, 0, 0);
+        check("", ada, Deed.GRANT, most - 100, most + 1);
+        check("RECEIVER_FULL", ada, Deed.GIVE, most, most + 1);
+        check("", ada, Deed.GIVE, most - 100, most);
         served.world.run(500);
-        check("200", BOB, Action.SUM, most - 100, most);
+        check("200", BOB, Deed.SUM, most - 100, most);
     }
 
     @Test
     void shouldReturnALongResultAndRefuseItToAnOlderSdkBeforeTheCommit()
     {
         final int letters = Call.RESULT_BYTES_MAX / 2 - 1;
-        check("é".repeat(letters), ada, Action.TEXT, letters, 0);
-        check(TOO_LARGE, ada, Action.TEXT, letters + 1, 0);
+        check("é".repeat(letters), ada, Deed.TEXT, letters, 0);
+        check(TOO_LARGE, ada, Deed.TEXT, letters + 1, 0);
 
-        assertEquals(TOO_LARGE, served.call("cards.act", Action.TEXT.ordinal(), 8_000, 0));
-        check("1", ada, Action.SUM, 0, 1);
+        assertEquals(TOO_LARGE, served.call("cards.act", Deed.TEXT.ordinal(), 8_000, 0));
+        check("1", ada, Deed.SUM, 0, 1);
     }
 
     @Test
     void shouldReadHundredsOfDocumentsByNameAndLimitTheTimers()
     {
-        check("", ada, Action.SAVE, 0, 600);
-        check("35000", ada, Action.LOAD, 0, 70);
-        check("OWNER_FULL", ada, Action.SAVE, 600, StoreLimits.OWNER_DOCUMENTS_MAX + 1);
+        check("", ada, Deed.SAVE, 0, 600);
+        check("35000", ada, Deed.LOAD, 0, 70);
+        check("OWNER_FULL", ada, Deed.SAVE, 600, StoreLimits.OWNER_DOCUMENTS_MAX + 1);
         served.restart(served.world.nodes().stream().filter(SimulatedWorldNode.class::isInstance).toList());
-        check("", ada, Action.FORGET, 0, 1);
-        check("299500", ada, Action.LOAD, 0, 700);
+        check("", ada, Deed.FORGET, 0, 1);
+        check("299500", ada, Deed.LOAD, 0, 700);
 
-        check("", ada, Action.REMIND, 0, StoreLimits.OWNER_TIMERS_MAX);
-        check("", ada, Action.REMIND, 0, 2);
-        check("OWNER_FULL", ada, Action.REMIND, -1, 2);
+        check("", ada, Deed.REMIND, 0, StoreLimits.OWNER_TIMERS_MAX);
+        check("", ada, Deed.REMIND, 0, 2);
+        check("OWNER_FULL", ada, Deed.REMIND, -1, 2);
     }
 
     @Test
@@ -154,36 +154,36 @@ class CallLimitsTest
     {
         for (final Backend backend : List.<Backend>of(this::onServer, this::inRehearsal))
         {
-            backend.call(ada, Action.GRANT, 0, 2);
-            backend.call(BOB, Action.GRANT, 0, 2);
-            assertEquals("1 1", backend.call(ada, Action.REGRET, 0, 0));
-            final long first = Long.parseLong(backend.call(ada, Action.OFFER, 0, 0));
-            assertEquals("1 1", backend.call(ada, Action.WITHDRAW, first, 0));
-            assertEquals("OFFER_UNKNOWN", backend.call(BOB, Action.ACCEPT, ada, first));
-            final long second = Long.parseLong(backend.call(ada, Action.OFFER, 0, 0));
-            assertEquals("OFFER_UNKNOWN", backend.call(BOB + 1, Action.ACCEPT, ada, second));
-            assertEquals("2 null", backend.call(BOB, Action.ACCEPT, ada, second));
+            backend.call(ada, Deed.GRANT, 0, 2);
+            backend.call(BOB, Deed.GRANT, 0, 2);
+            assertEquals("1 1", backend.call(ada, Deed.REGRET, 0, 0));
+            final long first = Long.parseLong(backend.call(ada, Deed.OFFER, 0, 0));
+            assertEquals("1 1", backend.call(ada, Deed.WITHDRAW, first, 0));
+            assertEquals("OFFER_UNKNOWN", backend.call(BOB, Deed.ACCEPT, ada, first));
+            final long second = Long.parseLong(backend.call(ada, Deed.OFFER, 0, 0));
+            assertEquals("OFFER_UNKNOWN", backend.call(BOB + 1, Deed.ACCEPT, ada, second));
+            assertEquals("2 null", backend.call(BOB, Deed.ACCEPT, ada, second));
         }
     }
 
     private interface Backend
     {
-        String call(long accountId, Action action, long a, long b);
+        String call(long accountId, Deed action, long a, long b);
     }
 
-    private void check(final String expected, final long accountId, final Action action, final long a, final long b)
+    private void check(final String expected, final long accountId, final Deed action, final long a, final long b)
     {
         assertEquals(expected, onServer(accountId, action, a, b), "the server");
         assertEquals(expected, inRehearsal(accountId, action, a, b), "the rehearsal");
     }
 
-    private String onServer(final long accountId, final Action action, final long a, final long b)
+    private String onServer(final long accountId, final Deed action, final long a, final long b)
     {
         final Reply reply = served.resultOf(served.order(accountId, "cards.act", action.ordinal(), a, b));
         return reply.code() == RefusalCode.NONE ? reply.text().replace("\"", "") : reply.code().name();
     }
 
-    private String inRehearsal(final long accountId, final Action action, final long a, final long b)
+    private String inRehearsal(final long accountId, final Deed action, final long a, final long b)
     {
         try
         {
