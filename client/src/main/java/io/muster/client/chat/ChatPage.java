@@ -10,16 +10,15 @@ import java.util.List;
  * @param hasMore  true if there may be older messages.
  * @param last     the highest number of the channel.
  * @param readMark the number up to which the account has read its inbox or its notifications; otherwise 0.
- * @param unread   of the inbox or the notifications, the messages above the read mark, without removed messages and
- *                 those of blocked senders. Otherwise the count of numbers.
  */
-public record ChatPage(List<ChatMessage> messages, long before, boolean hasMore, long last, long readMark, long unread)
+public record ChatPage(List<ChatMessage> messages, long before, boolean hasMore, long last, long readMark)
 {
-    /** Creates a page in which each number above the read mark is an unread message. */
-    public ChatPage(
-        final List<ChatMessage> messages, final long before, final boolean hasMore, final long last,
-        final long readMark)
+    /**
+     * Returns the count of numbers above the read mark. In the inbox and the notifications, removed messages and those
+     * of blocked senders do not count.
+     */
+    public long unread()
     {
-        this(messages, before, hasMore, last, readMark, last - readMark);
+        return messages instanceof CountedMessages counted ? counted.unread : last - readMark;
     }
 }

@@ -149,10 +149,11 @@ public final class ChatSession implements PlayerChat, Facet
         return read(channel, before, BooleanType.FALSE, messagesMax).thenApply((reply) ->
         {
             final ChatReadDecoder page = new ChatReadDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
-            return new ChatPage(ReceivedEntry.allOf(page).stream().filter(ReceivedEntry::isMessage)
-                .map((entry) -> entry.toMessage(channel, page.channelId())).toList(),
-                page.reached(), page.hasMoreRaw() != 0, page.last(), page.seen(),
-                page.unread() == ChatReadDecoder.unreadNullValue() ? page.last() - page.seen() : page.unread());
+            final List<ChatMessage> messages = ReceivedEntry.allOf(page).stream().filter(ReceivedEntry::isMessage)
+                .map((entry) -> entry.toMessage(channel, page.channelId())).toList();
+            final boolean isCounted = page.unread() != ChatReadDecoder.unreadNullValue();
+            return new ChatPage(isCounted ? new CountedMessages(messages, page.unread()) : messages,
+                page.reached(), page.hasMoreRaw() != 0, page.last(), page.seen());
         });
     }
 

@@ -15,9 +15,6 @@ import java.util.function.UnaryOperator;
  * @param key         for the random numbers.
  * @param account     has a document with the version 0 for a document that does not exist.
  * @param collections those of which the account has all documents; null if it has all of every collection.
- * @param assets      those whose balances the account has, also if they are 0; null if it has all.
- * @param facts       returns the answer to a question about something outside the account, or null if it is not here.
- * @param resultBytesMax what the caller can receive; 0 for a run with the rules of feature level 6.
  */
 public record CallInput(
     long id,
@@ -27,15 +24,18 @@ public record CallInput(
     long nowMs,
     DirectBuffer key,
     Account account,
-    Set<String> collections,
-    Set<String> assets,
-    UnaryOperator<String> facts,
-    int resultBytesMax)
+    Set<String> collections)
 {
     /** The collection under which effects and messages name facts. */
     public static final String FACTS = ".muster";
 
-    /** Creates an input of feature level 6. */
+    /**
+     * Creates an input that may lack balances, and may have facts.
+     *
+     * @param assets         those whose balances the account has, also if they are 0; null if it has all.
+     * @param facts          returns the answer to a question about something outside the account, or null if unknown.
+     * @param resultBytesMax the longest result that the caller can receive; 0 for the rules of feature level 6.
+     */
     public CallInput(
         final long id,
         final String trigger,
@@ -44,14 +44,24 @@ public record CallInput(
         final long nowMs,
         final DirectBuffer key,
         final Account account,
-        final Set<String> collections)
+        final Set<String> collections,
+        final Set<String> assets,
+        final UnaryOperator<String> facts,
+        final int resultBytesMax)
     {
-        this(id, trigger, name, arguments, nowMs, key, account, collections, null, (question) -> null, 0);
+        this(id, trigger, name, arguments, nowMs, key, account,
+            new InputScope(collections, assets, facts, resultBytesMax));
+    }
+
+    InputScope scope()
+    {
+        return collections instanceof InputScope scope ? scope :
+            new InputScope(collections, null, (question) -> null, 0);
     }
 
     /** True from feature level 7 on: the run has the higher limits, and can ask for facts. */
     boolean isLarge()
     {
-        return resultBytesMax > 0;
+        return scope().resultBytesMax > 0;
     }
 }

@@ -70,7 +70,7 @@ final class CallReads
             CallEffect.sideOf(terms, "wanted").forEach((paid, amount) -> add(paid, isAccepted ? -amount : 0));
         }
         final String name = widened(asset);
-        read(Verb.READ_BALANCE, "", name, input.assets() == null || input.assets().contains(name));
+        read(Verb.READ_BALANCE, "", name, input.scope().hasAsset(name));
     }
 
     void add(final String asset, final long delta)
@@ -91,8 +91,8 @@ final class CallReads
     Map<String, Document> documents(final String collection, final String document)
     {
         final String name = widened(document);
-        read(Verb.READ, collection, name, input.collections() == null || input.collections().contains(collection) ||
-            collection(collection).containsKey(name));
+        read(Verb.READ, collection, name,
+            input.scope().hasCollection(collection) || collection(collection).containsKey(name));
         return collection(collection);
     }
 
@@ -105,9 +105,18 @@ final class CallReads
     /** Returns the world node's answer to a question of up to 48 bytes. Needs {@link CallInput#isLarge}. */
     String fact(final String question)
     {
-        final String answer = input.facts().apply(question);
+        final String answer = input.scope().facts.apply(question);
         read(Verb.READ, CallInput.FACTS, question, answer != null);
         return answer;
+    }
+
+    /** Notes the use of the random numbers, which the world node keeps after a refusal. */
+    void draw()
+    {
+        if (input.isLarge())
+        {
+            read(Verb.READ, CallInput.FACTS, CallResult.RANDOM, true);
+        }
     }
 
     private String widened(final String name)

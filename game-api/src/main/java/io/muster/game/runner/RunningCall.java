@@ -47,7 +47,6 @@ public final class RunningCall implements Call
 
     private int count;
     private int bytes;
-    private boolean hasDrawn;
 
     /** It is kept, so that a method cannot catch it and go on. */
     private Stop stop;
@@ -90,13 +89,13 @@ public final class RunningCall implements Call
         }
         if (stop == null && thrown == null)
         {
-            return new CallResult(CallResult.NONE, text, effects, null, hasDrawn);
+            return new CallResult(CallResult.NONE, text, effects, null);
         }
         effects.removeIf((it) -> it.kind().compareTo(Verb.READ_BALANCE) > 0);
-        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null, hasDrawn) :
+        return stop != null ? new CallResult(stop.code, stop.getMessage(), effects, null) :
             thrown instanceof CallRefusal refusal ? new CallResult(CallResult.DECLINED, refusal.code(), effects, null) :
             new CallResult(thrown instanceof SavedDocuments.Unreadable ? "DOCUMENT_UNREADABLE" : "CALL_FAILED", "",
-            effects, thrown, hasDrawn);
+            effects, thrown);
     }
 
     private String resultOf(final String json)
@@ -106,7 +105,7 @@ public final class RunningCall implements Call
             return within(json);
         }
         final int length = utf8(json).length;
-        refuseUnless(length <= input.resultBytesMax(), "PAYLOAD_TOO_LARGE", length > RESULT_BYTES_MAX ?
+        refuseUnless(length <= input.scope().resultBytesMax, "PAYLOAD_TOO_LARGE", length > RESULT_BYTES_MAX ?
             "a result has at most " + RESULT_BYTES_MAX + " bytes of JSON" :
             "a result above " + VALUE_BYTES_MAX + " bytes needs a newer SDK");
         return json;
@@ -143,7 +142,7 @@ public final class RunningCall implements Call
     @Override
     public GameRandom random()
     {
-        hasDrawn = true;
+        reads.draw();
         return random;
     }
 

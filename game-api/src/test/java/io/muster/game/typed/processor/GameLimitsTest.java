@@ -36,7 +36,7 @@ class GameLimitsTest
     private static final int SNAPSHOT_BYTES_MAX = 4 << 20;
     private static final String GAME = """
         import io.muster.game.typed.*;
-        @Rules(name = "limit", spectatorsMax = 1, spectatorsSee = Rules.Spectators.ALL, %2$s)
+        @Rules(name = "limit%1$d", spectatorsMax = 1, spectatorsSee = Rules.Spectators.ALL, %2$s)
         public class L%1$d extends TypedGame<L%1$d.World> {
             static class World { %3$s }
             %4$s
