@@ -3,9 +3,12 @@ package io.muster.failover.fault.service;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.benchmarks.calls.ServiceJar;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.DirectCluster;
 import io.muster.console.cluster.world.Requester;
 import io.muster.console.cluster.world.ShardAddition;
 import io.muster.console.cluster.world.WorldCalls;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.FileTrees;
 import io.muster.console.local.LocalNode;
@@ -24,17 +27,23 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Kills a game node, a world node, the leader and PostgreSQL while {@link TradingBots} trade across two shards. */
+/**
+ * Kills a game node, a world node, the leader and PostgreSQL while {@link TradingBots} trade across two shards. Between
+ * the kills, releases adopt the edition and change the documents, timers and methods of the service.
+ */
 public final class ServiceKills implements StoreFault
 {
     private static final long PAUSE_MS = 3_000;
 
+    private final Map<MarketRelease, Path> jars = new EnumMap<>(MarketRelease.class);
     private LocalPostgres server;
     private Path folder;
 
@@ -47,7 +56,7 @@ public final class ServiceKills implements StoreFault
     @Override
     public String description()
     {
-        return "SIGKILL of a game node, a world node, the leader and PostgreSQL under calls and trades";
+        return "SIGKILL of a game node, a world node, the leader and PostgreSQL under calls, trades and releases";
     }
 
     @Override
@@ -87,7 +96,12 @@ public final class ServiceKills implements StoreFault
         try
         {
             folder = Files.createTempDirectory("muster-services-");
-            plan.games(ServiceJar.write(folder, TradingBots.SOURCE).toString());
+            for (final MarketRelease it : MarketRelease.values())
+            {
+                jars.put(it, ServiceJar.write(
+                    Files.createDirectory(folder.resolve(it.name())), it.source(it != MarketRelease.FIRST)));
+            }
+            plan.games(jars.get(MarketRelease.FIRST).toString());
         }
         catch (final IOException ex)
         {
@@ -107,20 +121,33 @@ public final class ServiceKills implements StoreFault
             .shardAddition(shard, new Requester("drill", "via=cli", UUID.randomUUID().toString()));
         addition.begin();
         IneffectiveFaultException.unless(addition.run((line) -> {}).state().equals("done"), "no shard was added");
+        final Cluster direct = new DirectCluster(cluster.processes(), cluster::processes, WaitNotice.NONE);
+        final Runnable rollback = () -> direct.run(Cluster.change("rollback", "", "drill"));
         try (TradingBots bots = new TradingBots(cluster.processes().playerEndpoints(), 0))
         {
             Await.delay(PAUSE_MS);
+            MarketRelease.requireRefusal(cluster, () -> deploy(direct, MarketRelease.CARELESS),
+                "document book", "timer Due", "method market.act");
+            deploy(direct, MarketRelease.RENAMED);
             LoseGameNode.killed().inject(cluster);
             cluster.processes().nodes(ProcessKind.WORLD).forEach((node) -> killAndRestart(cluster, node));
+            rollback.run();
             killAndRestart(cluster, cluster.awaitLeader());
             cluster.awaitAllHealthy();
+            deploy(direct, MarketRelease.UPGRADED);
             cluster.notifyPlayers();
             server.kill();
             server.start();
             awaitReturn(cluster);
             Await.delay(PAUSE_MS);
+            MarketRelease.requireRefusal(cluster, rollback, "document book");
             return bots.check(cluster::addViolation);
         }
+    }
+
+    private void deploy(final Cluster cluster, final MarketRelease release)
+    {
+        cluster.run(Cluster.change("deploy", cluster.upload(jars.get(release)), "drill"));
     }
 
     private static void killAndRestart(final FaultyCluster cluster, final LocalNode node)

@@ -2,10 +2,13 @@ package io.muster.failover.fault.service;
 
 import io.muster.benchmarks.calls.CallingPlayers;
 import io.muster.client.call.CallRefusedException;
+import io.muster.codecs.RefusalCode;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.game.runner.JsonValues;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -20,36 +23,6 @@ import java.util.stream.IntStream;
 /** Players that buy, give and trade on a thread of their own, and then compare their replies with their accounts. */
 public final class TradingBots implements AutoCloseable
 {
-    /** Gold becomes hats and back, one for one. So the sum of both stays, as does that of silver. */
-    public static final String SOURCE = """
-        package drill;
-        import io.muster.game.Saved;
-        import io.muster.game.service.*;
-        import java.util.*;
-        @Service class Market {
-            @Saved record Book(List<Integer> calls) { }
-            record Offered(long from, long offer) { }
-            record Audit(List<Integer> calls, long gold, long silver) { }
-            @On(Hook.ACCOUNT_CREATED) void welcome(Call call) { call.grant("gold", 100); call.grant("silver", 100); }
-            @Callable void act(Call call, int number, long other) {
-                switch (number % 4) {
-                    case 0 -> { call.spend("gold", 1); call.grant("hat", 1); }
-                    case 1 -> { call.spend("hat", 1); call.grant("gold", 1); }
-                    case 2 -> call.transfer(other, "gold", 3);
-                    default -> call.send(other, new Offered(call.accountId(),
-                        call.offer(other, Map.of("gold", 2L), Map.of("silver", 5L), call.nowMs() + 3_000)));
-                }
-                List<Integer> calls = new ArrayList<>(call.load(Book.class).calls());
-                calls.add(number);
-                call.save(new Book(calls));
-            }
-            @On(Hook.TIMER) void accept(Call call, Offered offered) { call.accept(offered.from, offered.offer); }
-            @Callable Audit audit(Call call) {
-                return new Audit(
-                    call.load(Book.class).calls(), call.balance("gold") + call.balance("hat"), call.balance("silver"));
-            }
-        }
-        """;
     private static final int BOTS = 16;
     private static final long START_AMOUNT = 100;
     /** The list of a bot's calls must fit into a reply. */
@@ -64,14 +37,20 @@ public final class TradingBots implements AutoCloseable
     private final long pauseNs;
     private volatile boolean isStopped;
 
-    private record Audit(List<Integer> calls, long gold, long silver)
+    private record Audit(List<Integer> calls, long gold, long silver, long stamps, double lostMarks)
     {
+        /** Each fourth call sets a timer that grants as many stamps as the call's number. */
+        long owedStamps()
+        {
+            return calls.stream().filter((number) -> number % 4 == 0).mapToLong((number) -> number).sum() - stamps;
+        }
     }
 
     private static final class Bot
     {
         final List<Integer> applied = new ArrayList<>();
         final Set<Integer> unknown = new HashSet<>();
+        final Set<RefusalCode> refusals = EnumSet.noneOf(RefusalCode.class);
         CompletableFuture<?> call = CompletableFuture.completedFuture(null);
         int sent;
         long sentNs = System.nanoTime();
@@ -105,7 +84,8 @@ public final class TradingBots implements AutoCloseable
             bot.sentNs = System.nanoTime();
             bot.call = players.call(index, "market.act", "{\"number\":" + number + ",\"other\":\"" + other + "\"}")
                 .handle((result, error) -> error == null ? bot.applied.add(number) :
-                refusalOf(error).isOutcomeUnknown() && bot.unknown.add(number));
+                refusalOf(error).isOutcomeUnknown() ? bot.unknown.add(number) :
+                bot.refusals.add(refusalOf(error).code()));
         }
     }
 
@@ -114,7 +94,7 @@ public final class TradingBots implements AutoCloseable
         return (CallRefusedException)(error instanceof CompletionException ? error.getCause() : error);
     }
 
-    /** Ends the trading, and waits until no asset is in escrow. @return evidence. */
+    /** Ends the trading, and waits until no asset is in escrow and no timer waits. @return evidence. */
     public String check(final Consumer<String> violations)
     {
         isStopped = true;
@@ -124,7 +104,8 @@ public final class TradingBots implements AutoCloseable
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_S);
         final List<Long> granted = List.of(BOTS * START_AMOUNT, BOTS * START_AMOUNT);
         List<Audit> audits = audit();
-        while (!sumsOf(audits).equals(granted) && System.nanoTime() - deadlineNs < 0)
+        while ((!sumsOf(audits).equals(granted) || audits.stream().anyMatch((it) -> it.owedStamps() != 0)) &&
+            System.nanoTime() - deadlineNs < 0)
         {
             audits = audit();
         }
@@ -140,6 +121,15 @@ public final class TradingBots implements AutoCloseable
             if (!stored.equals(bot.applied))
             {
                 violations.accept("bot " + i + " has replies for " + bot.applied + ", but " + stored + " are stored");
+            }
+            if (audits.get(i).owedStamps() != 0 || audits.get(i).lostMarks != 0)
+            {
+                violations.accept("bot " + i + " lacks " + audits.get(i).owedStamps() + " stamps of its timers, and " +
+                    audits.get(i).lostMarks + " marks in its document");
+            }
+            if (!Collections.disjoint(bot.refusals, Set.of(RefusalCode.METHOD_UNKNOWN, RefusalCode.ARGUMENTS_INVALID)))
+            {
+                violations.accept("a release has locked out bot " + i + ", whose refusals are " + bot.refusals);
             }
         }
         final int applied = bots.stream().mapToInt((bot) -> bot.applied.size()).sum();

@@ -17,6 +17,7 @@ import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.LoseServer;
+import io.muster.failover.fault.service.MarketRelease;
 import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.failover.fault.version.DrillVersion;
@@ -146,7 +147,8 @@ public final class Soak implements StoreFault
             folder = Files.createTempDirectory("muster-soak-");
             for (final String fields : STATES)
             {
-                versions.add(DrillVersion.withRealm(folder.resolve("v" + versions.size()), fields, TradingBots.SOURCE));
+                versions.add(DrillVersion.withRealm(
+                    folder.resolve("v" + versions.size()), fields, MarketRelease.FIRST.source(false)));
             }
         }
         catch (final IOException ex)

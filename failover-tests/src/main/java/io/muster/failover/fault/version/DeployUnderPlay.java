@@ -10,6 +10,8 @@ import io.muster.console.local.FileTrees;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.process.RollNodes;
+import io.muster.failover.fault.service.MarketRelease;
+import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
 
@@ -28,11 +30,16 @@ public final class DeployUnderPlay implements StoreFault
     /** The second and the fourth state add a field. The third and the fifth rename one. */
     private static final List<String> STATES =
         List.of("int a;", "int a; int b;", "int c; int b;", "int a; int b; int d;", "int c; int e;");
+    private static final List<MarketRelease> SERVICES = List.of(MarketRelease.FIRST, MarketRelease.FIRST,
+        MarketRelease.RENAMED, MarketRelease.UPGRADED, MarketRelease.UPGRADED);
+    /** The time in which the bots use a version before the next change. */
+    private static final long TRADING_MS = 2_000;
 
     private final List<DrillVersion> versions = new ArrayList<>();
     /** The name of the version that each seated player has got. */
     private final Map<TypedPlayers.Visit, String> seated = new LinkedHashMap<>();
     private Path folder;
+    private DrillVersion careless;
     private FaultyCluster faulty;
     private Cluster cluster;
     private TypedPlayers players;
@@ -76,8 +83,10 @@ public final class DeployUnderPlay implements StoreFault
             folder = Files.createTempDirectory("muster-versions-");
             for (final String fields : STATES)
             {
-                versions.add(DrillVersion.build(folder.resolve("v" + versions.size()), fields));
+                versions.add(DrillVersion.build(folder.resolve("v" + versions.size()), fields,
+                    SERVICES.get(versions.size()).source(true)));
             }
+            careless = DrillVersion.build(folder.resolve("bad"), STATES.get(1), MarketRelease.CARELESS.source(true));
         }
         catch (final IOException ex)
         {
@@ -101,19 +110,31 @@ public final class DeployUnderPlay implements StoreFault
         {
             players = typed;
             deploy(0, () -> {});
-            deploy(1, () -> {});
-            LoseGameNode.killed().inject(faulty);
-            faulty.awaitAllHealthy();
-            deploy(2, () -> faulty.kill(faulty.awaitLeader()));
-            faulty.awaitAllHealthy();
-            rollBackTo(1);
-            deploy(3, () -> {});
-            RollNodes.uninterrupted().inject(faulty);
-            deploy(4, () -> {});
-            rollBackTo(3);
-            seated.forEach(this::requireVersion);
+            try (TradingBots bots = new TradingBots(faulty.processes().playerEndpoints(), 0))
+            {
+                changeVersions();
+                seated.forEach(this::requireVersion);
+                return seated.size() + " typed rooms kept their versions, and " + refused +
+                    " outdated clients got no seat; " + bots.check(faulty::addViolation);
+            }
         }
-        return seated.size() + " typed rooms kept their versions, and " + refused + " outdated clients got no seat";
+    }
+
+    private void changeVersions()
+    {
+        deploy(1, () -> {});
+        MarketRelease.requireRefusal(
+            faulty, () -> careless.deploy(cluster), "document book", "timer Due", "method market.act");
+        LoseGameNode.killed().inject(faulty);
+        faulty.awaitAllHealthy();
+        deploy(2, () -> faulty.kill(faulty.awaitLeader()));
+        faulty.awaitAllHealthy();
+        rollBackTo(1);
+        deploy(3, () -> {});
+        RollNodes.uninterrupted().inject(faulty);
+        deploy(4, () -> {});
+        rollBackTo(3);
+        MarketRelease.requireRefusal(faulty, () -> rollBackTo(1), "document book");
     }
 
     /** @param fault happens between the beginning of the operation and its steps. */
@@ -134,6 +155,7 @@ public final class DeployUnderPlay implements StoreFault
     /** A client of each version asks for a room. Exactly those that can read the current version must get one. */
     private void visit(final DrillVersion current)
     {
+        Await.delay(TRADING_MS);
         for (final DrillVersion client : versions)
         {
             final TypedPlayers.Visit visit = players.visit(client.shape());

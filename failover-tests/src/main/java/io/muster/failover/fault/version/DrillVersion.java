@@ -43,13 +43,14 @@ public record DrillVersion(Release release, GameShape shape)
         }
         """;
 
-    /** Builds a project in a new directory. @param fields of the typed game's state. */
-    static DrillVersion build(final Path project, final String fields) throws IOException
+    /** Builds a project with a service in a new directory. @param fields of the typed game's state. */
+    static DrillVersion build(final Path project, final String fields, final String service) throws IOException
     {
+        Files.writeString(sourcesOf(project).resolve("Services.java"), service);
         return build(project, fields, List.of("Arena$Type", "ConnectFour$Type"));
     }
 
-    /** Builds a project that also has the sample realm, and a service of the package {@code drill}. */
+    /** Builds a project that also has the sample realm. @param service of the package {@code drill}. */
     public static DrillVersion withRealm(final Path project, final String fields, final String service)
         throws IOException
     {
