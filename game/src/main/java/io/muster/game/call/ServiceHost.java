@@ -1,7 +1,6 @@
 package io.muster.game.call;
 
 import io.muster.codecs.CallFaultedDecoder;
-import io.muster.codecs.CaptureWay;
 import io.muster.codecs.Keyword;
 import io.muster.game.report.HostListener;
 import io.muster.game.runner.CallEffect;
@@ -50,6 +49,7 @@ public final class ServiceHost
     private final ServiceTools tools;
     private final VersionReports versions;
     private final HostListener reports;
+    private final CallCapture capture;
 
     private List<LoadedVersion> offered;
     private byte[] offer;
@@ -74,6 +74,7 @@ public final class ServiceHost
         this.tools = tools;
         this.versions = versions;
         this.reports = reports;
+        capture = new CallCapture(tools.capture());
     }
 
     public void onWorldNodeUp(final int nodeId)
@@ -150,7 +151,7 @@ public final class ServiceHost
             reply(run, toNodes);
         }
         offer(toNodes);
-        return work;
+        return work + capture.poll();
     }
 
     private void scan()
@@ -182,8 +183,8 @@ public final class ServiceHost
             toNodes.onMessage(run.nodeId, view, 0, reply.length);
             if (!run.isRefused && run.result.effects().stream().noneMatch((it) -> it.kind() == CallEffect.Verb.WANT))
             {
-                capture(run.input.id(), run.message);
-                capture(run.input.id(), reply);
+                capture.add(run.input.id(), run.message);
+                capture.add(run.input.id(), reply);
             }
             if (run.result.failure() != null)
             {
@@ -193,17 +194,6 @@ public final class ServiceHost
         if (run.version != null)
         {
             run.version.release();
-        }
-    }
-
-    private void capture(final long callId, final byte[] message)
-    {
-        tools.capture().beginBatch();
-        final int index = tools.capture().claim(CaptureWay.CALL, callId, 0, message.length);
-        if (index > 0)
-        {
-            tools.capture().buffer().putBytes(index, message);
-            tools.capture().commit();
         }
     }
 

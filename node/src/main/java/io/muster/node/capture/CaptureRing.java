@@ -92,6 +92,12 @@ public final class CaptureRing
         return messageBytesMax - CapturedEncoder.BLOCK_LENGTH;
     }
 
+    /** True if {@link #claim} has room for a message now, wherever the ring wraps. */
+    public boolean hasRoom(final int length)
+    {
+        return tail - buffer.getIntAcquire(capacity + HEAD) + 2 * (CapturedEncoder.BLOCK_LENGTH + length) <= capacity;
+    }
+
     /** Captures a message that belongs to no player or instance, with a time of its own. */
     public void captureMessage(final CaptureWay ingress, final DirectBuffer source, final int offset, final int length)
     {

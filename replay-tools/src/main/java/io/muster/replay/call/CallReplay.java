@@ -14,7 +14,9 @@ import io.muster.game.runner.ServiceSet;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.play.LongPackets;
 import io.muster.node.version.VersionFile;
+import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -102,6 +104,7 @@ public record CallReplay(Path capture, long version, CallInput input, CallResult
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final Map<Long, CallInput> running = new HashMap<>();
+        final LongPackets parts = new LongPackets(0, (nodeId, acknowledgement, offset, length) -> {});
         try (reader)
         {
             while (reader.next())
@@ -111,15 +114,17 @@ public record CallReplay(Path capture, long version, CallInput input, CallResult
                     continue;
                 }
                 final long id = reader.captured().peer();
-                if (FrameSchema.templateId(reader.buffer(), reader.offset()) == RunCallDecoder.TEMPLATE_ID)
+                final boolean isPart = LongPackets.handles(FrameSchema.templateId(reader.buffer(), reader.offset()));
+                final DirectBuffer message = isPart ? parts.receive(reader.buffer(), reader.offset()) : reader.buffer();
+                final int start = isPart ? 0 : reader.offset();
+                if (message != null && FrameSchema.templateId(message, start) == RunCallDecoder.TEMPLATE_ID)
                 {
-                    running.put(id, CallMessages.inputOf(
-                        new RunCallDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header)));
+                    running.put(
+                        id, CallMessages.inputOf(new RunCallDecoder().wrapAndApplyHeader(message, start, header)));
                 }
-                else if (running.containsKey(id))
+                else if (message != null && running.containsKey(id))
                 {
-                    final CallRanDecoder ran =
-                        new CallRanDecoder().wrapAndApplyHeader(reader.buffer(), reader.offset(), header);
+                    final CallRanDecoder ran = new CallRanDecoder().wrapAndApplyHeader(message, start, header);
                     receiver.accept(reader.captured().timeNs(),
                         new CallReplay(capture, ran.version(), running.remove(id), resultOf(ran)));
                 }
