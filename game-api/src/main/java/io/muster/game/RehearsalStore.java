@@ -3,6 +3,7 @@ package io.muster.game;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.game.WriteOutcome.Cause;
 import io.muster.game.limit.AccountLimits;
+import io.muster.game.limit.CallRules;
 import io.muster.game.runner.GameTrade;
 import io.muster.game.runner.GameWrite;
 
@@ -123,8 +124,8 @@ public final class RehearsalStore
     String commit(final long accountId, final List<Change> changes)
     {
         final Rehearsal game = watchers.get(accountId);
-        final boolean isOfSeat = game != null && game.runner().setup().type().collections().stream()
-            .anyMatch((loaded) -> changes.stream().anyMatch((it) -> it.collection().equals(loaded.name())));
+        final boolean isOfSeat = game != null && CallRules.changesLoaded(changes.stream().map(Change::collection),
+            game.runner().setup().type().collections().stream().map(DocumentCollection::name));
         if (isOfSeat && game.isPlaying(accountId))
         {
             return "DOCUMENT_IN_PLAY";

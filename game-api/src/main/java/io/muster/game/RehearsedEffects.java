@@ -1,6 +1,7 @@
 package io.muster.game;
 
 import io.muster.game.limit.AccountLimits;
+import io.muster.game.limit.CallRules;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallEffect.Verb;
 import io.muster.game.runner.CallResult;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,15 +27,17 @@ final class RehearsedEffects
     private final Set<String> keys = new HashSet<>();
     private final List<Due> waiting = new ArrayList<>();
     private final List<Due> delivered = new ArrayList<>();
+    private final LongSupplier clockMs;
 
     /** An effect for an account: a timer, an offer, or something that was delivered. */
     record Due(long accountId, long dueMs, CallEffect effect)
     {
     }
 
-    RehearsedEffects(final RehearsalStore store)
+    RehearsedEffects(final RehearsalStore store, final LongSupplier clockMs)
     {
         this.store = store;
+        this.clockMs = clockMs;
     }
 
     /**
@@ -106,7 +110,7 @@ final class RehearsedEffects
     {
         return waiting.stream().filter((it) -> it.effect.kind() == Verb.OFFER &&
             question.equals("offer " + it.accountId + " " + it.effect.name()) &&
-            (it.accountId == accountId || it.effect.account() == accountId))
+            (it.accountId == accountId || mayAccept(accountId, it)))
             .map((it) -> it.effect.text()).findFirst().orElse("");
     }
 
@@ -115,9 +119,14 @@ final class RehearsedEffects
         final boolean isAccept = effect.kind() == Verb.ACCEPT;
         return waiting.stream()
             .filter((it) -> it.effect.kind() == Verb.OFFER && it.effect.name().equals(effect.name()) &&
-            (isAccept ? it.accountId == effect.account() && it.effect.account() == accountId :
+            (isAccept ? it.accountId == effect.account() && mayAccept(accountId, it) :
                 it.accountId == accountId))
             .findFirst().orElse(null);
+    }
+
+    private boolean mayAccept(final long accountId, final Due offer)
+    {
+        return CallRules.mayAccept(accountId, clockMs.getAsLong(), offer.effect.account(), offer.dueMs);
     }
 
     private static List<Change> changesOf(final CallEffect it, final Due offer)

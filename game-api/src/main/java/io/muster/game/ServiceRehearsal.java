@@ -1,5 +1,6 @@
 package io.muster.game;
 
+import io.muster.game.limit.CallRules;
 import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Runs services in a test, without a cluster. Every account exists, and the clock moves only when the test moves it.
@@ -38,10 +38,6 @@ public final class ServiceRehearsal
 {
     /** The time at which a rehearsal begins: the start of the year 2030 in UTC. */
     public static final long START_MS = 1_893_456_000_000L;
-
-    /** The outcomes that use up a timer or a hook. After any other, it waits for room or for a corrected release. */
-    private static final Pattern FINAL =
-        Pattern.compile("NONE|CALL_DECLINED|BALANCE_.*|RECEIVER_.*|KEY_CLAIMED|OFFER_UNKNOWN");
 
     private final RehearsedEffects effects;
     private final Set<Long> created = new HashSet<>();
@@ -63,7 +59,7 @@ public final class ServiceRehearsal
     {
         this.services = ServiceSet.of(services);
         project = services.length == 0 ? ServiceRehearsal.class : services[0];
-        effects = new RehearsedEffects(store);
+        effects = new RehearsedEffects(store, this::nowMs);
     }
 
     /** Returns the accounts, to preset and to inspect them. */
@@ -160,7 +156,7 @@ public final class ServiceRehearsal
             {
                 effects.refund(due);
             }
-            else if (!create(due.accountId()).equals(CallResult.NONE) || !FINAL.matcher(fire(due)).matches())
+            else if (!create(due.accountId()).equals(CallResult.NONE) || CallRules.mayPass(fire(due)))
             {
                 tried.add(due);
                 effects.keep(due);
@@ -194,7 +190,7 @@ public final class ServiceRehearsal
         if (accountId != 0 && !created.contains(accountId))
         {
             final String code = apply(accountId, services.run(inputOf(accountId, hook, "", "null")), false);
-            if (services.find(hook, "") != null && !FINAL.matcher(code).matches())
+            if (services.find(hook, "") != null && CallRules.holdsUpCalls(code))
             {
                 return code;
             }

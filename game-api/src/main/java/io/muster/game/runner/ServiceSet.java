@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Config;
 import io.muster.game.Saved;
+import io.muster.game.limit.CallRules;
 import io.muster.game.service.Hook;
 import io.muster.game.service.Notice;
 import io.muster.game.service.Service;
@@ -148,8 +149,16 @@ public final class ServiceSet
         {
             return new CallResult(method == null ? "METHOD_UNKNOWN" : "METHOD_FORBIDDEN", "", List.of(), null);
         }
-        return checkTimers(
-            ContextLoaders.call(method.method().getDeclaringClass().getClassLoader(), () -> method.run(input)));
+        final Class<?> service = method.method().getDeclaringClass();
+        final CallResult result = ContextLoaders.call(service.getClassLoader(), () -> method.run(input));
+        if (CallRules.isMisfit(result.code()) && input.trigger().equals(Hook.ACCOUNT_CREATED.name()) &&
+            Editions.of(service) > 0)
+        {
+            // Unlike a misfit, a failure holds up the calls of the account.
+            final String cause = result.code() + " in " + method.label() + ": " + result.text();
+            return new CallResult("CALL_FAILED", cause, result.effects(), new IllegalStateException(cause));
+        }
+        return checkTimers(result);
     }
 
     /** Returns a result, or a failure if it has a timer that no method takes. */

@@ -14,23 +14,16 @@ import io.muster.world.store.ListPage;
 import io.muster.world.store.ListRange;
 import io.muster.world.store.NewEntry;
 import io.muster.world.store.OwnerState;
+import io.muster.world.store.PackedText;
 import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 import static io.muster.node.text.PlainJson.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -63,7 +56,7 @@ public record ReleasePages(AccountOperations accounts, Store store)
             store.page(HISTORY, ListRange.after(request.path("after").asLong(), ListRange.ENTRIES_MAX)));
         require(page.code());
         final ObjectNode reply = JSON.createObjectNode();
-        page.entries().forEach((entry) -> reply.withArray("items").add(unpacked(entry.contents())));
+        page.entries().forEach((entry) -> reply.withArray("items").add(PackedText.unpack(entry.contents(), 0)));
         return page.entries().size() < ListRange.ENTRIES_MAX ? reply :
             reply.put("next", page.entries().get(ListRange.ENTRIES_MAX - 1).number());
     }
@@ -73,7 +66,7 @@ public record ReleasePages(AccountOperations accounts, Store store)
     {
         final String text = request.path("text").asText();
         require(OperatorPages.await(
-            store.append(HISTORY, RETENTION, List.of(new NewEntry(TextHash.of(text), packed(text))))).code());
+            store.append(HISTORY, RETENTION, List.of(new NewEntry(TextHash.of(text), PackedText.pack(text))))).code());
         return JSON.createObjectNode();
     }
 
@@ -82,32 +75,6 @@ public record ReleasePages(AccountOperations accounts, Store store)
         if (code != RefusalCode.NONE)
         {
             throw OperatorPages.errorOf(code);
-        }
-    }
-
-    private static byte[] packed(final String text)
-    {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(bytes))
-        {
-            out.write(text.getBytes(UTF_8));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        return bytes.toByteArray();
-    }
-
-    private static String unpacked(final byte[] bytes)
-    {
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes)))
-        {
-            return new String(in.readAllBytes(), UTF_8);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
     }
 

@@ -24,6 +24,9 @@ record Books(List<Document> documents)
     /** Exists once the hook for a new account has run. */
     static final String CREATED = "created";
 
+    /** Exists if calls have run before that hook. */
+    static final String OVERTAKEN = "overtaken";
+
     /** Exists from the start of a deletion on. */
     static final String CLOSED = "closed";
 

@@ -6,6 +6,7 @@ import io.muster.codecs.RunCallEncoder;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.CallRules;
 import io.muster.world.link.ReadRefusal;
 import io.muster.world.link.RecordSearch;
 import io.muster.world.store.Change;
@@ -115,7 +116,7 @@ final class Execution
             {
                 isCreationTried = true;
                 return new Execution(parts, Request.of(request.owner(), Trigger.ACCOUNT_CREATED, "null")).start()
-                    .thenCompose((created) -> created.mayPass() ?
+                    .thenCompose((created) -> created.mayPass() && !books.has(Books.OVERTAKEN) ?
                     afterFailedCreation(created) : read());
             }
             unfinished = parts.deliveries.unfinished(books);
@@ -125,9 +126,18 @@ final class Execution
         });
     }
 
-    /** The hook of a new account precedes all else, or it could later overwrite what a player has earned. */
+    /**
+     * The hook of a new account precedes all else, or it could later overwrite what a player has earned. But in a
+     * project without the edition, calls go on after a misfit, and the hook becomes a {@link LateWelcome}.
+     */
     private CompletableFuture<Reply> afterFailedCreation(final Reply created)
     {
+        if (!CallRules.holdsUpCalls(created.code().name()))
+        {
+            return parts.deliveries
+                .commit(Commit.of(request.owner(), Books.touch(Books.OVERTAKEN), Books.touch(Books.FENCE)))
+                .thenCompose((ignored) -> read());
+        }
         final boolean isUnknown = created.code() == RefusalCode.STORE_AWAY ||
             created.code() == RefusalCode.STORE_REJECTED || created.code() == RefusalCode.RATE_LIMITED;
         return isUnknown ? Futures.of(Reply.of(created.code())) : refuse(created.code(), created.text());
@@ -142,10 +152,13 @@ final class Execution
                 refuse(RefusalCode.PAYLOAD_TOO_LARGE, "the documents that the call reads are too many or too large");
         }
         final byte[] key = draws.key();
+        final boolean isLate =
+            request.trigger() == Trigger.ACCOUNT_CREATED && Books.of(input.state).has(Books.OVERTAKEN);
         return parts.runners.run(request, (requestId) -> (buffer, header) -> input.encode(new RunCallEncoder()
             .wrapAndApplyHeader(buffer, 0, header).requestId(requestId).callId(id)
             .accountId(Books.accountOf(request.owner())).timeMs(timeMs).nodeId(parts.environment.nodeId())
-            .trigger(request.trigger()), request, key)).thenCompose((run) -> onRan(input, run));
+            .trigger(request.trigger()), request, key))
+            .thenCompose((run) -> onRan(input, isLate ? LateWelcome.keepingDocuments(input, run) : run));
     }
 
     private CompletableFuture<Reply> onRan(final RunInput input, final Run run)
@@ -255,7 +268,9 @@ final class Execution
             // Each login and each call tries the hook again. As work it also reaches a player who does neither.
             parts.inboxes.add(request.owner(), Task.run(Inboxes.CREATION_ID, timeMs, request.trigger(), "", "null"));
         }
-        if (request.isCheck() || request.list() == null && reply.mayPass())
+        // A node of level 6 would let a late hook replace documents.
+        final boolean isUsedUp = request.trigger() == Trigger.ACCOUNT_CREATED && reply.isMisfit() && !parts.keepsWork();
+        if (request.isCheck() || request.list() == null && reply.mayPass() && !isUsedUp)
         {
             return Futures.of(freeing(reply));
         }

@@ -1,5 +1,7 @@
 package io.muster.world.service;
 
+import io.muster.game.limit.CallRules;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +29,7 @@ record Facts(ServiceParts parts, long owner)
     {
         return Books.read(parts.store, maker).thenApply((books) ->
             Optional.ofNullable(books.waiting(Reservations.offerKey(offerId))).map(Task::of)
-            .filter((it) -> maker == owner || it.account() == owner && it.timeMs() > parts.nowMs())
+            .filter((it) -> maker == owner || CallRules.mayAccept(owner, parts.nowMs(), it.account(), it.timeMs()))
             .map((it) -> new String(Task.bytesOf(it.terms()), StandardCharsets.UTF_8)).orElse(""));
     }
 }

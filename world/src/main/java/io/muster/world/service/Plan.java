@@ -189,8 +189,11 @@ final class Plan
         removed.stream().filter((it) -> own == null || !it.name().equals(own.name())).map(Books::delete)
             .forEach(changes::add);
         final List<Change> added = replaced.values().stream().filter(Objects::nonNull).toList();
-        final long named = waiting.stream().filter((it) -> !DueNames.keyOf(it.name()).startsWith("w")).count();
-        Futures.require(AccountLimits.hasTooManyTimers(named, named + added.size() - removed.size()) ?
+        // A timer that fires makes room for its successor.
+        final List<String> named = waiting.stream().filter((it) -> own == null || !it.name().equals(own.name()))
+            .map((it) -> DueNames.keyOf(it.name())).filter((key) -> !key.startsWith("w")).toList();
+        final long kept = named.stream().filter((key) -> !replaced.containsKey(key)).count();
+        Futures.require(AccountLimits.hasTooManyTimers(named.size(), kept + added.size()) ?
             RefusalCode.OWNER_FULL : RefusalCode.NONE);
         changes.addAll(added);
         if (!added.isEmpty())

@@ -2,17 +2,11 @@ package io.muster.world.service;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.game.limit.CallRules;
+import io.muster.world.store.PackedText;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * The outcome of a call.
@@ -53,68 +47,40 @@ public record Reply(RefusalCode code, String text, long callId, boolean changesB
         {
             return new String(receipt, HEAD_BYTES, receipt.length - HEAD_BYTES, StandardCharsets.UTF_8);
         }
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(receipt, HEAD_BYTES + 1, receipt.length)))
-        {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return PackedText.unpack(receipt, HEAD_BYTES + 1);
     }
 
+    /** Compresses a long text: an account keeps hundreds of receipts, and each may have a whole inventory. */
     byte[] toReceipt(final long digest)
     {
         final byte[] plain = text.getBytes(StandardCharsets.UTF_8);
-        final byte[] bytes = plain.length > ResultParts.PART_BYTES_MAX ? compressed(plain) : plain;
+        final byte[] bytes = plain.length > ResultParts.PART_BYTES_MAX ? PackedText.pack(text, GZIP) : plain;
         return ByteBuffer.allocate(HEAD_BYTES + bytes.length).putLong(digest).putLong(callId)
             .putShort((short)code.value()).put(bytes).array();
     }
 
-    /** An account keeps hundreds of receipts, and a menu may ask for a whole inventory each time that it opens. */
-    private static byte[] compressed(final byte[] plain)
-    {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.write(GZIP);
-        try (OutputStream out = new GZIPOutputStream(bytes))
-        {
-            out.write(plain);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        return bytes.toByteArray();
-    }
-
-    /** True if the method may not have run for lack of a database, a game node or room. */
+    /** See {@link CallRules#isAway}. */
     public boolean isAway()
     {
-        return code == RefusalCode.STORE_AWAY || code == RefusalCode.SERVICES_AWAY || code == RefusalCode.RATE_LIMITED;
+        return CallRules.isAway(code.name());
     }
 
-    /** True if the call would have another outcome once the cluster or the code is repaired. */
+    /** See {@link CallRules#mayPass}. */
     public boolean mayPass()
     {
-        return isAway() || isFault() || code == RefusalCode.STORE_REJECTED || code == RefusalCode.DOCUMENT_IN_PLAY ||
-            code == RefusalCode.OWNER_FULL;
+        return CallRules.mayPass(code.name());
     }
 
-    /** True for a fault of a release, as opposed to a decision of its author or a state of the account. */
+    /** See {@link CallRules#isFault}. */
     boolean isFault()
     {
-        return isMisfit() || code == RefusalCode.CALL_FAILED || code == RefusalCode.METHOD_UNKNOWN ||
-            code == RefusalCode.DOCUMENT_UNREADABLE;
+        return CallRules.isFault(code.name());
     }
 
-    /** True if the arguments or the effects have a wrong form, or are beyond a limit. */
+    /** See {@link CallRules#isMisfit}. */
     public boolean isMisfit()
     {
-        return switch (code)
-        {
-            case ARGUMENTS_INVALID, WRITE_MALFORMED, PAYLOAD_TOO_LARGE, DOCUMENT_TOO_LARGE, ACCOUNT_REQUIRED -> true;
-            default -> false;
-        };
+        return CallRules.isMisfit(code.name());
     }
 
     /** Returns the detail of a refusal by Muster, or else the sentence of its code. */

@@ -3,6 +3,7 @@ package io.muster.world.service;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.CallRules;
 import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.CommitOutcome;
@@ -69,8 +70,8 @@ final class Reservations
         return reserve(fromAccountId, hold, RefusalCode.OFFER_UNKNOWN, (books) ->
         {
             final Document offer = books.waiting(offerKey(offerId));
-            return offer != null && Task.of(offer).account() == hold.account() &&
-                Task.of(offer).timeMs() > hold.timeMs() ? offer : null;
+            return offer != null && CallRules.mayAccept(
+                hold.account(), hold.timeMs(), Task.of(offer).account(), Task.of(offer).timeMs()) ? offer : null;
         });
     }
 

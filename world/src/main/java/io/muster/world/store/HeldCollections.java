@@ -2,6 +2,7 @@ package io.muster.world.store;
 
 import io.muster.codecs.Keyword;
 import io.muster.codecs.world.StoreLimits;
+import io.muster.game.limit.CallRules;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class HeldCollections
         final long fence = rows.head.holder().fence();
         final DocumentRow note = rows.documents.get(KEY);
         return fence != 0 && !collections.isEmpty() && (note == null || note.version() != fence ||
-            Stream.of(new String(note.contents(), StandardCharsets.US_ASCII).split(" "))
-            .anyMatch((word) -> !word.isEmpty() && collections.contains(Keyword.of(word))));
+            CallRules.changesLoaded(collections.stream().map(Keyword::text),
+            Stream.of(new String(note.contents(), StandardCharsets.US_ASCII).split(" "))));
     }
 }

@@ -42,7 +42,7 @@ class CallLimitsTest
 
     enum Deed
     {
-        GRANT, GIVE, COUNT, SUM, TEXT, SAVE, LOAD, FORGET, REMIND, OFFER, ACCEPT, WITHDRAW, REGRET
+        GRANT, GIVE, COUNT, SUM, TEXT, SAVE, LOAD, FORGET, REMIND, OFFER, ACCEPT, WITHDRAW, REGRET, WAKE
     }
 
     @Service
@@ -64,6 +64,7 @@ class CallLimitsTest
                 case FORGET -> each(range, (name) -> call.delete(Card.class, name)) +
                     call.load(Card.class, nameOf(a)).text;
                 case REMIND -> each(range, (name) -> call.schedule(name.strip(), Long.MAX_VALUE, new Wake()));
+                case WAKE -> each(range, (name) -> call.schedule(name.strip(), call.nowMs(), new Wake()));
                 case OFFER -> offer(call);
                 case ACCEPT -> after(call, () -> call.accept(a, b));
                 case WITHDRAW -> after(call, () -> call.withdraw(a));
@@ -76,6 +77,7 @@ class CallLimitsTest
         void wake(final Call call, final Wake wake)
         {
             call.grant("woken", 1);
+            call.schedule("next", Long.MAX_VALUE, wake);
         }
 
         private static long offer(final Call call)
@@ -147,6 +149,16 @@ class CallLimitsTest
         check("", ada, Deed.REMIND, 0, StoreLimits.OWNER_TIMERS_MAX);
         check("", ada, Deed.REMIND, 0, 2);
         check("OWNER_FULL", ada, Deed.REMIND, -1, 2);
+    }
+
+    @Test
+    void shouldLetTheLastTimerOfAFullAccountScheduleItsSuccessor()
+    {
+        check("", ada, Deed.REMIND, 1, StoreLimits.OWNER_TIMERS_MAX);
+        check("", ada, Deed.WAKE, 0, 1);
+        served.world.run(1_500);
+
+        check("1", ada, Deed.COUNT, 0, 0);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.store;
 
+import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.Owners;
 import io.muster.game.service.Call;
@@ -148,6 +149,8 @@ class OwedWorkTest
         void welcome(final Call call)
         {
             call.grant("gift", 20);
+            call.store(VaultGame.SAVES, "note", new UnsafeBuffer(new byte[2]));
+            call.store(VaultGame.SAVES, "start", new UnsafeBuffer(new byte[3]));
         }
 
         @On(Hook.ACCOUNT_DELETED)
@@ -202,7 +205,7 @@ class OwedWorkTest
     void shouldKeepHooksThroughAFaultAndAReleaseWithoutThem()
     {
         served.release(Courier.class, BadHooks.class);
-        assertEquals("WRITE_MALFORMED", served.call("courier.total"));
+        assertEquals("0", served.call("courier.total"));
         assertThrows(CompletionException.class, () -> served.resultOf(served.services().hooks().settle(BOB)));
         served.release(Courier.class);
         assertEquals(Set.of("ACCOUNT_CREATED", "ACCOUNT_DELETED"), Set.copyOf(failed("name")));
@@ -212,6 +215,21 @@ class OwedWorkTest
         served.resultOf(served.services().hooks().settle(BOB));
         assertEquals(List.of(20L, 1L), List.of(served.balance(ada, "gift"), served.balance(CLUSTER, "hits")));
         assertEquals(List.of(), failed("name"));
+    }
+
+    @Test
+    void shouldKeepWhatAPlayerHasSavedBeforeALateWelcome()
+    {
+        served.release(Courier.class, BadHooks.class);
+        served.call("courier.saves", ada, 1);
+        served.await(() -> served.balance(ada, "saves") == 1);
+
+        served.release(Courier.class, Fixed.class);
+        served.await(() -> served.balance(ada, "gift") == 20);
+
+        assertEquals(List.of("note 1", "start 3"), served.store.rows().peek(ada).documents().stream()
+            .filter((it) -> it.collection() == Keyword.of(VaultGame.SAVES))
+            .map((it) -> it.name() + " " + it.contents().length).toList());
     }
 
     @Test
