@@ -124,7 +124,12 @@ export function decode(frame: Uint8Array): Message | undefined {
     const length = short();
     const message = NAMES.get(short());
     at = HEADER_BYTES;
-    return message && { message, ...read(LAYOUTS[message][1], length) } as Message;
+    const decoded = message && { message, ...read(LAYOUTS[message][1], length) } as Message;
+    // A node of 0.4, whose header ends with the version 6, does not count unread messages.
+    if (decoded?.message === 'ChatRead' && unsigned(frame.subarray(HEADER_BYTES - 2, HEADER_BYTES)) < 7) {
+        decoded.unread = decoded.last - decoded.seen;
+    }
+    return decoded;
 }
 
 function unsigned(bytes: Uint8Array): number {
