@@ -3,6 +3,7 @@ package io.muster.server;
 import io.muster.codecs.Keyword;
 import io.muster.console.cluster.Bundle;
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.VersionParts;
 import io.muster.game.runner.ServiceSet;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
@@ -191,6 +192,14 @@ final class ServedProject implements AutoCloseable
     {
         try
         {
+            // A server of 0.4 has not deployed a built project, so its operator has changed such parts by commands.
+            final List<String> own = jar == null ? List.of() : VersionParts.overriddenBy(project.bundle(), cluster);
+            if (!own.isEmpty())
+            {
+                warnOfRefusal("it would replace what a command has defined: " + String.join(", ", own) +
+                    "; put those values into its files, run `muster deploy` once, and restart");
+                return;
+            }
             System.out.println(new StartDeployment(cluster, project.bundle(), history, changedMs).run());
         }
         catch (final IOException | CodedException ex)

@@ -77,11 +77,13 @@ class ServedProjectTest
     void shouldHaveTheVersionOfADeploymentAndNameEachSkippedFile() throws IOException
     {
         write(root.resolve("web/public/.well-known/a"), "");
+        write(root.resolve("web/public/tutorial.save"), "");
         final long clean =
             VersionFile.versionOf(Project.of(root, folder, true).build("", folder.resolve("deployed.jar")));
         final List<String> skipped = List.of("._game.jar", "Muster.conf.txt", "queues/._ranked.json",
             "queues/ranked.json.txt", "areas/.history/town_1.json", "areas/old/town.json", "web/public/#index.html#",
-            "web/public/.git/HEAD", "web/public/Thumbs.db", "web/public/index.html~", "web/public/main.js.bak");
+            "web/public/.git/HEAD", "web/public/Thumbs.db", "web/public/index.html~", "web/public/main.js.bak",
+            "web/public/main.js.save");
         for (final String file : skipped)
         {
             write(root.resolve(file), "no JSON");
@@ -90,7 +92,7 @@ class ServedProjectTest
         assertEquals(List.of(bundle), start(true));
 
         assertEquals(clean, VersionFile.versionOf(bundle));
-        assertEquals(List.of(TOWN, LEVELS, "muster/page/.well-known/a"), parts());
+        assertEquals(List.of(TOWN, LEVELS, "muster/page/.well-known/a", "muster/page/tutorial.save"), parts());
         assertEquals(skipped.stream().map((file) -> file.replaceFirst("(/\\.\\w+)/.*", "$1")).toList(),
             warnings.stream().map((line) -> line.replaceFirst("M1180 skipped (\\S+):.*", "$1")).toList());
     }

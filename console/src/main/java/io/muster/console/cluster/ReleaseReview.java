@@ -76,7 +76,7 @@ final class ReleaseReview
      * Checks a deployment.
      *
      * @param isEdit true if the bundle was made from the current version, as {@code config put} does.
-     * @throws CodedException VERSION_REFUSED if the feature level lacks the edition of the bundle.
+     * @throws CodedException VERSION_REFUSED if the feature level lacks the edition or the renames of the bundle.
      */
     ReleaseReview ofDeployment(final String name, final boolean isTrial, final boolean isEdit)
     {
@@ -85,6 +85,11 @@ final class ReleaseReview
         {
             throw ErrorCode.VERSION_REFUSED.exception("edition " + next.edition() + " needs feature level " +
                 Capability.RELEASE_SHAPES.level() + "; run ./muster upgrade finalize, or remove @Edition");
+        }
+        if (next.hasFormerNames() && !hasLevel)
+        {
+            throw ErrorCode.VERSION_REFUSED.exception("@Formerly needs feature level " +
+                Capability.RELEASE_SHAPES.level() + "; run ./muster upgrade finalize");
         }
         if (!gaps.isEmpty())
         {

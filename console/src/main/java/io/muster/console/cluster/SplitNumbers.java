@@ -20,6 +20,11 @@ final class SplitNumbers
     private JsonException group;
     private boolean hasSpacedComma;
 
+    /** The first leading zero right after a comma in the present list. In [9,05] or [050,100,025] it only pads. */
+    private JsonException split;
+    private boolean isSurelySplit;
+    private boolean isPadded;
+
     private SplitNumbers(final JsonText text)
     {
         this.text = text;
@@ -53,10 +58,16 @@ final class SplitNumbers
             }
             else if (!text.token().equals(","))
             {
+                if (isSurelySplit || split != null && hasSpacedComma && !isPadded)
+                {
+                    throw ErrorCode.VERSION_INVALID.exception(split.getMessage());
+                }
                 doubt = doubt == null && hasSpacedComma ? group : doubt;
                 number = "";
                 group = null;
                 hasSpacedComma = false;
+                split = null;
+                isPadded = false;
             }
         }
         return doubt;
@@ -70,10 +81,10 @@ final class SplitNumbers
         {
             final JsonException error = text.error(text.line(), JsonText.shortened(next) +
                 " is no number of JSON; write it as 1000 or 0.5, without separators and leading zeros");
-            if (mayContinue)
-            {
-                throw ErrorCode.VERSION_INVALID.exception(error.getMessage());
-            }
+            final boolean hasThousands = number.matches("-?[0-9]{1,3}") && next.matches("[0-9]{3}(\\..*)?");
+            split = split == null && mayContinue ? error : split;
+            isSurelySplit |= mayContinue && !isPadded && (hasThousands || number.matches("-?0"));
+            isPadded |= !mayContinue;
             doubt = doubt == null ? error : doubt;
         }
         if (mayContinue && group == null && (number.equals("0") || next.matches("[0-9]{3}(\\..*)?")))

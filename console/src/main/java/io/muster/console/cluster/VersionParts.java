@@ -87,6 +87,23 @@ public record VersionParts(List<String> games, Map<String, Long> files)
         });
     }
 
+    /** Returns the queues and areas that commands have defined, and that a bundle as the first version replaces. */
+    public static List<String> overriddenBy(final Path bundle, final Cluster cluster)
+    {
+        final VersionParts parts = new VersionParts(List.of(), ZipFiles.checksums(bundle));
+        return parts.definitionsBeyond(NONE).findAny().isEmpty() || currentOf(cluster).isPresent() ? List.of() :
+            parts.overridden(cluster.items(ClusterCall.QUEUES), cluster.rows("areas", "", null, Integer.MAX_VALUE));
+    }
+
+    /** The first version of a queue is that of its file. */
+    List<String> overridden(final List<ObjectNode> queues, final List<ObjectNode> areas)
+    {
+        final List<String> defined = Stream.concat(queues.stream().filter((row) -> row.path("version").asInt() > 1)
+            .map((row) -> "the queue " + row.path("queue").asText()),
+            areas.stream().map((row) -> "the area " + row.path("name").asText())).toList();
+        return definitionsBeyond(NONE).filter(defined::contains).toList();
+    }
+
     /** Returns the parts that another version lacks, such as {@code the queue ranked}. */
     public List<String> lackingIn(final VersionParts next)
     {

@@ -4,6 +4,7 @@ import io.muster.codecs.match.TextHash;
 import io.muster.console.release.Declared.Sort;
 import io.muster.console.release.ValueShape.ShapePart;
 import io.muster.game.Config;
+import io.muster.game.Formerly;
 import io.muster.game.Saved;
 import io.muster.game.runner.Editions;
 import io.muster.game.runner.Names;
@@ -101,6 +102,8 @@ final class BundleClasses extends ClassLoader
     /** A jar without services has no index, so the records are found by the annotations that their files name. */
     private void addClass(final String name, final String file) throws ClassNotFoundException
     {
+        shapes.hasFormerNames |= file.contains(Formerly.class.descriptorString()) &&
+            !name.startsWith(Formerly.class.getPackageName() + ".");
         final Matcher types = GAME_TYPES.matcher(file);
         if (types.find() && loadClass(name).getSuperclass() == TypedGameType.class)
         {

@@ -33,6 +33,7 @@ public final class VersionShapes
     /** A checksum of all files but the balance data. */
     long codeChecksum;
     int edition;
+    boolean hasFormerNames;
 
     /** Describes a bundle of any release. @throws CodedException GAME_JAR_UNUSABLE. */
     public static VersionShapes of(final Path bundle)
@@ -58,6 +59,7 @@ public final class VersionShapes
             all.savedClasses.putAll(jar.savedClasses);
             all.configs.putAll(jar.configs);
             all.codeChecksum += jar.codeChecksum;
+            all.hasFormerNames |= jar.hasFormerNames;
             all.edition = Math.max(all.edition, jar.edition);
         }
         return all;
@@ -66,6 +68,12 @@ public final class VersionShapes
     public int edition()
     {
         return edition;
+    }
+
+    /** True if the version has {@code @Formerly}. A node of 0.4 ignores it, and would read such a field as empty. */
+    public boolean hasFormerNames()
+    {
+        return hasFormerNames;
     }
 
     /** True if the version has typed documents or timers. */

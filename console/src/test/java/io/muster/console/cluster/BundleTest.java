@@ -51,6 +51,7 @@ class BundleTest
         areas/town.json   | {"idleMs": 60.000}    | areas/town.json:1: idleMs: "60.000" is ambiguous
         config/a.json     | {"a": [1,000, 2,500]} | config/a.json:1: 000 is no number of JSON
         config/a.json     | {"a": [0,05]}         | config/a.json:1: 05 is no number of JSON
+        config/a.json     | {"a": [1,05, 2,5]}    | config/a.json:1: 05 is no number of JSON
         queues/duel.json  | {"game": "duel",                            | queues/duel.json:
         """)
     void shouldNameTheFileOfAnInvalidDefinition(final String file, final String text, final String cause)
@@ -64,6 +65,8 @@ class BundleTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         [1,500, 2,500]        | M0932 config/a.json:1: 1,500 is read as two numbers
+        [[9,05], [18,00]]     | M0932 config/a.json:1: 05 is no number of JSON
+        [050,100,025]         | M0932 config/a.json:1: 050 is no number of JSON
         [08,09]               | M0932 config/a.json:1: 08 is no number of JSON
         [[1,500], [100, 200]] | ''
         """)

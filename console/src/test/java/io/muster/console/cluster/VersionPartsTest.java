@@ -11,6 +11,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class VersionPartsTest
 {
     @Test
+    void shouldNameTheDefinitionsOfCommandsThatAFirstVersionReplaces()
+    {
+        final VersionParts first = partsOf(List.of(), "queues/a.json", "queues/b.json", "areas/c.json", "areas/d.json");
+
+        assertEquals(List.of("the queue b", "the area c"), first.overridden(
+            List.of(Cluster.arguments().put("queue", "a").put("version", 1),
+            Cluster.arguments().put("queue", "b").put("version", 2)),
+            List.of(Cluster.arguments().put("name", "c"), Cluster.arguments().put("name", "e"))));
+    }
+
+    @Test
     void shouldNameAllThatTheNextVersionLacks()
     {
         final VersionParts old = partsOf(

@@ -8,7 +8,7 @@ public final class StrayFiles
 {
     /** Certificate authorities and app stores look for their files in {@code .well-known}. */
     private static final Pattern NAME = Pattern.compile("(?is)\\.(?!well-known$).*|.*~|~\\$.*|#.*#|" +
-        ".*[.:](bak|orig|rej|sw[op]|tmp|old|save|Zone\\.Identifier)|__MACOSX|Thumbs\\.db|desktop\\.ini");
+        ".*[.:](bak|orig|rej|sw[op]|tmp|old|Zone\\.Identifier)|.*\\.[a-z]+\\.save|__MACOSX|Thumbs\\.db|desktop\\.ini");
 
     private StrayFiles()
     {
