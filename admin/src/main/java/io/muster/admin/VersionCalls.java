@@ -99,7 +99,7 @@ final class VersionCalls
             check = running.deepCopy().put("state", "done").setAll(VersionFile.<ObjectNode>withScratch((bundle) ->
             {
                 cluster.download(file, bundle);
-                return recordings.check(bundle, instancesMax, cluster.sampleFor(bundle),
+                return recordings.check(bundle, cluster.currentVersion(), instancesMax, cluster.sampleFor(bundle),
                     (text) -> check = running.deepCopy().put("phase", text));
             }));
         }

@@ -116,10 +116,14 @@ public final class Recordings
 
     /** Replays the newest instances with a new version, which can take minutes; see {@link VersionCheck}. */
     public ObjectNode check(
-        final Path bundle, final int instancesMax, final JsonNode sample, final Consumer<String> progress)
+        final Path bundle,
+        final String current,
+        final int instancesMax,
+        final JsonNode sample,
+        final Consumer<String> progress)
     {
-        return limited(
-            () -> VersionCheck.run(replayableCaptures(), bundle, instancesMax, sample, VersionCheck.TIME, progress));
+        return limited(() ->
+            VersionCheck.run(replayableCaptures(), bundle, current, instancesMax, sample, VersionCheck.TIME, progress));
     }
 
     private List<Path> replayableCaptures()

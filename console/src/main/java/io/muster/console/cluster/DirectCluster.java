@@ -210,6 +210,19 @@ public final class DirectCluster implements Cluster
         }
     }
 
+    /** Returns the name of the current version. It is empty without one, and while no master replies. */
+    public String currentVersion()
+    {
+        try
+        {
+            return versions().review().current();
+        }
+        catch (final CodedException ex)
+        {
+            return "";
+        }
+    }
+
     private TicketReports tickets()
     {
         return new TicketReports(new MatchNodes(listed.get()), records());

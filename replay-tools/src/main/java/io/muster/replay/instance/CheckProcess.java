@@ -42,9 +42,16 @@ final class CheckProcess
      * @param bundle   the new version in the first query, which has nothing else; then null.
      * @param journals files with the messages of the instance, each after its length.
      * @param sample   stored documents. A query with neither a game nor a sample replays the calls of the captures.
+     * @param current  the name of the current version, in a query for the calls.
      */
     record CheckQuery(
-        String bundle, RecordedGame game, List<String> captures, List<String> journals, JsonNode sample, long timeMs)
+        String bundle,
+        RecordedGame game,
+        List<String> captures,
+        List<String> journals,
+        JsonNode sample,
+        String current,
+        long timeMs)
     {
     }
 
@@ -60,7 +67,7 @@ final class CheckProcess
     {
         final ServiceCheck services = new ServiceCheck(JarVersion.of(newTypes.get(0)), query.timeMs);
         return query.sample.isArray() ? services.documents(query.sample) :
-            services.calls(query.captures.stream().map(Path::of).toList());
+            services.calls(query.captures.stream().map(Path::of).toList(), query.current);
     }
 
     private ObjectNode load(final String bundle)

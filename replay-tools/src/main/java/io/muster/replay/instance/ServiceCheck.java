@@ -3,25 +3,30 @@ package io.muster.replay.instance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.Keyword;
 import io.muster.console.release.VersionShapes;
 import io.muster.game.Document;
+import io.muster.game.Saved;
 import io.muster.game.call.ServiceTools;
+import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
+import io.muster.game.runner.CallEffect;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
-import io.muster.game.runner.Json;
 import io.muster.game.runner.SavedDocuments;
+import io.muster.game.runner.ServiceSet;
+import io.muster.node.version.VersionFile;
 import io.muster.replay.call.CallReplay;
 import io.muster.replay.text.ValueText;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -29,10 +34,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import static io.muster.replay.instance.CallDifference.shortened;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
@@ -45,7 +51,9 @@ final class ServiceCheck
     /** The newest calls of each method that are replayed. */
     private static final int CALLS_MAX = 100;
     private static final long STUCK_S = 15;
-    private static final int SHOWN_CHARS_MAX = 200;
+    private static final Pattern FAULTS =
+        Pattern.compile("CALL_FAILED|DOCUMENT_UNREADABLE|WRITE_MALFORMED|PAYLOAD_TOO_LARGE|DOCUMENT_TOO_LARGE");
+    private static final Pattern SAVED_VERSION = Pattern.compile("\"\\$version\":(\\d{1,9})");
 
     private final ObjectNode report =
         ChildProcess.JSON.createObjectNode().put("checked", 0).put("same", 0).put("skipped", 0);
@@ -55,106 +63,133 @@ final class ServiceCheck
     private final Set<String> stuck = new HashSet<>();
     private final ExecutorService threads = ServiceTools.newThreads();
     private final JarVersion version;
+    private final VersionShapes shapes;
     private final long endNs;
 
     ServiceCheck(final JarVersion version, final long timeMs)
     {
         this.version = version;
+        shapes = VersionShapes.of(version.file());
         endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeMs);
     }
 
-    ObjectNode calls(final List<Path> captures)
+    /** @param current the name of the version that the new version would replace, or an empty text. */
+    ObjectNode calls(final List<Path> captures, final String current)
     {
+        final Optional<ServiceSet> replaced = captures.stream()
+            .map((it) -> it.resolve(VersionFile.FOLDER).resolve(current + ".jar")).filter(Files::exists).findFirst()
+            .map((jar) -> JarVersion.of(new GameJar(jar).types().get(0)).services());
         for (final CallReplay call : CallReplay.newest(captures, CALLS_MAX, (endNs - System.nanoTime()) / 4))
         {
-            final CallInput input = call.input();
-            final String method = input.name().contains(".") ? input.name() :
-                (input.trigger() + " " + input.name()).strip();
-            final String subject = "call " + input.id() + " of " + method;
-            attempt(method, subject, () -> call.run(version.services()))
-                .ifPresent((now) -> compare(method, subject, call.live(), now));
+            check(call, replaced.filter((it) -> !Keyword.text(call.version()).equals(current)));
         }
         return report;
     }
 
-    private void compare(final String method, final String subject, final CallResult was, final CallResult now)
+    /** @param replaced the current services if another version has run the call. Their changes are not new. */
+    ObjectNode check(final CallReplay call, final Optional<ServiceSet> replaced)
     {
-        if (CallReplay.isIncomplete(now) || was.code().matches("CALL_FAILED|DOCUMENT_UNREADABLE|METHOD_UNKNOWN"))
+        final CallInput input = call.input();
+        final String method =
+            input.name().contains(".") ? input.name() : (input.trigger() + " " + input.name()).strip();
+        final String subject = "call " + input.id() + " of " + method;
+        final CallResult was = replaced.filter((it) -> !hasFailed(call.live()))
+            .flatMap((it) -> rerun(call, "current " + method, it)).orElse(call.live());
+        if (hasFailed(was))
         {
             count("skipped");
-            return;
-        }
-        if (now.failure() != null)
-        {
-            add(method, "throws", subject + ": throws " + shortened(now.failure().toString()));
-            return;
-        }
-        final List<String> before = linesOf(was);
-        final List<String> after = linesOf(now);
-        final List<String> lost = new ArrayList<>();
-        for (final String line : before)
-        {
-            after.stream().filter((it) -> keeps(line, it)).findFirst()
-                .ifPresentOrElse(after::remove, () -> lost.add(line));
-        }
-        if (lost.isEmpty() && after.isEmpty())
-        {
-            count("checked", "same");
         }
         else
         {
-            add(method, "differs", subject + ": was " + shortened(String.join(", ", lost)) + ", now " +
-                shortened(String.join(", ", after)));
+            attempt(method, subject, () -> List.of(upgraded(was), call.run(version.services())))
+                .ifPresent((runs) -> compare(method, subject, runs.get(0), runs.get(1)));
         }
+        return report;
     }
 
-    /** Returns the effects and the outcome. Other reads, or other words of a refusal by Muster, change nothing. */
-    private static List<String> linesOf(final CallResult result)
+    private static boolean hasFailed(final CallResult result)
     {
-        return CallReplay.linesOf(result).stream().filter((it) -> !it.startsWith("read "))
-            .map((it) -> it.replaceFirst("(?s)^(refused (?!" + CallResult.DECLINED + ")\\w+).*", "$1"))
-            .collect(Collectors.toCollection(ArrayList::new));
+        return FAULTS.matcher(result.code()).matches() || result.code().equals("METHOD_UNKNOWN");
     }
 
-    /** True if two lines are equal, apart from fields that the new version adds to the JSON at their end. */
-    private static boolean keeps(final String was, final String now)
+    /** The new version may be the cure of a current version that fails or hangs. Then the recorded run counts. */
+    private Optional<CallResult> rerun(final CallReplay call, final String group, final ServiceSet services)
     {
-        final int start = was.split("[{\\[]", 2)[0].length();
         try
         {
-            return was.equals(now) || now.startsWith(was.substring(0, start)) &&
-                keepsTree(Json.parse("", was.substring(start)), Json.parse("", now.substring(start)));
+            return isOutOfTime(group) ? Optional.empty() :
+                Optional.of(threads.submit(() -> call.run(services)).get(STUCK_S, TimeUnit.SECONDS))
+                .filter((it) -> !FAULTS.matcher(it.code()).matches() && !CallReplay.isIncomplete(it));
         }
-        catch (final IllegalArgumentException noJson)
+        catch (final ExecutionException | TimeoutException | InterruptedException ex)
         {
-            return false;
+            stuck.add(group);
+            return Optional.empty();
         }
     }
 
-    /** The members with a dollar sign are Muster's marks of a document. */
-    private static boolean keepsTree(final Object was, final Object now)
+    /** Passes the saved documents through the steps of the new version, so that a correct step is no difference. */
+    private CallResult upgraded(final CallResult result) throws ClassNotFoundException
     {
-        if (was instanceof Map<?, ?> before && now instanceof Map<?, ?> after)
+        Thread.currentThread().setContextClassLoader(version);
+        final List<CallEffect> effects = new ArrayList<>();
+        for (final CallEffect effect : result.effects())
         {
-            return before.keySet().stream()
-                .allMatch((name) -> name.toString().startsWith("$") || keepsTree(before.get(name), after.get(name)));
+            effects.add(effect.kind() == CallEffect.Verb.PUT && shapes.savedRecords().containsKey(effect.collection()) ?
+                upgraded(effect) : effect);
         }
-        return was instanceof List<?> before && now instanceof List<?> after ? before.size() == after.size() &&
-            IntStream.range(0, before.size()).allMatch((i) -> keepsTree(before.get(i), after.get(i))) :
-            Objects.equals(was, now);
+        return new CallResult(result.code(), result.text(), effects, null);
+    }
+
+    private CallEffect upgraded(final CallEffect put) throws ClassNotFoundException
+    {
+        for (final String name : shapes.savedRecords().get(put.collection()))
+        {
+            final Class<?> record = version.loadClass(name);
+            final Matcher saved = SAVED_VERSION.matcher(put.text());
+            if (saved.find() && Integer.parseInt(saved.group(1)) < record.getAnnotation(Saved.class).version())
+            {
+                final Document document =
+                    new Document(put.collection(), put.name(), 1, new UnsafeBuffer(put.contents()));
+                return new CallEffect(
+                    put.kind(), put.collection(), put.name(), 0, 0, rewritten(record, document).getBytes(UTF_8));
+            }
+        }
+        return put;
+    }
+
+    private static String rewritten(final Class<?> record, final Document document)
+    {
+        return SavedDocuments.write((Record)SavedDocuments.read(record, document), document);
+    }
+
+    private void compare(final String method, final String subject, final CallResult was, final CallResult now)
+    {
+        if (CallReplay.isIncomplete(now))
+        {
+            count("skipped");
+        }
+        else if (now.failure() != null)
+        {
+            add(method, "throws", subject + ": throws " + shortened(now.failure().toString()));
+        }
+        else
+        {
+            CallDifference.between(was, now).ifPresentOrElse(
+                (text) -> add(method, "differs", subject + ": " + text), () -> count("checked", "same"));
+        }
     }
 
     /** @param sample objects with {@code account}, {@code collection}, {@code name} and {@code text}. */
     ObjectNode documents(final JsonNode sample)
     {
-        final VersionShapes shapes = VersionShapes.of(version.file());
         for (final JsonNode it : sample)
         {
             final Document document = new Document(it.path("collection").asText(), it.path("name").asText(), 1,
                 new UnsafeBuffer(it.path("text").asText().getBytes(UTF_8)));
             final String subject =
                 "account " + it.path("account") + ", document " + document.collection() + "/" + document.name();
-            attempt(document.collection(), subject, () -> read(document, shapes)).ifPresent((hidden) ->
+            attempt(document.collection(), subject, () -> read(document)).ifPresent((hidden) ->
             {
                 if (hidden.isEmpty())
                 {
@@ -170,14 +205,14 @@ final class ServiceCheck
     }
 
     /** Returns the constants that stay unknown. Limits count only for a save, so the value is also encoded again. */
-    private List<String> read(final Document document, final VersionShapes shapes) throws ClassNotFoundException
+    private List<String> read(final Document document) throws ClassNotFoundException
     {
         Thread.currentThread().setContextClassLoader(version);
         final List<String> hidden = new ArrayList<>();
         for (final String record : shapes.savedRecords().get(document.collection()))
         {
-            hidden.addAll(shapes.unknownConstantsIn(document.collection(),
-                SavedDocuments.write((Record)SavedDocuments.read(version.loadClass(record), document), document)));
+            hidden.addAll(
+                shapes.unknownConstantsIn(document.collection(), rewritten(version.loadClass(record), document)));
         }
         return hidden;
     }
@@ -185,7 +220,7 @@ final class ServiceCheck
     /** Returns the result of the game's code. Without a result the report has the cause. */
     private <T> Optional<T> attempt(final String group, final String subject, final Callable<T> code)
     {
-        if (stuck.contains(group) || System.nanoTime() - endNs >= 0)
+        if (isOutOfTime(group))
         {
             count("skipped");
             return Optional.empty();
@@ -207,6 +242,11 @@ final class ServiceCheck
         return Optional.empty();
     }
 
+    private boolean isOutOfTime(final String group)
+    {
+        return stuck.contains(group) || System.nanoTime() - endNs >= 0;
+    }
+
     private void add(final String group, final String kind, final String text)
     {
         final ObjectNode finding = byGroup.computeIfAbsent(group + " " + kind,
@@ -218,11 +258,5 @@ final class ServiceCheck
     private void count(final String... counters)
     {
         Stream.of(counters).forEach((it) -> report.put(it, report.path(it).asInt() + 1));
-    }
-
-    private static String shortened(final String text)
-    {
-        return text.isEmpty() ? "nothing" :
-            text.length() > SHOWN_CHARS_MAX ? text.substring(0, SHOWN_CHARS_MAX) + "..." : text;
     }
 }

@@ -60,6 +60,7 @@ public final class VersionCheck
      * Runs a check in the calling thread, and returns its report. An interrupt ends it after the present instance.
      *
      * @param captures     directories of game nodes, which may still be written to.
+     * @param current      the name of the version that the bundle would replace, or an empty text.
      * @param instancesMax is lowered to {@link #INSTANCES_MAX}.
      * @param sample       stored documents as {@code items}, or the {@code reason} for which there are none.
      * @param progress     receives a line before each stage and each instance.
@@ -68,6 +69,7 @@ public final class VersionCheck
     public static ObjectNode run(
         final List<Path> captures,
         final Path bundle,
+        final String current,
         final int instancesMax,
         final JsonNode sample,
         final Duration time,
@@ -86,9 +88,9 @@ public final class VersionCheck
                 check.report.withArray("leftOut").addObject().put("count", count).put("reason", reason));
             progress.accept("reading stored documents");
             check.report.set(
-                "documents", sample.has("items") ? check.checkServices(sample.get("items"), time) : sample);
+                "documents", sample.has("items") ? check.checkServices(sample.get("items"), null, time) : sample);
             progress.accept("replaying the captured calls");
-            return check.report.set("calls", check.checkServices(null, time));
+            return check.report.set("calls", check.checkServices(null, current, time));
         }
         catch (final IOException ex)
         {
@@ -104,7 +106,7 @@ public final class VersionCheck
     private Set<String> startChild()
     {
         child = new ChildProcess(CheckProcess.class);
-        final ObjectNode loaded = ask(new CheckProcess.CheckQuery(bundle.toString(), null, null, null, null, 0));
+        final ObjectNode loaded = ask(new CheckProcess.CheckQuery(bundle.toString(), null, null, null, null, null, 0));
         if (loaded == null)
         {
             throw ErrorCode.GAME_JAR_UNUSABLE.exception(bundle + " hangs or ends the process while it is loaded");
@@ -147,7 +149,7 @@ public final class VersionCheck
         }
         final ObjectNode outcome = ask(new CheckProcess.CheckQuery(null, game,
             captures.stream().map(Path::toString).toList(), parts.stream().map((it) -> it.file().toString()).toList(),
-            null, INSTANCE_MS_MAX));
+            null, null, INSTANCE_MS_MAX));
         if (outcome == null || outcome.path("restart").asBoolean())
         {
             child.kill();
@@ -165,14 +167,14 @@ public final class VersionCheck
     }
 
     /** Documents and calls each have half as much time as the games. @param documents null for the calls. */
-    private ObjectNode checkServices(final JsonNode documents, final Duration time)
+    private ObjectNode checkServices(final JsonNode documents, final String current, final Duration time)
     {
         if (child == null || !child.isAlive())
         {
             startChild();
         }
         final ObjectNode outcome = ask(new CheckProcess.CheckQuery(
-            null, null, captures.stream().map(Path::toString).toList(), null, documents, time.toMillis() / 2));
+            null, null, captures.stream().map(Path::toString).toList(), null, documents, current, time.toMillis() / 2));
         if (outcome != null)
         {
             return ChildProcess.orThrow(outcome);

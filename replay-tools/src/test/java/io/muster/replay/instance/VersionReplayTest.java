@@ -191,7 +191,7 @@ class VersionReplayTest
     void shouldReportWhatANewVersionDoesOtherwiseButNotItsOtherTypes()
     {
         final ObjectNode report = VersionCheck.run(
-            List.of(dir.resolve("game-1"), dir.resolve("game-2")), newJar, 12, JSON.createObjectNode(),
+            List.of(dir.resolve("game-1"), dir.resolve("game-2")), newJar, version, 12, JSON.createObjectNode(),
             VersionCheck.TIME, (line) -> {});
 
         assertEquals(List.of(
@@ -211,7 +211,7 @@ class VersionReplayTest
     void shouldSayHowManyInstancesAreLeftOut()
     {
         final ObjectNode report = VersionCheck.run(
-            List.of(dir.resolve("game-1")), newJar, 3, JSON.createObjectNode(), Duration.ZERO, (line) -> {});
+            List.of(dir.resolve("game-1")), newJar, "", 3, JSON.createObjectNode(), Duration.ZERO, (line) -> {});
 
         assertEquals("[{\"count\":5,\"reason\":\"older than the newest 3\"}," +
             "{\"count\":3,\"reason\":\"the time of the check has ended\"}]", report.get("leftOut").toString());

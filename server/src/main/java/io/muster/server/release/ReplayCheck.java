@@ -22,8 +22,9 @@ record ReplayCheck(Release release, ClusterOption options, ProgressLine line)
         try
         {
             return options.data().isEmpty() ? runRemotely(instancesMax) :
-                new Recordings(options.requireData().toString(), "")
-                .check(release.bundle, instancesMax, options.direct().sampleFor(release.bundle), line::begin);
+                new Recordings(options.requireData().toString(), "").check(release.bundle,
+                options.direct().currentVersion(), instancesMax, options.direct().sampleFor(release.bundle),
+                line::begin);
         }
         finally
         {
