@@ -124,7 +124,10 @@ public final class ClusterMonitor implements AutoCloseable
         catch (final RuntimeException ex)
         {
             // An exception would end the schedule. Consoles show that their state is old.
-            System.err.println("cannot read the cluster: " + ex);
+            if (!thread.isShutdown())
+            {
+                System.err.println("cannot read the cluster: " + ex);
+            }
         }
     }
 
