@@ -2889,6 +2889,7 @@ components:
       required: [harm, text]
       properties:
         harm: {type: string}
+        needsForce: {type: boolean}
         text: {type: string}
     SavedRecords:
       type: object

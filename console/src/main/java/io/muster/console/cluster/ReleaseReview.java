@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -229,13 +230,20 @@ final class ReleaseReview
     /** Returns the warnings. @throws CodedException VERSION_REFUSED with all findings. */
     List<String> require(final boolean isForced)
     {
-        final List<String> lines = findings().map(ReleaseFinding::toString).toList();
         if (isRefused && !isForced)
         {
+            final Map<Boolean, String> lines = findings().collect(Collectors.partitioningBy(
+                this::needsForce, Collectors.mapping((it) -> "\n  " + it, Collectors.joining())));
             throw ErrorCode.VERSION_REFUSED.exception("the change would lose data or break clients, so nothing was " +
-                "changed; --force accepts that:\n  " + String.join("\n  ", lines));
+                "changed; --force accepts that:" + lines.get(true) +
+                (lines.get(false).isEmpty() ? "" : "\nThese are only warnings:" + lines.get(false)));
         }
-        return lines;
+        return findings().map(ReleaseFinding::toString).toList();
+    }
+
+    private boolean needsForce(final ReleaseFinding finding)
+    {
+        return isRefused && check.refuses(finding);
     }
 
     /** Returns the result as the admin API has it. */
@@ -243,8 +251,8 @@ final class ReleaseReview
     {
         final ObjectNode json = Cluster.arguments().put("needsForce", isRefused);
         final ArrayNode items = json.putArray("items");
-        findings().forEach((it) ->
-            items.addObject().put("harm", it.harm().name().toLowerCase(Locale.ROOT)).put("text", it.toString()));
+        findings().forEach((it) -> items.addObject().put("harm", it.harm().name().toLowerCase(Locale.ROOT))
+            .put("needsForce", needsForce(it)).put("text", it.toString()));
         return json;
     }
 

@@ -186,12 +186,14 @@ final class VersionChanges
                 // The lock of the operation begins only after the plan.
                 final ReleaseReview review = planned.current().equals(current) ? planned : reviewOf(name, change);
                 review.require(isForced);
+                final String trial = in("trial");
                 final String result = current.equals(name) ? name + " is current already." :
                     release(name, bundle, progress, message(name, VersionAction.SWITCH).share((short)share)
                     .crashesMax(change.path("crashes").asInt(CRASHES))
                     .replaced(current.isEmpty() ? Keyword.NONE : Keyword.of(current))) + (share == WHOLE_SHARE ?
                     " is current." : " gets " + share + "% of the new instances.");
-                return result + review.remember();
+                final boolean endsTrial = !trial.isEmpty() && !trial.equals(name) && !current.equals(name);
+                return result + (endsTrial ? " The trial of " + trial + " has ended." : "") + review.remember();
             }, true, planned.require(isForced));
     }
 

@@ -11,13 +11,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names each change between two versions that loses data or breaks a client. */
 public final class ReleaseCheck
 {
-    private static final String FIX_FORWARD = "A release that corrects the newer version avoids this";
+    private static final String FIX_FORWARD = "Deploy a corrected version instead";
 
     private final Set<ReleaseFinding> findings = new LinkedHashSet<>();
     private final VersionShapes before;
@@ -81,14 +80,19 @@ public final class ReleaseCheck
             .distinct().sorted(Comparator.comparing(ReleaseFinding::harm)).toList();
     }
 
-    /** True if the edition refuses the change. Going back always takes the newest methods from their clients. */
     public boolean isRefused()
     {
-        final Set<Harm> harms = findings.stream().map(ReleaseFinding::harm).collect(Collectors.toSet());
+        return findings.stream().anyMatch(this::refuses);
+    }
+
+    /** True if the edition refuses a finding. Going back always takes the newest methods from their clients. */
+    public boolean refuses(final ReleaseFinding finding)
+    {
+        final Harm harm = finding.harm();
         return switch (transition)
         {
-            case RELEASE, TRIAL -> next.edition > 0 && (harms.contains(Harm.DATA) || harms.contains(Harm.CLIENTS));
-            case BACK -> before.edition + next.edition > 0 && harms.contains(Harm.DATA);
+            case RELEASE, TRIAL -> next.edition > 0 && (harm == Harm.DATA || harm == Harm.CLIENTS);
+            case BACK -> before.edition + next.edition > 0 && harm == Harm.DATA;
             case END_OF_TRIAL -> false;
         };
     }

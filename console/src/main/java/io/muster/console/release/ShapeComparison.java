@@ -15,11 +15,14 @@ final class ShapeComparison
 {
     /** The changes of a type that keep each value. */
     private static final Set<String> WIDENINGS = Set.of("int long", "int double", "float double", "enum String");
+    /** The widenings after which an earlier reader still reads each former value. */
+    private static final Set<String> LONGER_NUMBERS = Set.of("int long", "float double");
 
     private final List<ReleaseFinding> findings = new ArrayList<>();
     private final ValueRoute route;
     private Predicate<String> isConverted;
     private boolean mayOmitFields;
+    private boolean hidesConstants;
     private boolean checksLimits;
     private boolean hadLimits = true;
 
@@ -65,6 +68,7 @@ final class ShapeComparison
         comparison.isConverted = reader.version() > writer.version() ? isMentioned : null;
         comparison.mayOmitFields = isBack;
         comparison.checksLimits = reader.edition() > 0 && comparison.isConverted == null;
+        comparison.hidesConstants = reader.edition() > 0;
         comparison.hadLimits = writer.edition() > 0;
         return comparison;
     }
@@ -88,7 +92,13 @@ final class ShapeComparison
         }
         if (!typeOf(written).equals(typeOf(read)))
         {
-            if (isConverted == null && !WIDENINGS.contains(written.type() + " " + read.type()))
+            if (isResult && LONGER_NUMBERS.contains(read.type() + " " + written.type()))
+            {
+                findings.add(new ReleaseFinding(Harm.NOTE, path, "the type changes from " + read.type() + " to " +
+                    written.type() + ", so earlier clients read only the values that fit the former type",
+                    "Release the clients before a value grows beyond it"));
+            }
+            else if (isConverted == null && !WIDENINGS.contains(written.type() + " " + read.type()))
             {
                 add(path, "the type changes from " + typeOf(isResult ? read : written) + " to " +
                     typeOf(isResult ? written : read), "Keep the type");
@@ -146,14 +156,18 @@ final class ShapeComparison
         {
             if (route == ValueRoute.ARGUMENTS ? read.part(name) == null : !isRelated && !isConverted(constant))
             {
-                add(path, "the constant " + name + " is missing",
-                    "Keep it, or put " + formerly(name) + " on the constant that replaces it");
+                findings.add(new ReleaseFinding(route.harm, path, "the constant " + name + " is missing, so " +
+                    (hidesConstants ? "such values are hidden, and cannot be replaced" : route.effect),
+                    "Keep it, or put " + formerly(name) + " on the constant that replaces it, or " +
+                    route.alternative));
             }
         }
         else if (read.parts().stream().noneMatch((it) -> it.name().equals(name)))
         {
             findings.add(new ReleaseFinding(isRelated ? Harm.CLIENTS : Harm.NOTE, path,
-                "earlier clients do not know the constant " + name, "Release the clients before players get it"));
+                "earlier clients do not know the constant " + name, isRelated ?
+                "Keep its former name, or release the clients and then pass --force" :
+                "Release the clients before players get it"));
         }
     }
 

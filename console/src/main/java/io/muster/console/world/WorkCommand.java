@@ -80,6 +80,10 @@ public final class WorkCommand implements MusterCommand
                 WorldText.table(out, page.path("items"), account == null ?
                     "account=accountId id kind name since=@sinceMs code detail" :
                     "id kind name key other=otherId state due=@dueMs code value");
+                if (page.findValuesAsText("code").contains("CALL_FAILED"))
+                {
+                    out.println("./muster crashes has the exceptions behind CALL_FAILED.");
+                }
                 if (page.path("items").isEmpty() || page.has("next"))
                 {
                     out.println(page.has("next") ? "Continue with --after " + page.get("next").asText() :
@@ -128,6 +132,7 @@ public final class WorkCommand implements MusterCommand
             final ArrayNode items = result.putArray("items");
             changes.forEach((it) ->
                 items.add(it.deepCopy().<ObjectNode>setAll((ObjectNode)options.call(call, reason.addTo(it)))));
+            final List<String> outcomes = items.findValuesAsText("outcome");
             options.print(result, (same, out) ->
             {
                 WorldText.table(out, items, "account=id id=work outcome operation");
@@ -135,8 +140,11 @@ public final class WorkCommand implements MusterCommand
                 {
                     out.println("No failed work has this name.");
                 }
+                else if (outcomes.contains("waiting"))
+                {
+                    out.println("Work still waits. ./muster work list ACCOUNT has its cause and its next attempt.");
+                }
             });
-            final List<String> outcomes = items.findValuesAsText("outcome");
             return outcomes.contains("waiting") || id != null && outcomes.contains("absent") ?
                 ErrorCode.ACCOUNT_CHANGE_REFUSED.exitStatus() : 0;
         }

@@ -42,6 +42,7 @@ class ReleaseRefusalTest
                 .replace("\"hello\"", "1"));
 
             expect(operator.execute("deploy closet/counter"), 4, "GOLD is missing", "outfit.motto", "5 back to 1");
+            expect(operator.execute("deploy closet/counter --dry-run"), 4, "needs --force: document outfit.motto");
             expect(operator.execute("deploy closet/counter --check"), 1, "closet.wear: throws", "document outfit/main");
             operator.runRemote("deploy closet/counter --force");
             expect(operator.execute("rollback"), 4, "outfit.motto: the type changes from int to String");

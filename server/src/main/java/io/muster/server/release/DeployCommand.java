@@ -131,8 +131,8 @@ public final class DeployCommand implements MusterCommand
                 {
                     return bundle;
                 }
-                spec.commandLine().getErr()
-                    .println("The version keeps the current page; --dry-run shows if that can still play the games.");
+                spec.commandLine().getErr().println("The version keeps the current page" +
+                    (isDryRun ? "." : "; --dry-run shows if that can still play the games."));
                 return writer.write(bundle);
             });
         }

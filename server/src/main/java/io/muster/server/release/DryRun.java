@@ -45,7 +45,8 @@ record DryRun(Release release, Cluster cluster, PrintWriter out)
             .flatMap(this::lockedOut).toList();
         final JsonNode changes = changes(options);
         Cluster.itemsOf(changes).stream().filter((it) -> !it.path("harm").asText().equals("outdated"))
-            .forEach((it) -> out.println("warning: " + it.path("text").asText()));
+            .forEach((it) -> out.println(
+            (it.path("needsForce").asBoolean() ? "needs --force: " : "warning: ") + it.path("text").asText()));
         lockedOut.forEach(out::println);
         final List<String> harms = changes.findValuesAsText("harm");
         out.println((!lockedOut.isEmpty() ? "Such clients would finish their games, and then get the event outdated. " :
