@@ -67,7 +67,7 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
     /** Returns a document of a record from {@link GameType#saved}, or its defaults if there is none. */
     public <T extends Record> T load(final Class<T> record, final String name)
     {
-        return SavedDocuments.read(record, document(SavedDocuments.collectionOf(record), name));
+        return SavedDocuments.load(this, record, name);
     }
 
     /**
@@ -76,8 +76,7 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
      */
     public Change saving(final String name, final Record value)
     {
-        final String collection = SavedDocuments.collectionOf(value.getClass());
-        return SavedDocuments.saving(name, value, document(collection, name));
+        return SavedDocuments.saving(this, name, value);
     }
 
     /** Returns the documents of a collection in the order of their names. */

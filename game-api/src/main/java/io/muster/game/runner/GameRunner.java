@@ -41,6 +41,7 @@ public final class GameRunner
     private final ClassLoader loader;
     private final GameListener listener;
     private final GameStage stage;
+    private final StepValues values;
     private boolean isOver;
     private Throwable failure;
     private Throwable snapshotFailure;
@@ -59,6 +60,7 @@ public final class GameRunner
         this.game = game;
         this.listener = listener;
         stage = new GameStage(setup, listener);
+        values = new StepValues(setup.type().saved());
     }
 
     /** Gives a game without a key for its random numbers the newest {@link Stage#featureLevel}. */
@@ -83,7 +85,7 @@ public final class GameRunner
         final boolean isBack = player.arrival() == Arrival.RETURNED;
         stage.declineText = "";
         stage.isDeciding = true;
-        final ClassLoader outer = ContextLoaders.swap(loader);
+        final ClassLoader outer = enter();
         try
         {
             final Document unreadable = SavedDocuments.firstUnreadable(setup.type().saved(), player.account());
@@ -103,7 +105,7 @@ public final class GameRunner
         finally
         {
             stage.isDeciding = false;
-            ContextLoaders.swap(outer);
+            exit(outer);
         }
     }
 
@@ -358,7 +360,7 @@ public final class GameRunner
         final boolean isApplied = isPlaying() && !isSpectator(seat) && stage.canReceive(seat);
         if (isApplied)
         {
-            final ClassLoader outer = ContextLoaders.swap(loader);
+            final ClassLoader outer = enter();
             try
             {
                 game.input(seat, payload, offset, length);
@@ -369,7 +371,7 @@ public final class GameRunner
             }
             finally
             {
-                ContextLoaders.swap(outer);
+                exit(outer);
             }
         }
         return isApplied;
@@ -384,7 +386,7 @@ public final class GameRunner
         }
         if (isPlaying())
         {
-            final ClassLoader outer = ContextLoaders.swap(loader);
+            final ClassLoader outer = enter();
             try
             {
                 game.tick(stage.tick());
@@ -395,7 +397,7 @@ public final class GameRunner
             }
             finally
             {
-                ContextLoaders.swap(outer);
+                exit(outer);
             }
         }
     }
@@ -410,7 +412,7 @@ public final class GameRunner
     public void callTimer(final int timer)
     {
         stage.timers.reschedule(timer, stage.tick());
-        final ClassLoader outer = ContextLoaders.swap(loader);
+        final ClassLoader outer = enter();
         try
         {
             game.timer(timer);
@@ -421,7 +423,7 @@ public final class GameRunner
         }
         finally
         {
-            ContextLoaders.swap(outer);
+            exit(outer);
         }
     }
 
@@ -544,7 +546,7 @@ public final class GameRunner
     public int snapshot(final MutableDirectBuffer buffer, final int offset)
     {
         snapshotFailure = null;
-        final ClassLoader outer = ContextLoaders.swap(loader);
+        final ClassLoader outer = enter();
         try
         {
             return game.snapshot(buffer, offset);
@@ -556,7 +558,7 @@ public final class GameRunner
         }
         finally
         {
-            ContextLoaders.swap(outer);
+            exit(outer);
         }
     }
 
@@ -632,7 +634,7 @@ public final class GameRunner
     {
         if (isRunning())
         {
-            final ClassLoader outer = ContextLoaders.swap(loader);
+            final ClassLoader outer = enter();
             try
             {
                 method.run();
@@ -643,9 +645,22 @@ public final class GameRunner
             }
             finally
             {
-                ContextLoaders.swap(outer);
+                exit(outer);
             }
         }
+    }
+
+    /** Prepares the thread for a method of the game, and returns the loader for {@link #exit}. */
+    private ClassLoader enter()
+    {
+        values.begin();
+        return ContextLoaders.swap(loader);
+    }
+
+    private void exit(final ClassLoader outer)
+    {
+        ContextLoaders.swap(outer);
+        values.end();
     }
 
     private void fail(final Throwable thrown)

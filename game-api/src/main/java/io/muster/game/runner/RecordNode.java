@@ -74,10 +74,10 @@ final class RecordNode
         return members.keySet().stream().filter((name) -> !form.types.containsKey(name)).toList();
     }
 
-    /** True if the tree has a field or a constant that the record's version does not know. */
+    /** True if the tree has a field or a constant that the record's version does not know. Marks do not count. */
     boolean hasUnknown()
     {
-        return !unknownFields().isEmpty() || form.types.entrySet().stream()
+        return unknownFields().stream().anyMatch((name) -> !name.startsWith("$")) || form.types.entrySet().stream()
             .anyMatch((it) -> UnknownConstants.occurIn(members.get(it.getKey()), it.getValue()));
     }
 

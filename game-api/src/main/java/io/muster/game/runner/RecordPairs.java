@@ -61,7 +61,6 @@ final class RecordPairs
         link(stored.get(0), fresh.get(0));
         if (!carriers.isEmpty())
         {
-            stored.forEach((it) -> seen.put(it, JsonValues.seenOf(it.members, it.type)));
             pairAll();
         }
     }
@@ -72,8 +71,30 @@ final class RecordPairs
         return origins.getOrDefault(node.members, partners.containsKey(node) ? partners.get(node).members : null);
     }
 
+    /** Returns the new records that continue no record of this document. */
+    List<RecordNode> added()
+    {
+        return withoutPartner(fresh);
+    }
+
+    /** Returns the stored records that no new record continues. */
+    List<RecordNode> removed()
+    {
+        return withoutPartner(stored);
+    }
+
+    private List<RecordNode> withoutPartner(final List<RecordNode> nodes)
+    {
+        if (seen.isEmpty() && stored.size() > 1)
+        {
+            pairAll();
+        }
+        return nodes.stream().filter((it) -> !partners.containsKey(it)).toList();
+    }
+
     private void pairAll()
     {
+        stored.forEach((it) -> seen.put(it, JsonValues.seenOf(it.members, it.type)));
         pair((it) -> seen.containsKey(it) ? it.members : origins.get(it.members));
         boolean hasPaired = true;
         while (hasPaired)
@@ -123,7 +144,8 @@ final class RecordPairs
         final Function<RecordNode, Object> place = (it) -> isUnpaired(it) ? inField(it, it.index) : null;
         final Map<Object, List<RecordNode>> successors = groupsOf(fresh, place);
         groupsOf(stored, place).forEach((same, olds) -> successors.getOrDefault(same, List.of()).stream()
-            .filter((it) -> mayBeChanged(olds.get(0), it)).findFirst().ifPresent((it) -> link(olds.get(0), it)));
+            .filter((it) -> mayBeChanged(olds.get(0), it) || isOnlyRenamed(olds.get(0), it))
+            .findFirst().ifPresent((it) -> link(olds.get(0), it)));
         return partners.size() > before;
     }
 
@@ -160,13 +182,20 @@ final class RecordPairs
             old.form.key.stream().anyMatch((name) -> shares(old, node, name) && !"".equals(node.members.get(name)));
     }
 
-    /** True if two records without ids differ only in their keys, and that is hardly a coincidence. */
+    /** True if two records without ids share an uncommon value, or if the new name has the old name as a word. */
     private boolean isRenamed(final RecordNode old, final RecordNode node)
     {
-        final List<String> others =
-            old.form.types.keySet().stream().filter((it) -> !old.form.key.contains(it)).toList();
-        return !old.form.hasId() && others.stream().allMatch((name) -> shares(old, node, name)) &&
-            others.stream().anyMatch((name) -> !COMMON.matcher(Json.print(node.members.get(name))).matches());
+        return !old.form.hasId() && old.form.types.keySet().stream().anyMatch((name) ->
+            shares(old, node, name) ? !COMMON.matcher(Json.print(node.members.get(name))).matches() :
+            viewOf(old).get(name) instanceof String before && node.members.get(name) instanceof String after &&
+            !before.isEmpty() && after.contains(before) &&
+            after.matches("(.*[\\W_])?" + Pattern.quote(before) + "([\\W_].*)?"));
+    }
+
+    private boolean isOnlyRenamed(final RecordNode old, final RecordNode node)
+    {
+        return isRenamed(old, node) &&
+            old.form.types.keySet().stream().allMatch((name) -> old.form.key.contains(name) || shares(old, node, name));
     }
 
     private boolean shares(final RecordNode old, final RecordNode node, final String name)
@@ -221,8 +250,13 @@ final class RecordPairs
     {
         if (!isSure && refusesDoubt)
         {
-            throw new IllegalArgumentException(old.path() + " has fields of another version, and it is not clear" +
-                " which record keeps them; declare those fields, or remove them in a step of upgrade");
+            throw doubtAbout(old);
         }
+    }
+
+    static IllegalArgumentException doubtAbout(final RecordNode old)
+    {
+        return new IllegalArgumentException(old.path() + " has fields of another version, and it is not clear" +
+            " which record keeps them; declare those fields, or remove them in a step of upgrade");
     }
 }

@@ -212,6 +212,7 @@ public final class RunningCall implements Call
     public void delete(final Class<? extends Record> record, final String name)
     {
         final String collection = SavedDocuments.collectionOf(record);
+        stored.onDeleted(collection, name);
         add(new CallEffect(Verb.DELETE, collection, named(name), 0, 0, new byte[0]));
         reads.collection(collection).put(name, null);
     }

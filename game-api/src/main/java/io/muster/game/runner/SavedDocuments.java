@@ -33,10 +33,9 @@ public final class SavedDocuments
     {
         private static final long serialVersionUID = 1;
 
-        Unreadable(final Document document, final String verb, final RuntimeException cause)
+        Unreadable(final String path, final String verb, final RuntimeException cause)
         {
-            super("the document " + document.collection() + "/" + document.name() + " cannot be " + verb + ": " +
-                cause.getMessage(), cause);
+            super("the document " + path + " cannot be " + verb + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -116,13 +115,20 @@ public final class SavedDocuments
         return new StoredValues().write(value, replaced);
     }
 
+    /** Returns the value for {@link Account#load}. */
+    public static <T> T load(final Account account, final Class<T> record, final String name)
+    {
+        return StepValues.of(account).read(record, account.document(collectionOf(record), name));
+    }
+
     /** Returns the change for {@link Account#saving}. One player's document must not end the game of all. */
-    public static Change saving(final String name, final Record value, final Document replaced)
+    public static Change saving(final Account account, final String name, final Record value)
     {
         final String collection = collectionOf(value.getClass());
         try
         {
-            return Change.store(collection, name, write(value, replaced));
+            return Change.store(collection, name,
+                StepValues.forSaving(account, value.getClass()).write(value, account.document(collection, name)));
         }
         catch (final Unreadable | IllegalArgumentException ex)
         {

@@ -9,12 +9,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and writes the documents and timers of one run of a call. It remembers the tree of each record that it has
- * read, so an item keeps its unknown fields when it moves to another document or account. Not thread-safe.
+ * Reads and writes the documents and timers of one run of a call or step of a game. It remembers the tree of each
+ * record that it has read, so an item keeps its unknown fields in another document or account. Not thread-safe.
  */
 final class StoredValues
 {
-    private final Map<Object, Map<?, ?>> origins = new IdentityHashMap<>();
+    /** Stands for the path of the timer that has fired. */
+    private static final String TIMER = "timer";
+
+    private final Map<Object, Map<?, ?>> origins;
+    private final MovedItems moved;
+
+    StoredValues()
+    {
+        this(new IdentityHashMap<>(), new MovedItems(true));
+    }
+
+    StoredValues(final Map<Object, Map<?, ?>> origins, final MovedItems moved)
+    {
+        this.origins = origins;
+        this.moved = moved;
+    }
 
     /** As {@link SavedDocuments#read}. */
     <T> T read(final Class<T> record, final Document document)
@@ -22,14 +37,35 @@ final class StoredValues
         final String path = SavedDocuments.collectionOf(record);
         try
         {
-            return record.cast(JsonValues.ofStore(Editions.of(record) > 0, document == null ? null : origins)
-                .valueOf(UpgradeSteps.fieldsOf(record, document), record, path));
+            final Object fields = UpgradeSteps.fieldsOf(record, document);
+            final T value = record.cast(JsonValues.ofStore(Editions.of(record) > 0, document == null ? null : origins)
+                .valueOf(fields, record, path));
+            moved.onLoaded(pathOf(document), RecordNode.allIn(fields, record));
+            return value;
         }
         catch (final RuntimeException ex)
         {
-            throw document != null ? new SavedDocuments.Unreadable(document, "read", ex) :
+            throw document != null ? new SavedDocuments.Unreadable(pathOf(document), "read", ex) :
                 !(ex instanceof IllegalArgumentException) ? ex : new IllegalArgumentException(ex.getMessage() +
                 "; a missing document needs valid defaults from static " + record.getSimpleName() + " initial()", ex);
+        }
+    }
+
+    private static String pathOf(final Document document)
+    {
+        return document == null ? "" : document.collection() + "/" + document.name();
+    }
+
+    /** @throws SavedDocuments.Unreadable if an earlier save may have copied an item without its unknown fields. */
+    void onDeleted(final String collection, final String name)
+    {
+        try
+        {
+            moved.onDeleted(collection + "/" + name);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new SavedDocuments.Unreadable(collection + "/" + name, "deleted", ex);
         }
     }
 
@@ -77,6 +113,8 @@ final class StoredValues
                 "has the fields " + node.members.keySet() + ", but its record has " + node.form.types.keySet() +
                 "; mark a renamed field with @Formerly, and give a new field its default in initial()");
         }
+        moved.onLoaded(TIMER, RecordNode.allIn(tree, record));
+        moved.onDeleted(TIMER);
         return JsonValues.ofStore(false, origins).valueOf(tree, record, record.getSimpleName());
     }
 
@@ -91,6 +129,7 @@ final class StoredValues
         try
         {
             final RecordPairs pairs = new RecordPairs(RecordNode.allIn(old, value.getClass()), nodes, loaded);
+            moved.onSaved(pathOf(replaced), replaced == null ? nodes.get(0) : null, pairs, loaded);
             for (final RecordNode node : nodes)
             {
                 Optional.ofNullable(pairs.sourceOf(node)).ifPresent((source) -> keep(source, node));
@@ -103,7 +142,7 @@ final class StoredValues
         }
         catch (final IllegalArgumentException ex)
         {
-            throw replaced == null ? ex : new SavedDocuments.Unreadable(replaced, "replaced", ex);
+            throw replaced == null ? ex : new SavedDocuments.Unreadable(pathOf(replaced), "replaced", ex);
         }
         // The value may have arrived in a timer or inside another document, where it has no version.
         UpgradeSteps.MARKS.stream().filter(old::containsKey)

@@ -2,6 +2,8 @@ package io.muster.game.runner;
 
 import io.muster.game.Account;
 import io.muster.game.Change;
+import io.muster.game.GameType;
+import io.muster.game.Rehearsal;
 import io.muster.game.Saved;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +57,21 @@ class ChangedRecordsTest
             static void upgrade(int from, Map<String, Object> it) { it.put("b", 2 * (Long)it.get("b")); } }
         @Saved(value = "doc", version = 2) record Ranked(int n, int rank) {
             static void upgrade(int from, Map<String, Object> it) { it.put("rank", it.get("n")); } }
+        @Saved record Stable(List<Pet> pets) { }
+        @Rules(name = "camp", seatsMax = 1, usesStore = true) class Camp extends TypedGame<Camp.Fire> {
+            static class Fire { int n; }
+            static List<Class<?>> saved() { return List.of(Bag.class, Stash.class, Pets.class, Stable.class); }
+            protected void update(long tick) { Player it = stage.player(0);
+                moves(it.name(), () -> it.account().load(Bag.class)).forEach(value -> stage.save(it, value)); }
+            static List<Record> moves(String how, java.util.function.Supplier<Bag> bag) {
+                if (how.equals("id")) return List.of(new Stable(List.of(new Pet(1, "Rex"))), new Pets(List.of()));
+                Bag old = bag.get(), empty = new Bag(List.of(), Optional.empty());
+                Stash copy = new Stash(List.of(new Item("axe", 2)));
+                return switch (how) {
+                    case "same" -> List.of(new Stash(old.bag()), empty);
+                    case "copyLast" -> List.of(empty, copy);
+                    case "copyFirst" -> List.of(copy, empty);
+                    default -> List.of(old, copy); }; } }
         @Saved @Formerly("OldBox") record Box() { }
         @Service @Formerly("Store") class Shop {
             record Line(@Range(min = 1, max = 9) long n) { }
@@ -68,6 +85,8 @@ class ChangedRecordsTest
             @Callable Line line(Call call, int n) { return new Line(n); }
             @Callable List<Long> ids(Call call, long id) { return List.of(id, 7L); }
             @Callable void give(Call call, long id) { call.notify(8, new Present(id)); call.send(8, new Grown(2)); }
+            @Callable void move(Call call, String how) {
+                call.load(Pets.class); Camp.moves(how, () -> call.load(Bag.class)).forEach(call::save); }
             @Callable void stash(Call call) {
                 List<Item> bag = call.load(Bag.class).bag();
                 call.save(new Bag(bag.subList(1, 2), Optional.empty())); call.save(new Stash(bag.subList(0, 1))); }
@@ -78,6 +97,8 @@ class ChangedRecordsTest
         @Config @Config.Public @Formerly("Costs")
         record Prices(@Formerly("cost") @Range(min = 1, max = 9) int price, Skin skin, long id) { }
         """;
+
+    private static final String OWNED = "bag:[{kind:axe,s:9}],pets:[{id:1,s:7}]";
 
     /** With the edition, without it, and as 0.4 has compiled the project. */
     private static final Map<Character, ClassLoader> LOADERS = new HashMap<>();
@@ -127,6 +148,8 @@ class ChangedRecordsTest
         e |Bag|bag:[{kind:axe,s:9},{kind:axe,s:1}]|bag:[{kind:axe}]|refused
         n |Bag|bag:[{kind:axe,s:9},{kind:axe,s:1}]|bag:[{kind:axe}]|bag:[{kind:axe,n:0,s:9}]
         e |Bag|bag:[{kind:axe,n:40,s:9}]|bag:[{kind:hatchet,n:40}]|refused
+        n |Bag|bag:[{kind:axe,n:40,s:9}]|bag:[{kind:hatchet,n:40}]|bag:[{kind:hatchet,n:40,s:9}]
+        e |Bag|bag:[{kind:axe,s:9}]|bag:[{kind:axe_gold,n:2}]|refused
         en|Bag|bag:[],hand:{kind:axe},$version:2|bag:[]|bag:[],$version:2,hand:null
         en|Pets|pets:[{id:1,s:9},{id:2,s:1}]|pets:[{id:2,name:Rex}]|pets:[{id:2,name:Rex,s:1}]
         e |Look|worn:GOLD|n:2|worn:GOLD,n:2
@@ -192,6 +215,41 @@ class ChangedRecordsTest
             run('e', "shop.stash", "", "bag:[{kind:axe,s:9},{kind:axe,s:1}]"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        en | same      | all:[{kind:axe,n:0,s:9}]
+        en | copyLast  | all:[{kind:axe,n:2,s:9}]
+        en | second    | all:[{kind:axe,n:2}]
+        e  | copyFirst | DOCUMENT_UNREADABLE
+        e  | id        | DOCUMENT_UNREADABLE
+        n  | id        | pets:[{id:1,name:Rex,s:7}]
+        """)
+    void shouldFollowAnItemThatACallMoves(final String projects, final String how, final String expected)
+    {
+        projects.chars().mapToObj((it) -> run((char)it, "shop.move", "how:" + how, OWNED).replace("\"", ""))
+            .forEach((effects) -> assertTrue(effects.contains(expected), effects));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        same     | stash  | all:[{kind:axe,n:0,s:9}]
+        copyLast | stash  | all:[{kind:axe,n:2,s:9}]
+        second   | stash  | all:[{kind:axe,n:2}]
+        id       | stable | pets:[{id:1,name:Rex,s:7}]
+        """)
+    void shouldFollowAnItemThatAGameMoves(final String how, final String collection, final String expected)
+    {
+        forEach("en", expected, (loader) ->
+        {
+            final Rehearsal game = new Rehearsal((GameType)Reflection.call(
+                () -> Reflection.constructorOf(classOf(loader, "CampType")).newInstance()), 1);
+            game.store().preset(7, Change.store("doc", Saved.MAIN, json(OWNED)));
+            game.join(0, how, 7);
+            game.tick();
+            return game.store().account(7).document(collection, Saved.MAIN).text();
+        });
+    }
+
     @Test
     void shouldKeepTheOldestNameOfACollectionAndAJobAndOfferEachNameOfAMethod()
     {
@@ -249,6 +307,6 @@ class ChangedRecordsTest
     private static String json(final String members)
     {
         return members == null ? null :
-            "{" + members.replaceAll("[$a-zA-Z]+", "\"$0\"").replaceAll("\"(true|null)\"", "$1") + "}";
+            "{" + members.replaceAll("[$a-zA-Z_]+", "\"$0\"").replaceAll("\"(true|null)\"", "$1") + "}";
     }
 }
