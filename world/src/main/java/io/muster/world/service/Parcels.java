@@ -4,7 +4,7 @@ import io.muster.codecs.EffectKind;
 import io.muster.codecs.Trigger;
 
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * Tells a parcel, for which its sender gives something up, from a message beside the real work of a method. Only the
@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  */
 final class Parcels
 {
+    private static final Set<EffectKind> COSTLESS = Set.of(EffectKind.READ, EffectKind.READ_BALANCE, EffectKind.SEND,
+        EffectKind.NOTIFY, EffectKind.SCORE, EffectKind.EVENT);
+
     private Parcels()
     {
     }
@@ -41,8 +44,7 @@ final class Parcels
     static boolean mayCarryGoods(final Request request, final Run run)
     {
         return request.trigger() != Trigger.PLAYER ||
-            Stream.of(EffectKind.PUT, EffectKind.DELETE, EffectKind.ADD, EffectKind.CLAIM)
-                .anyMatch((it) -> has(run, it));
+            run.effects().stream().anyMatch((it) -> !COSTLESS.contains(it.kind()));
     }
 
     private static boolean has(final Run run, final EffectKind kind)

@@ -68,7 +68,7 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
 
     enum Act
     {
-        GIVE, OFFER, ACCEPT, POKE, FLOWERS, MAIL, UNPACK, SHARE, BUY, ASK
+        GIVE, OFFER, ACCEPT, POKE, FLOWERS, MAIL, UNPACK, SHARE, BUY, ASK, ORDER
     }
 
     @Service
@@ -105,6 +105,11 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
                     call.notify(id, new Poke());
                     call.send(id, new Later(Act.UNPACK, 0, 0));
                 });
+                case ORDER ->
+                {
+                    call.transfer(CLEO, "gold", 1);
+                    call.send(other, new Later(Act.UNPACK, 0, 0));
+                }
                 case FLOWERS ->
                 {
                     call.spend("gold", 1);
@@ -172,6 +177,18 @@ class UnreachableReceiversTest implements PlayerFacet, SimulatedFeature
         assertGold(10, 9);
         call(ada, "now", Act.GIVE, bobId, "0");
         assertGold(9, 10);
+    }
+
+    @Test
+    void shouldReturnASendThatATransferHasPaidFor()
+    {
+        call(bob, "now", Act.ORDER, NOBODY, "0");
+        assertGold(10, 9);
+
+        final CompletableFuture<List<String>> kinds =
+            store.latestWorld().services().work().of(bobId, 0, 10).thenApply((it) -> it.findValuesAsText("kind"));
+        world.await("Convergence", 1_000, kinds::isDone, "the store does not reply");
+        assertEquals(List.of("returned"), kinds.join());
     }
 
     @Test
