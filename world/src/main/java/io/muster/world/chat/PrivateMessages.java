@@ -43,10 +43,11 @@ final class PrivateMessages
     CompletableFuture<StoredMessage> send(final long id, final ChatEntry entry, final long nowNs)
     {
         final long recipient = entry.subject();
-        return friends.blockedBy(entry.accountId()).thenCompose((blocked) ->
+        // A deleted recipient is refused as such, also if its block is still stored.
+        return friends.blockedBy(entry.accountId()).thenCombine(friends.relationsOf(recipient), (blocked, relations) ->
         {
             Chat.require(blocked.contains(recipient) ? RefusalCode.FRIEND_BLOCKED : RefusalCode.NONE);
-            return friends.relationsOf(recipient);
+            return relations;
         }).thenCompose((relations) ->
         {
             final FriendRelation relation = relations.get(entry.accountId());

@@ -6,6 +6,7 @@ import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsLoadedEncoder;
 import io.muster.codecs.LoadFriendsDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.FriendLimits;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
@@ -31,7 +32,7 @@ public final class FriendCalls
     /** Below the time after which a session node repeats a load. */
     private static final long ACCOUNTS_WAIT_MS = 500;
 
-    /** Blocks of deleted accounts that one load removes from the store. The next load removes further ones. */
+    /** The room for new blocks that a load makes by removing blocks of deleted accounts from the store. */
     private static final int UNBLOCKED_MAX = 16;
 
     private final FriendLists lists;
@@ -100,7 +101,8 @@ public final class FriendCalls
 
     /**
      * No document lists the blockers of an account, so a deletion cannot end their blocks. The blocker's next load
-     * does. The blocks must also load without the database of accounts.
+     * leaves them out. They stay in the store while it has room, since they still hide old messages and notices. The
+     * blocks must also load without the database of accounts.
      */
     private CompletableFuture<FriendDocument> load(final long accountId)
     {
@@ -108,8 +110,9 @@ public final class FriendCalls
             .exceptionally((away) -> List.of()).completeOnTimeout(List.of(), ACCOUNTS_WAIT_MS, TimeUnit.MILLISECONDS)
             .thenApply((missing) ->
             {
+                final int excess = document.blocked.size() + UNBLOCKED_MAX - FriendLimits.BLOCKS_MAX;
                 missing.forEach(document.blocked::remove);
-                missing.stream().limit(UNBLOCKED_MAX)
+                missing.stream().limit(Math.max(0, excess))
                     .forEach((id) -> changes.apply(new FriendChange(accountId, id, FriendAction.UNBLOCK, 0, 0)));
                 return document;
             }));

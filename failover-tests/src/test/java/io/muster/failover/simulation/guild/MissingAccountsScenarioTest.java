@@ -96,7 +96,7 @@ class MissingAccountsScenarioTest
     }
 
     @Test
-    void shouldEndTheBlockOfADeletedAccountAtTheNextLoad()
+    void shouldUnlistTheBlockOfADeletedAccountButKeepItForOldMessages()
     {
         final GuildFacet bob = login();
         ScriptedSanction.BLOCK.impose(world, store, bob.player, ada.player);
@@ -110,7 +110,7 @@ class MissingAccountsScenarioTest
 
         final CompletableFuture<Set<Long>> stored = new FriendLists(store.rows()).blockedBy(ada.accountId);
         world.await("Convergence", 1_000, stored::isDone, "the store does not reply");
-        assertEquals(Set.of(), stored.join());
+        assertEquals(Set.of(bob.accountId), stored.join());
     }
 
     private void invite(final long accountId)
