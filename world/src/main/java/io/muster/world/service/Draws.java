@@ -1,6 +1,7 @@
 package io.muster.world.service;
 
 import io.muster.codecs.Capability;
+import io.muster.codecs.EffectKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.Trigger;
 import io.muster.codecs.match.TextHash;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
  * One key for the whole method would let a player use up the miss on a cheap pack. So a call with other arguments first
  * runs with each kept key, and takes a key only if the outcome is the one that was refused. Thus each outcome is
  * applied once, or stays. A player with many arguments of different outcomes meets a limit for each hour.
+ * <p>
+ * A price may also be in a document, or follow from one. Then a cheap pack can still use up a miss. So a draw that is
+ * applied at a price that may differ goes on counting for the limit.
  */
 final class Draws
 {
@@ -58,7 +62,9 @@ final class Draws
     /** The last run if it has drawn, and its kept draw if it had one. */
     private Run drawn;
     private Kept used;
+    private boolean isUnseated;
 
+    /** @param key null for a draw that is applied, and only counts for the limit. */
     private record Kept(byte[] key, long arguments, long outcome, RefusalCode code, long timeMs)
     {
     }
@@ -80,10 +86,10 @@ final class Draws
         document = books.get("draws " + TextHash.of(method));
         kept = !isKeeping || document.version() == StoreLimits.ABSENT ? List.of() :
             Stream.of(Task.read(document.contents(), Kept[].class))
-            .filter((it) -> isRecent(it) || !OF_OTHERS.contains(it.code)).toList();
+            .filter((it) -> isRecent(it) || it.key != null && !OF_OTHERS.contains(it.code)).toList();
         untried.clear();
-        kept.stream().filter(this::hasArguments).forEach(untried::add);
-        kept.stream().filter((it) -> !hasArguments(it)).limit(TRIED_MAX).forEach(untried::add);
+        kept.stream().filter((it) -> it.key != null && hasArguments(it)).forEach(untried::add);
+        kept.stream().filter((it) -> it.key != null && !hasArguments(it)).limit(TRIED_MAX).forEach(untried::add);
     }
 
     private boolean isRecent(final Kept draw)
@@ -130,11 +136,18 @@ final class Draws
         }).sorted().collect(Collectors.joining()));
     }
 
+    /** Without a seat no draw is refused for a seat, so such refusals must not lock a player out of the menu. */
+    void setUnseated(final boolean isUnseated)
+    {
+        this.isUnseated = isUnseated;
+    }
+
     /** Returns the refusal of the newest kept draw if the last run has made a new draw beyond the limit, else NONE. */
     RefusalCode limit()
     {
         final int weight = kept.stream().filter(this::isRecent)
-            .mapToInt((it) -> it.code == RefusalCode.BALANCE_TOO_LOW ? 1 : KEPT_MAX / RECENT_MAX).sum();
+            .mapToInt((it) -> it.code == RefusalCode.BALANCE_TOO_LOW ||
+            isUnseated && it.code == RefusalCode.DOCUMENT_IN_PLAY ? 1 : KEPT_MAX / RECENT_MAX).sum();
         return drawn != null && used == null && request.trigger() == Trigger.PLAYER && weight >= KEPT_MAX ?
             kept.get(0).code : RefusalCode.NONE;
     }
@@ -147,10 +160,19 @@ final class Draws
         {
             return List.of();
         }
-        final List<Kept> next = used != null ? kept.stream().filter((it) -> it != used).toList() :
+        final List<Kept> next = used != null ?
+            kept.stream().flatMap((it) -> it == used ? remainsOfUsed() : Stream.of(it)).toList() :
             Stream.concat(Stream.of(new Kept(newKey, request.digest(), outcomeOf(drawn), code, nowMs)), kept.stream())
             .limit(KEPT_MAX).toList();
         return List.of(next.isEmpty() ? Books.delete(document) :
             Change.put(StoreLimits.SERVICES, document.name(), document.version(), Task.bytesOf(next)));
+    }
+
+    private Stream<Kept> remainsOfUsed()
+    {
+        final boolean mayBeCheaper = hasArguments(used) ? used.outcome != outcomeOf(drawn) :
+            !drawn.all(EffectKind.PUT).isEmpty() &&
+            drawn.all(EffectKind.ADD).stream().allMatch((it) -> it.amount() > 0);
+        return mayBeCheaper ? Stream.of(new Kept(null, 0, 0, used.code, used.timeMs)) : Stream.empty();
     }
 }

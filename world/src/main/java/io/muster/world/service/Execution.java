@@ -175,6 +175,12 @@ final class Execution
             runs--;
             return run(input);
         }
+        return draws.limit() == RefusalCode.NONE ? finish(input, run) :
+            isSeated().thenAccept((is) -> draws.setUnseated(!is)).thenCompose((ignored) -> finish(input, run));
+    }
+
+    private CompletableFuture<Reply> finish(final RunInput input, final Run run)
+    {
         if (draws.limit() != RefusalCode.NONE)
         {
             return refuse(draws.limit(), "too many draws were refused; repeat a refused call, or wait an hour");

@@ -64,6 +64,20 @@ class KeptDrawsTest
             return drawn;
         }
 
+        /** The player chooses the price before the call. */
+        @Callable
+        int openChosen(final Call call)
+        {
+            return open(call, call.balance("cheap") > 0 ? 1 : 10, 0, 0);
+        }
+
+        @Callable
+        void choose(final Call call, final int cheap)
+        {
+            call.spend("cheap", call.balance("cheap"));
+            call.grant("cheap", cheap);
+        }
+
         @Callable
         void bury(final Call call)
         {
@@ -117,6 +131,21 @@ class KeptDrawsTest
         IntStream.range(10, 18).forEach((price) -> firstRefusal(price, 0));
 
         IntStream.range(20, 30).forEach((price) -> assertEquals(REFUSALS.get(0), served.call(OPEN, price, 0, 0)));
+        served.leave();
+        assertTrue(served.call(OPEN, 30, 0, 0).matches("[0-9]+"), "the limit ends with the seat");
+    }
+
+    @Test
+    void shouldCountTheMissesThatACheaperChoiceUsesUp()
+    {
+        served.sit();
+        for (int i = 0; i <= 8; i++)
+        {
+            served.call("packs.choose", 0);
+            assertTrue(Stream.generate(() -> served.call("packs.openChosen")).limit(30).anyMatch(REFUSALS::contains));
+            served.call("packs.choose", 1);
+            assertEquals(i == 8, REFUSALS.contains(served.call("packs.openChosen")));
+        }
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 final class ServedWorld implements PlayerFacet
 {
     private static final long WAIT_MS = 60_000;
+    private static final long REPEAT_MS = 10_000;
 
     final StoreFeature store = new StoreFeature();
     final SimulatedWorld world = SimulatedWorld.scripted(1, store);
@@ -83,9 +84,18 @@ final class ServedWorld implements PlayerFacet
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         reply = null;
-        account.player.send(buffer, new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+        final int length = new CallServiceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .callId(++callId).attempt((short)0).writer(1).number(callId).method(method).arguments(jsonOf(arguments))
-            .limit());
+            .limit();
+        // Back-pressure drops packets, so the call is repeated as by an SDK.
+        for (int ms = 0; reply == null && ms < WAIT_MS; ms++)
+        {
+            if (ms % REPEAT_MS == 0)
+            {
+                account.player.send(buffer, length);
+            }
+            world.run(1);
+        }
         await(() -> reply != null);
         return reply;
     }
