@@ -49,6 +49,9 @@ final class Draws
     private static final Set<RefusalCode> OF_OTHERS = Set.of(RefusalCode.KEY_CLAIMED, RefusalCode.OFFER_UNKNOWN,
         RefusalCode.RECEIVER_UNKNOWN, RefusalCode.RECEIVER_BANNED, RefusalCode.RECEIVER_FULL);
 
+    /** The name of the read with which a run marks its first use of random numbers. */
+    private static final String DRAW = "random";
+
     private final Deque<Kept> untried = new ArrayDeque<>();
     private final Request request;
     private final byte[] newKey;
@@ -156,7 +159,8 @@ final class Draws
     List<Change> changesFor(final RefusalCode code)
     {
         final boolean isChange = code == RefusalCode.NONE ? used != null : used == null;
-        if (drawn == null || !isChange || limit() != RefusalCode.NONE)
+        if (drawn == null || !isChange || limit() != RefusalCode.NONE ||
+            code == RefusalCode.BALANCE_TOO_LOW && paysBeforeDrawing(drawn))
         {
             return List.of();
         }
@@ -166,6 +170,20 @@ final class Draws
             .limit(KEPT_MAX).toList();
         return List.of(next.isEmpty() ? Books.delete(document) :
             Change.put(StoreLimits.SERVICES, document.name(), document.version(), Task.bytesOf(next)));
+    }
+
+    /**
+     * The store applies changes in their order, so a price that precedes the draw is refused for every draw alike. Such
+     * a refusal selects nothing, and must not use up the limit of a player who is only short of coins. An offer is no
+     * such price, because the method may withdraw it after the draw.
+     */
+    private static boolean paysBeforeDrawing(final Run run)
+    {
+        final List<Run.Effect> fromDraw = run.effects().stream()
+            .dropWhile((it) -> it.kind() != EffectKind.READ || !it.name().equals(DRAW)).toList();
+        return !fromDraw.isEmpty() && run.all(EffectKind.OFFER).isEmpty() && fromDraw.stream().noneMatch((it) ->
+            it.kind() == EffectKind.TRANSFER || it.kind() == EffectKind.ACCEPT ||
+            it.kind() == EffectKind.ADD && it.amount() < 0);
     }
 
     private Stream<Kept> remainsOfUsed()

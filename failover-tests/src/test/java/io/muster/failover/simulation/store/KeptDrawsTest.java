@@ -149,6 +149,15 @@ class KeptDrawsTest
     }
 
     @Test
+    void shouldStillSellToAPlayerWhoWasOftenShortOfThePrice()
+    {
+        IntStream.range(200_000, 200_070)
+            .forEach((price) -> assertEquals("BALANCE_TOO_LOW", served.call(OPEN, price, -1, 0)));
+
+        assertTrue(served.call(OPEN, 10, -1, 0).matches("[0-9]+"));
+    }
+
+    @Test
     void shouldGiveAWaitingTimerTheSameDrawInEachAttempt()
     {
         served.sit();
