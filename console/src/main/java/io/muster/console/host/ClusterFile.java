@@ -184,11 +184,20 @@ public record ClusterFile(
         }
     }
 
-    public static void delete(final Path data)
+    /** Deletes the file for good: an update that has already read the file would write it again. */
+    public static synchronized void delete(final Path data)
     {
         try
         {
             DurableFiles.delete(data.resolve(NAME));
+            if (Files.exists(data.resolve(NAME + ".lock")))
+            {
+                try (FileChannel lock = FileChannel.open(data.resolve(NAME + ".lock"), StandardOpenOption.WRITE))
+                {
+                    lock.lock();
+                    DurableFiles.delete(data.resolve(NAME));
+                }
+            }
         }
         catch (final IOException ex)
         {
