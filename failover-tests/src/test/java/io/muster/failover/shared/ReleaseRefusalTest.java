@@ -31,7 +31,8 @@ class ReleaseRefusalTest
     {
         final Operator operator = cluster.operator;
         final StudioProject project = StudioProject.in(operator.folder().resolve("closet")).write(FILE, SOURCE);
-        operator.run("deploy closet/counter");
+        // The cluster remembers the documents of the other tests, which this project lacks.
+        operator.run("deploy closet/counter --force");
         try
         {
             cluster.players.await(() -> operator.run("services").contains("closet.wear"));
