@@ -90,7 +90,10 @@ class VersionReplayTest
         if (card == 2) state.sides.get(1).life -= 2;
         if (card == 4) throw new IllegalStateException("no card");
         if (card == 5) stage.end();
-        if (card == 6) ((java.util.function.IntConsumer)Runtime.getRuntime()::halt).accept(1);
+        if (card == 6) try {
+            java.lang.invoke.MethodHandles.lookup().unreflect(Runtime.class.getMethod("halt", int.class))
+                .invoke(Runtime.getRuntime(), 1);
+        } catch (Throwable ex) { throw new IllegalStateException(ex); }
         """);
 
     @TempDir
