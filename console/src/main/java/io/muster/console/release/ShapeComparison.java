@@ -209,6 +209,12 @@ final class ShapeComparison
                 addMissing(path + "." + key, key, "its stored values are no longer read",
                     ", or raise the version of @Saved and remove the field in upgrade");
             }
+            else if (mayOmitFields && path.endsWith("[]") && read.part("id") == null)
+            {
+                findings.add(new ReleaseFinding(Harm.NOTE, path + "." + key, "the items have no id, so an item loses" +
+                    " this field if the code renames it, or saves a changed copy before it removes the item",
+                    "Check that the code does neither"));
+            }
         }
         if (route == ValueRoute.ARGUMENTS || route == ValueRoute.TIMER && !read.hasDefaults())
         {
