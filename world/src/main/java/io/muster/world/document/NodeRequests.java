@@ -48,21 +48,21 @@ public final class NodeRequests
     private final Outbox outbox;
     private final UnaryOperator<Write> withWork;
     private final Consumer<Write> onStored;
-    private final LongFunction<CompletableFuture<?>> beforeSeat;
+    private final LongFunction<CompletableFuture<Boolean>> beforeSeat;
     private final Function<List<Long>, CompletableFuture<List<Long>>> missingAmong;
 
     /** Creates the requests of a node without services and accounts. */
     public NodeRequests(final Store store, final Outbox outbox)
     {
         this(store, outbox, UnaryOperator.identity(), (write) -> {},
-            (owner) -> CompletableFuture.completedFuture(null),
+            (owner) -> CompletableFuture.completedFuture(true),
             (accountIds) -> CompletableFuture.completedFuture(List.of()));
     }
 
     /** @param withWork adds the work of a trade to a write, which {@code onStored} then does. */
     public NodeRequests(
         final Store store, final Outbox outbox, final UnaryOperator<Write> withWork, final Consumer<Write> onStored,
-        final LongFunction<CompletableFuture<?>> beforeSeat,
+        final LongFunction<CompletableFuture<Boolean>> beforeSeat,
         final Function<List<Long>, CompletableFuture<List<Long>>> missingAmong)
     {
         this.beforeSeat = beforeSeat;
@@ -162,7 +162,8 @@ public final class NodeRequests
             store.read(owner, 0, collections, assets) :
             releases.getOrDefault(owner, CompletableFuture.completedFuture(null))
             .thenCompose((ignored) -> beforeSeat.apply(owner))
-            .thenCompose((ignored) -> store.read(owner, fence, collections, assets));
+            .thenCompose((mayLoad) -> mayLoad ? store.read(owner, fence, collections, assets) :
+            CompletableFuture.completedFuture(OwnerState.refused(RefusalCode.SAVE_PENDING)));
         if (packet.isWatching() != BooleanType.TRUE)
         {
             return read.get();

@@ -22,13 +22,15 @@ final class DueWork
     private static final int UNTRIED_MAX = 32;
     private static final long ROUND_PAUSE_MS_MAX = 5_000;
 
-    /** The time for which the next seat waits for the work that the last seat has held up. */
-    private static final long SEAT_WAIT_MS = 500;
+    /** The next seat waits so long for the work that the last seat has held up: half the time of a seat's load. */
+    private static final long SEAT_WAIT_MS = 2_500;
+    /** A load gets a reply within this time, or its game node would take this node for dead. */
+    private static final long LOAD_REPLY_MS = 500;
 
     /** The owners whose work runs, each with its next round or null. A slow owner so holds up no search. */
     private final Map<Long, CompletableFuture<Void>> visited = new HashMap<>();
     private final Set<Long> unseated = ConcurrentHashMap.newKeySet();
-    private final Map<Long, CompletableFuture<Void>> betweenSeats = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<?>> betweenSeats = new ConcurrentHashMap<>();
     private final ServiceParts parts;
 
     private CompletableFuture<Boolean> search = Futures.of(false);
@@ -102,15 +104,16 @@ final class DueWork
     void onSeatEnded(final long accountId)
     {
         unseated.add(accountId);
-        final CompletableFuture<Void> round = visit(accountId);
+        final CompletableFuture<?> round = CompletableFuture.anyOf(visit(accountId), parts.pauses.of(SEAT_WAIT_MS));
         betweenSeats.put(accountId, round);
         round.thenRun(() -> betweenSeats.remove(accountId, round));
     }
 
-    /** Completes when a seat may load. A player who goes from game to game would otherwise never get that work. */
-    CompletableFuture<?> beforeSeat(final long accountId)
+    /** True if a seat may load. A player who goes from game to game would otherwise never get that work. */
+    CompletableFuture<Boolean> beforeSeat(final long accountId)
     {
-        final CompletableFuture<Void> round = betweenSeats.get(accountId);
-        return round == null ? Futures.DONE : CompletableFuture.anyOf(round, parts.pauses.of(SEAT_WAIT_MS));
+        final CompletableFuture<?> round = betweenSeats.get(accountId);
+        return round == null ? Futures.of(true) :
+            CompletableFuture.anyOf(round, parts.pauses.of(LOAD_REPLY_MS)).thenApply((ignored) -> round.isDone());
     }
 }

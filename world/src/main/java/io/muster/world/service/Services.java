@@ -212,8 +212,8 @@ public final class Services
         }
     }
 
-    /** Completes, soon, when the next seat of an account may load its documents. */
-    public CompletableFuture<?> beforeSeat(final long accountId)
+    /** Completes soon: with true if the next seat of an account may load, with false if the seat must ask again. */
+    public CompletableFuture<Boolean> beforeSeat(final long accountId)
     {
         return parts.due.beforeSeat(accountId);
     }

@@ -45,7 +45,7 @@ class RetriedWritesTest
             .owner(ADA).writer(3).number(4).fence(3).instanceId(9).followsSeat(BooleanType.FALSE)
             .changesCount(1).next().kind(ChangeKind.ADD).delta(5).name("coins").putContents(new byte[]{ 'w' }, 0, 1);
         new NodeRequests(store, new Outbox(() -> {}), UnaryOperator.identity(), (write) -> {},
-            CompletableFuture::completedFuture, (ids) -> missing)
+            (owner) -> CompletableFuture.completedFuture(true), (ids) -> missing)
             .on(new WriteOwnerDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
     }
 }

@@ -247,6 +247,32 @@ class OwedWorkTest
     }
 
     @Test
+    void shouldDoAHundredWaitingSendsBeforeTheNextGame()
+    {
+        served.sit();
+        served.resultOf(served.order(BOB, "courier.saves", ada, 100));
+        served.world.run(4_500);
+        served.leave();
+        served.sit();
+
+        assertEquals(100, served.balance(ada, "saves"));
+    }
+
+    @Test
+    void shouldSeatAPlayerWhoseWaitingWorkTakesLongerThanALoad()
+    {
+        served.sit();
+        served.resultOf(served.order(BOB, "courier.saves", ada, 500));
+        served.world.run(15_000);
+        served.leave();
+        served.sit();
+        assertTrue(served.balance(ada, "saves") < 500);
+
+        served.leave();
+        served.await(() -> served.balance(ada, "saves") == 500);
+    }
+
+    @Test
     void shouldReturnWhatADeletedAccountHasNotTaken()
     {
         served.call("courier.prizes", BOB, 1);
