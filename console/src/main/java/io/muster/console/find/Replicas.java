@@ -15,6 +15,9 @@ import java.util.function.UnaryOperator;
 /**
  * Sends a query to the replicas of a local cluster in turn until a ready one replies. A replica that is not ready may
  * be replaying its log, and would reply with an old state. If none is ready, the reply with the latest state counts.
+ * <p>
+ * A ready replica may be a little behind too, which after a restart can be hours of a quiet cluster. So a reply that is
+ * older than an earlier reply counts only if no replica has a later state, as after a restore.
  */
 public final class Replicas implements UnaryOperator<byte[]>
 {
@@ -37,24 +40,26 @@ public final class Replicas implements UnaryOperator<byte[]>
     @Override
     public byte[] apply(final byte[] query)
     {
-        final List<LocalNode> unready = new ArrayList<>();
+        final List<LocalNode> behind = new ArrayList<>();
+        final long readPosition = cluster.readPosition().get();
         for (final LocalNode replica : replicas)
         {
             // The probe comes first, since a replica may become ready just after it has replied with an old state.
             if (!cluster.probe(replica, "/readyz"))
             {
-                unready.add(replica);
+                behind.add(replica);
                 continue;
             }
 
             final Optional<Reply> reply = send(replica, query);
-            if (reply.isPresent())
+            if (reply.isPresent() && reply.get().position >= readPosition)
             {
                 return accept(reply.get());
             }
+            reply.ifPresent((old) -> behind.add(replica));
         }
 
-        return unready.stream().flatMap((replica) -> send(replica, query).stream())
+        return behind.stream().flatMap((replica) -> send(replica, query).stream())
             .max(Comparator.comparingLong(Reply::position)).map(this::accept)
             .orElseThrow(() -> new CodedException(ErrorCode.REPLICAS_UNREACHABLE, "no master replies"));
     }
@@ -65,13 +70,15 @@ public final class Replicas implements UnaryOperator<byte[]>
         {
             final QueryReply reply = QueryReply.of(bytes);
             return mayAnotherReplicaReply(reply.refusal()) ? Optional.empty() :
-                Optional.of(new Reply(replica, reply.position(), bytes));
+                Optional.of(new Reply(replica,
+                reply.refusal() == RefusalCode.NONE ? reply.position() : cluster.readPosition().get(), bytes));
         });
     }
 
     private byte[] accept(final Reply reply)
     {
         respondingReplica = reply.replica;
+        cluster.readPosition().set(reply.position);
 
         return reply.bytes;
     }

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ public final class LocalCluster implements AutoCloseable
     private final List<LocalNode> nodes;
     private final StatusClient statusClient;
     private final Thread hook = new Thread(this::cleanUp, "kill-nodes");
+    private final AtomicLong readPosition = new AtomicLong();
     private boolean retainsFiles;
 
     /**
@@ -405,6 +407,12 @@ public final class LocalCluster implements AutoCloseable
     {
         killAll();
         deleteFolder();
+    }
+
+    /** Returns the log position of the last query's reply, which all readers of this process share. */
+    public AtomicLong readPosition()
+    {
+        return readPosition;
     }
 
     /** Retains the directory of a temporary cluster. Returns the directory of the logs. */

@@ -64,6 +64,28 @@ class ReplicasTest
     }
 
     @Test
+    void shouldNotGoBackToAReadyReplicaThatHasJustStarted() throws IOException
+    {
+        serve(1, OK, 900);
+        expectReply(1, 900);
+        serve(0, OK, 100);
+
+        expectReply(1, 900);
+    }
+
+    @Test
+    void shouldGoBackIfAllReplicasWereRestored() throws IOException
+    {
+        serve(2, OK, 900);
+        expectReply(2, 900);
+        pages.remove(0).stop(0);
+        serve(0, OK, 100);
+        serve(1, OK, 120);
+
+        expectReply(1, 120);
+    }
+
+    @Test
     void shouldTakeTheLatestStateWhileNoMasterLeads() throws IOException
     {
         serve(0, NOT_READY, 100);
