@@ -227,7 +227,8 @@ public final class LocalNode
 
     private CodedException failure(final ErrorCode error, final String problem)
     {
-        final List<String> lines = logText().lines().toList();
+        // The frames of a stack trace would push its message out.
+        final List<String> lines = logText().lines().filter((line) -> !line.contains("\tat ")).toList();
         final String end = String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
         return new CodedException(error, name() + " " + problem + "; its log " + spec.log() + " ends with\n" + end);
     }

@@ -33,7 +33,8 @@ class ClusterStartIT
         public List<String> prefix(final String name)
         {
             return !name.equals("master-1") ? List.of() : List.of("sh", "-c",
-                "[ -e \"$0\" ] && exec \"$@\"; touch \"$0\"; echo muster: " + error.code() + "; exit 3",
+                "[ -e \"$0\" ] && exec \"$@\"; touch \"$0\"; echo muster: " + error.code() +
+                "; printf '\\tat frame %s\\n' $(seq 20); exit 3",
                 marker.toString());
         }
     }
@@ -55,7 +56,9 @@ class ClusterStartIT
     {
         try (LocalCluster cluster = failingOnce(ErrorCode.PORT_IN_USE))
         {
-            assertEquals(ErrorCode.NODE_FAILED, assertThrows(CodedException.class, cluster::start).error());
+            final CodedException failure = assertThrows(CodedException.class, cluster::start);
+            assertEquals(ErrorCode.NODE_FAILED, failure.error());
+            assertTrue(failure.getMessage().contains(ErrorCode.PORT_IN_USE.code()), failure::getMessage);
             FileTrees.delete(cluster.keepFiles().getParent());
         }
     }
