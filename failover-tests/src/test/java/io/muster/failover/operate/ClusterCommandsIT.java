@@ -82,12 +82,10 @@ class ClusterCommandsIT
         }
     }
 
-    /** A node has the modules that all nodes share, its own module, and the API of its own module if there is one. */
+    /** A node has the modules that all nodes share, and its own module. The reader of JSON is in game-api. */
     private static Set<String> modulesOf(final ProcessKind kind)
     {
-        return Stream.of("codecs", "node", kind.word(), kind.word() + "-api")
-            .filter((module) -> Files.exists(Path.of(System.getProperty("muster.root"), module, "pom.xml")))
-            .collect(Collectors.toCollection(TreeSet::new));
+        return Stream.of("codecs", "node", "game-api", kind.word()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Test
