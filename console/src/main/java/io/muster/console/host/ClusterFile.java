@@ -216,7 +216,7 @@ public record ClusterFile(
         return new ClusterFile(logs, firstPort, process, nodes);
     }
 
-    ClusterFile withNode(final ProcessEntry changed)
+    public ClusterFile withNode(final ProcessEntry changed)
     {
         final List<ProcessEntry> others =
             nodes.stream().filter((node) -> !node.name().equals(changed.name())).toList();

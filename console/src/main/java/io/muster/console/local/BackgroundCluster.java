@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 public final class BackgroundCluster
 {
     private static final long NODE_OFF_HEAP_BYTES = 160L << 20;
-    private static final long SUPERVISOR_STOP_MS = 5_000;
+    private static final long STOP_MS = 5_000;
     private static final long SERVER_STOP_MS = (ServerPlan.STOP_S + 5) * 1_000L;
     private static final List<String> HOST_JVM_FLAGS = JvmCommandLine.quickStart("-Xms8m", "-Xmx48m");
 
@@ -184,7 +184,7 @@ public final class BackgroundCluster
     }
 
     /**
-     * Stops the cluster, and before it the supervisor.
+     * Stops the cluster, and before it the supervisor. Afterwards no process of the cluster uses the folder or a port.
      *
      * @return the number of nodes that were running.
      * @throws CodedException NOT_UP.
@@ -199,21 +199,30 @@ public final class BackgroundCluster
             return running.nodes().size();
         }
         ClusterFile.read(data).flatMap(BackgroundCluster::supervisor)
-            .ifPresent((supervisor) -> stop(supervisor, SUPERVISOR_STOP_MS));
+            .ifPresent((supervisor) -> stop(supervisor, STOP_MS));
         // The supervisor may have restarted nodes until now, so the file is read after its end.
         final LocalCluster cluster = read(data).orElseThrow(() -> notUp(data));
         final long alive = cluster.nodes().stream().filter(LocalNode::isAlive).count();
         cluster.stopAll();
+        final List<ProcessEntry> processes = ClusterFile.read(data).orElse(running).nodes();
+        // The admin API ends when the file is gone, and writes its timeline until then.
         ClusterFile.delete(data);
+        processes.forEach((entry) -> entry.process().ifPresent((process) -> awaitEnd(process, STOP_MS)));
         return alive;
     }
 
     private static void stop(final ProcessHandle process, final long timeoutMs)
     {
         process.destroy();
+        awaitEnd(process, timeoutMs);
+    }
+
+    private static void awaitEnd(final ProcessHandle process, final long timeoutMs)
+    {
         if (!Await.within(timeoutMs, () -> !ProcessFiles.isRunning(process)))
         {
             process.destroyForcibly();
+            Await.within(STOP_MS, () -> !ProcessFiles.isRunning(process));
         }
     }
 

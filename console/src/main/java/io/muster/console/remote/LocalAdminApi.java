@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.muster.console.Muster;
 import io.muster.console.cluster.AdminClient;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.host.ClusterFile;
 import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
@@ -98,11 +99,13 @@ public final class LocalAdminApi
         try
         {
             // Only a supervisor writes the hosts file.
-            new ProcessBuilder(Stream.concat(command.stream(), Stream.of("--set", "admin.hostsFile=")).toList())
+            final List<String> line = Stream.concat(command.stream(), Stream.of("--set", "admin.hostsFile=")).toList();
+            final ProcessHandle process = new ProcessBuilder(line)
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logs.resolve("admin.log").toFile()))
-                .start();
+                .start().toHandle();
+            ClusterFile.update(data, (file) -> file.withNode(ProcessEntry.of(COMMAND, process)));
         }
         catch (final IOException ex)
         {

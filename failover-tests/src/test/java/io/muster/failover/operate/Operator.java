@@ -5,6 +5,8 @@ import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.Muster;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.cluster.AdminClient;
+import io.muster.console.host.ClusterFile;
+import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -85,10 +87,14 @@ public record Operator(Path folder)
         return "up --first-port " + ports.port(0) + " --set " + String.join(" --set ", settings);
     }
 
-    /** Stops whatever runs of the cluster. */
+    /** Stops whatever runs of the cluster. No process may outlast the command. */
     public void downIfUp()
     {
-        start("down").awaitEnd(COMMAND_S);
+        final List<ProcessEntry> processes = ClusterFile.read(data()).map(ClusterFile::nodes).orElse(List.of());
+        if (start("down").awaitEnd(COMMAND_S).exitStatus() == 0)
+        {
+            assertEquals(List.of(), processes.stream().filter((it) -> it.process().isPresent()).toList());
+        }
     }
 
     /** Waits until a master leads, and every node runs and accepts work. */
