@@ -2,7 +2,6 @@ package io.muster.client;
 
 import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
-import io.muster.client.wire.KnownNodes;
 import io.muster.client.wire.UdpPath;
 import org.agrona.CloseHelper;
 

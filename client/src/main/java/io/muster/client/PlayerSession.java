@@ -8,7 +8,6 @@ import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
-import io.muster.client.wire.KnownNodes;
 import io.muster.client.wire.UdpPath;
 import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.DatagramsOfferedDecoder;

@@ -1,13 +1,11 @@
-package io.muster.client.wire;
-
-import io.muster.client.SessionNode;
+package io.muster.client;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
 /** The known session nodes: those of the last check-in, then the initial ones. */
-public final class KnownNodes
+final class KnownNodes
 {
     private final List<SessionNode> wellKnown;
     private final long validNs;
@@ -15,7 +13,7 @@ public final class KnownNodes
     private long updatedNs;
     private boolean isUpdated;
 
-    public KnownNodes(final List<SessionNode> wellKnown, final long validNs)
+    KnownNodes(final List<SessionNode> wellKnown, final long validNs)
     {
         this.wellKnown = List.copyOf(wellKnown);
         this.validNs = validNs;
@@ -23,7 +21,7 @@ public final class KnownNodes
     }
 
     /** Replaces the list. An empty one is ignored, since the node that sent it must be up. */
-    public void update(final List<SessionNode> received, final long nowNs)
+    void update(final List<SessionNode> received, final long nowNs)
     {
         if (received.isEmpty())
         {
@@ -43,17 +41,17 @@ public final class KnownNodes
     }
 
     /** True if a node has replied to a check-in. */
-    public boolean isUpdated()
+    boolean isUpdated()
     {
         return isUpdated;
     }
 
-    public boolean isStale(final long nowNs)
+    boolean isStale(final long nowNs)
     {
         return !isUpdated || nowNs - updatedNs >= validNs;
     }
 
-    public SessionNode random(final Random random)
+    SessionNode random(final Random random)
     {
         return all.get(random.nextInt(all.size()));
     }
@@ -62,25 +60,25 @@ public final class KnownNodes
      * Returns the node to be tried after a failed one: a random other one, so that the players of a node that has
      * stopped spread over all others. If there is no other one, returns the first of the list.
      */
-    public SessionNode other(final SessionNode failed, final Random random)
+    SessionNode other(final SessionNode failed, final Random random)
     {
         final List<SessionNode> others = all.stream().filter((it) -> !isSame(it, failed)).toList();
         return others.isEmpty() ? all.get(0) : others.get(random.nextInt(others.size()));
     }
 
     /** Returns the node with an id, or null. The initial nodes have none. */
-    public SessionNode byId(final int nodeId)
+    SessionNode byId(final int nodeId)
     {
         return all.stream().filter((it) -> it.nodeId() == nodeId && nodeId != 0).findFirst().orElse(null);
     }
 
-    public List<SessionNode> all()
+    List<SessionNode> all()
     {
         return all;
     }
 
     /** True if two nodes have the same address. */
-    public static boolean isSame(final SessionNode one, final SessionNode other)
+    static boolean isSame(final SessionNode one, final SessionNode other)
     {
         return one.host().equals(other.host()) && one.tcpPort() == other.tcpPort() && path(one).equals(path(other));
     }

@@ -1,6 +1,5 @@
-package io.muster.client.wire;
+package io.muster.client;
 
-import io.muster.client.SessionNode;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
