@@ -64,7 +64,7 @@
                             <goal>jar</goal>
                         </goals>
                         <configuration>
-                            <excludePackageNames>io.muster.game.json,io.muster.game.limit,io.muster.game.runner,io.muster.game.typed.processor</excludePackageNames>
+                            <excludePackageNames>io.muster.game.json,io.muster.game.limit,io.muster.game.runner,io.muster.game.spi,io.muster.game.spi.provider,io.muster.game.typed.processor</excludePackageNames>
                             <doclint>none</doclint>
                             <detectOfflineLinks>false</detectOfflineLinks>
                             <locale>en</locale>

@@ -1,11 +1,12 @@
 package io.muster.game;
 
-import io.muster.game.runner.SavedDocuments;
+import io.muster.game.spi.RecordMapping;
 
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 
 /**
@@ -22,6 +23,11 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
 {
     /** The account of a visitor. */
     public static final Account NONE = new Account(0);
+
+    @SuppressWarnings("unchecked")
+    static final RecordMapping<Account, Change> RECORDS =
+        ServiceLoader.load(RecordMapping.class, Account.class.getClassLoader()).findFirst().orElseThrow(
+            () -> new IllegalStateException("the class path lacks META-INF/services of muster-game-api"));
 
     /** Copies and sorts the balances and documents, so that a game visits them in the same order on every machine. */
     public Account
@@ -67,7 +73,7 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
     /** Returns a document of a record from {@link GameType#saved}, or its defaults if there is none. */
     public <T extends Record> T load(final Class<T> record, final String name)
     {
-        return SavedDocuments.load(this, record, name);
+        return RECORDS.load(this, record, name);
     }
 
     /**
@@ -76,7 +82,7 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
      */
     public Change saving(final String name, final Record value)
     {
-        return SavedDocuments.saving(this, name, value);
+        return RECORDS.saving(this, name, value);
     }
 
     /** Returns the documents of a collection in the order of their names. */

@@ -1,7 +1,6 @@
 package io.muster.game;
 
 import io.muster.codecs.world.StoreLimits;
-import io.muster.game.runner.SavedDocuments;
 
 /**
  * The declaration of a collection, in which each account has its own documents by name. All games of a cluster that
@@ -29,7 +28,7 @@ public record DocumentCollection(String name, int bytesMax, boolean isPublic, bo
     /** Declares the collection of a {@link Saved} record in the same way. */
     public static DocumentCollection of(final Class<?> record)
     {
-        return of(SavedDocuments.collectionOf(record), BYTES_MAX);
+        return of(Account.RECORDS.collectionOf(record), BYTES_MAX);
     }
 
     /** Returns this collection with documents that every player may read, such as profiles. */

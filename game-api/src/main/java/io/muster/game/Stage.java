@@ -1,8 +1,6 @@
 package io.muster.game;
 
 import io.muster.codecs.world.StoreLimits;
-import io.muster.game.runner.ConfigFiles;
-import io.muster.game.runner.GameTrade;
 import org.agrona.DirectBuffer;
 
 import java.util.Map;
@@ -383,7 +381,7 @@ public interface Stage extends LegacyStage
         final Map<String, Long> wanted,
         final String reason)
     {
-        return write(first, new GameTrade(second.accountId(), wanted).changes(given, reason));
+        return write(first, Account.RECORDS.trade(given, second.accountId(), wanted, reason));
     }
 
     /** Makes a {@link #write} that deletes a document. */
@@ -400,7 +398,7 @@ public interface Stage extends LegacyStage
      */
     default <T extends Record> T config(final Class<T> record)
     {
-        return ConfigFiles.valueOf(record);
+        return Account.RECORDS.config(record);
     }
 
     /**

@@ -1,0 +1,22 @@
+package io.muster.game.spi;
+
+import java.util.Map;
+
+/**
+ * Converts between records and their JSON. Each method serves a method of the API, which describes the rules.
+ *
+ * @param <A> the account.
+ * @param <C> a change of the account.
+ */
+public interface RecordMapping<A, C>
+{
+    String collectionOf(Class<?> record);
+
+    <T> T load(A account, Class<T> record, String name);
+
+    C saving(A account, String name, Record value);
+
+    C[] trade(Map<String, Long> given, long otherAccountId, Map<String, Long> wanted, String reason);
+
+    <T extends Record> T config(Class<T> record);
+}
