@@ -8,6 +8,7 @@ import io.muster.codecs.RenameAccountDecoder;
 import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.moderation.MutedPlayers;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;

@@ -7,6 +7,7 @@ import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.world.WorldNodes;

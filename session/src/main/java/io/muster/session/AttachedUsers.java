@@ -7,6 +7,7 @@ import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMovedDecoder;
 import io.muster.codecs.world.LoginIds;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;

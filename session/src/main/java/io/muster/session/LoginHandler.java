@@ -12,6 +12,7 @@ import io.muster.node.link.ClusterRules;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.limit.NewcomerPlaces;

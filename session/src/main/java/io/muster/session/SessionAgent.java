@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.session.backend.Backend;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;
 import io.muster.session.player.SessionNodeList;

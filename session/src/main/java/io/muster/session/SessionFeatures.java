@@ -16,6 +16,7 @@ import io.muster.session.chat.SenderRates;
 import io.muster.session.drain.NodeDrain;
 import io.muster.session.drain.NodeListUpdates;
 import io.muster.session.drain.PlayerMover;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.friend.FriendHandler;

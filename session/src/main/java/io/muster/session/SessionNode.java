@@ -29,6 +29,7 @@ import io.muster.node.thread.ThreadSource;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.node.version.VersionTransfer;
 import io.muster.session.backend.AeronBackend;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.gateway.Gateway;
 import io.muster.session.gateway.GatewaySettings;
 import io.muster.session.gateway.WebSite;

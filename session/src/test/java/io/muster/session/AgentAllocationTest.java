@@ -21,6 +21,7 @@ import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.session.backend.Backend;
 import io.muster.session.backend.BackendListener;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;

@@ -13,6 +13,7 @@ import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.play.TickPace;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.gateway.Gateway;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;

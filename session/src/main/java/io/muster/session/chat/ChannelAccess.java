@@ -4,7 +4,7 @@ import io.muster.codecs.ChatKind;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.node.playername.CheckedName;
 import io.muster.node.playername.NameRules;
-import io.muster.session.CycleClock;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.Players;

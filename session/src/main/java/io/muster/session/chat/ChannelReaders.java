@@ -11,7 +11,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WatchChatsEncoder;
 import io.muster.codecs.world.ChatChannels;
-import io.muster.session.CycleClock;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;

@@ -7,7 +7,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.node.chat.ChatAllowance;
 import io.muster.node.limit.RateLimit;
-import io.muster.session.CycleClock;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;

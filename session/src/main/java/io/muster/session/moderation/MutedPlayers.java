@@ -3,7 +3,7 @@ package io.muster.session.moderation;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserMuteChangedDecoder;
-import io.muster.session.CycleClock;
+import io.muster.session.feature.CycleClock;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;

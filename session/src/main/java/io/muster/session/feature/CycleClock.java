@@ -1,4 +1,4 @@
-package io.muster.session;
+package io.muster.session.feature;
 
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
@@ -35,7 +35,7 @@ public final class CycleClock implements NanoClock, EpochClock
     }
 
     /** Starts a cycle. */
-    void update()
+    public void update()
     {
         nowNs = nanoClock.nanoTime();
         nowMs = epochClock.time();
