@@ -90,7 +90,7 @@ export function targetOf(target: JoinTarget): Values<'JoinRoom'> {
     return { ...'id' in target ? { instanceId: target.id } : { code: codeOf(target.code) }, joinData: target.joinData };
 }
 
-async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
+export async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
     for (let left = ATTEMPTS_MAX - 1; ; left--) {
         try {
             return await attempt();

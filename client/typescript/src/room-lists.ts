@@ -46,7 +46,7 @@ export function conditionsOf({ attributes = {}, tags = [] }: RoomFilter): Values
     }), ...tags.map(field => ({ field, test: 'TAGGED' as const }))];
 }
 
-function roomOf({ room }: { room: Uint8Array }): ListedRoom {
+export function roomOf({ room }: { room: Uint8Array }): ListedRoom {
     const listed = decode(room) as Message<'ListedRoom'>;
     const { seatsTaken, seatsMax, spectators, spectatorsMax, isLocked, isMatched } = listed;
     return {
@@ -73,7 +73,7 @@ export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [
     #refusals = 0;
 
     /** @internal */
-    constructor(session: Session, versions: Versions, game: AnyGame, values: Values<'WatchRooms'>) {
+    constructor(session: Session, versions: Versions, game: AnyGame, values: Values<'WatchRooms'>, read = roomOf) {
         super();
         const queryId = session.nextId();
         const subscribe = (): void => {
@@ -98,11 +98,13 @@ export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [
             }
         };
         subscribe();
+        session.watches.add(queryId);
         this.#stops = [
             session.on('Welcome', subscribe),
             session.on('second', () => this.#isSubscribed || subscribe()),
-            session.on('RoomsChanged', change => change.queryId === queryId && this.#onChanged(change)),
+            session.on('RoomsChanged', change => change.queryId === queryId && this.#onChanged(change, read)),
             session.on('Refused', refused => refused.queryId === queryId && onRefused(refused)),
+            () => session.watches.delete(queryId),
             () => session.send('UnwatchRooms', { queryId })];
     }
 
@@ -110,14 +112,14 @@ export class RoomWatch extends Emitter<{ change: [rooms: ListedRoom[]], error: [
         this.#stops.splice(0).forEach(stop => stop());
     }
 
-    #onChanged({ isReset, hasMore, removed, rooms }: Message<'RoomsChanged'>): void {
+    #onChanged({ isReset, hasMore, removed, rooms }: Message<'RoomsChanged'>, read: typeof roomOf): void {
         this.#isSubscribed = true;
         this.#refusals = 0;
         if (isReset) {
             this.#byId.clear();
         }
         removed.forEach(({ instanceId }) => this.#byId.delete(instanceId));
-        rooms.map(roomOf).forEach(room => this.#byId.set(room.id, room));
+        rooms.map(read).forEach(room => this.#byId.set(room.id, room));
         if (!hasMore) {
             this.rooms = [...this.#byId.values()].sort((a, b) => Number(BigInt(a.id) - BigInt(b.id)));
             this.emit('change', this.rooms);

@@ -5,7 +5,6 @@ import { Emitter } from './emitter.js';
 
 const SPECTATOR_SEAT = 254;
 const INPUTS_MAX = 256;
-const ACK_MS = 100;
 
 /** The game node sends Attached for each input after a gap. Inputs are not sent again within this time. */
 const REWIND_MS = 100;
@@ -43,6 +42,11 @@ export class Seat extends Emitter<{
     /** The unacknowledged inputs. */
     inputs: Input[] = [];
     inputSeq = 0;
+    outputSeq = 0;
+    stateSeq = 0;
+
+    /** The shortest time from an acknowledgement to the next OutputAck. */
+    ackMs = 100;
 
     /** True from a Leave on, and after the end. */
     isLeaving = false;
@@ -52,8 +56,8 @@ export class Seat extends Emitter<{
 
     readonly #link: SeatLink;
     #isNumbered: boolean;
-    #outputSeq = 0;
-    #stateSeq = 0;
+    /** True if Attached had no numbers, as before version 5. The first output and the first state then give theirs. */
+    #takesFirst = false;
     #sentSeq = 0;
     #resentSeq = 0;
     #resendMs = 0;
@@ -105,7 +109,7 @@ export class Seat extends Emitter<{
                 this.#resendMs = Math.max(this.#resendMs, performance.now() - RESENT_BURST_MS) + RESENT_INPUT_MS;
             }
             this.#sentSeq = inputSeq;
-            this.#link.send('Input', { ...this.#acks(), ackedOutputSeq: this.#outputSeq, inputSeq, payload });
+            this.#link.send('Input', { ...this.#acks(), ackedOutputSeq: this.outputSeq, inputSeq, payload });
         }
         this.#sentSeq = this.inputSeq;
         return true;
@@ -122,9 +126,9 @@ export class Seat extends Emitter<{
             this.flush();
         }
         this.emit('poll');
-        if (this.#isAckDue && performance.now() - this.#ackedMs >= ACK_MS) {
+        if (this.#isAckDue && performance.now() - this.#ackedMs >= this.ackMs) {
             const ackedTick = this.takesTicks ? this.reportTick?.() : 0;
-            this.#link.send('OutputAck', { ...this.#acks(), outputSeq: this.#outputSeq, ackedTick });
+            this.#link.send('OutputAck', { ...this.#acks(), outputSeq: this.outputSeq, ackedTick });
         }
     }
 
@@ -140,12 +144,13 @@ export class Seat extends Emitter<{
         this.#progressMs = waiting.length < this.inputs.length ? performance.now() : this.#progressMs;
         this.inputs = waiting;
         this.#isAckDue = true;
-        if (packet.message === 'Output' && packet.outputSeq === this.#outputSeq + 1) {
-            this.#outputSeq++;
+        if (packet.message === 'Output' &&
+            (packet.outputSeq === this.outputSeq + 1 || this.#takesFirst && !this.outputSeq)) {
+            this.outputSeq = packet.outputSeq;
             this.emit('output', packet);
         } else if (packet.message === 'State') {
-            const isNext = packet.stateSeq > this.#stateSeq && packet.previousStateSeq <= this.#stateSeq;
-            this.#stateSeq = isNext ? packet.stateSeq : this.#stateSeq;
+            const isNext = packet.stateSeq > this.stateSeq && packet.previousStateSeq <= this.stateSeq;
+            this.stateSeq = isNext || this.#takesFirst && !this.stateSeq ? packet.stateSeq : this.stateSeq;
             this.emit('state', packet);
         } else if (packet.message === 'Attached' && performance.now() - this.#rewoundMs >= REWIND_MS) {
             this.#rewind();
@@ -158,8 +163,9 @@ export class Seat extends Emitter<{
         this.code = code;
         this.inputSeq += ackedInputSeq;
         this.inputs.forEach(input => input.inputSeq += ackedInputSeq);
-        this.#outputSeq = ackedOutputSeq;
-        this.#stateSeq = ackedStateSeq;
+        this.#takesFirst = ackedOutputSeq < 0;
+        this.outputSeq = Math.max(0, ackedOutputSeq);
+        this.stateSeq = Math.max(0, ackedStateSeq);
     }
 
     #rewind(): void {
@@ -170,6 +176,6 @@ export class Seat extends Emitter<{
     #acks(): { instanceId: string, ackedStateSeq: number, eventSeq: number } {
         this.#isAckDue = false;
         this.#ackedMs = performance.now();
-        return { instanceId: this.instanceId, ackedStateSeq: this.#stateSeq, eventSeq: this.#link.eventSeq };
+        return { instanceId: this.instanceId, ackedStateSeq: this.stateSeq, eventSeq: this.#link.eventSeq };
     }
 }

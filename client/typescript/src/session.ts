@@ -23,6 +23,7 @@ export type ConnectionState = 'online' | 'reconnecting' | 'closed';
 /** The facets get each new message by its name. `userGone` precedes the closing, and a new user of the player. */
 type SessionEvents = { [N in Name]: [Message<N>] } & {
     connection: [ConnectionState, Refusal | undefined],
+    retry: [Code, sentence: string],
     seat: [Seat],
     second: [],
     userGone: [Refusal]
@@ -34,6 +35,11 @@ export class Session extends Emitter<SessionEvents> {
     takesTicks = false;
     seat?: Seat;
 
+    /** True if the first login follows the rules of a reconnect: it never gives up, and a kick is final. */
+    isReturn = false;
+
+    /** The ids of the open watches of rooms. */
+    readonly watches = new Set<number>();
     readonly connection: Connection;
     readonly welcomed = new Deferred<void>();
     readonly ended = new Deferred<Refusal>();
@@ -224,6 +230,9 @@ export class Session extends Emitter<SessionEvents> {
             case 'CallRefused': return this.#onCallRefused(message);
             case 'SeatGranted': return message.eventSeq > this.#restoredSeq ? this.#take(message) : undefined;
             case 'SeatClosed': return message.eventSeq > this.#restoredSeq ? this.#closeSeat(message) : undefined;
+            // The rate limit may have dropped the first UnwatchRooms.
+            case 'RoomsChanged':
+                return this.watches.has(message.queryId) ? undefined : this.send('UnwatchRooms', message);
             case 'Attached':
             case 'Output':
             case 'State': return message.instanceId === this.seat?.instanceId ? this.seat.onPacket(message) : undefined;
@@ -322,9 +331,10 @@ export class Session extends Emitter<SessionEvents> {
             return this.end('ACCOUNT_BANNED', '');
         }
         this.#isBanned = code === 'ACCOUNT_BANNED' && this.login.hasToken;
-        const isRefusedKey = code === 'KICKED' && this.userId === '0' && connection.failures === 0;
+        const isFirst = this.userId === '0' && !this.isReturn;
+        const isRefusedKey = code === 'KICKED' && isFirst && connection.failures === 0;
         if (FINAL_CODES.test(code) && !isRefusedKey && !this.#isBanned || this.#logout && !this.login.hasKey ||
-            this.userId === '0' && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
+            isFirst && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
             // The logout has deleted the user, and its confirmation was lost with the connection.
             const isLoggedOut = this.#logout && code === 'USER_UNKNOWN';
             this.end(isLoggedOut ? 'LOGGED_OUT' : code === 'NONE' ? 'CONNECTION_FAILED' : code, sentence);
@@ -338,6 +348,7 @@ export class Session extends Emitter<SessionEvents> {
                 this.state = 'reconnecting';
                 this.emit('connection', 'reconnecting', new Refusal(code, sentence));
             }
+            this.emit('retry', code, sentence);
         }
     }
 }
