@@ -16,6 +16,11 @@ interface Request {
     reply: Deferred<Message>;
 }
 
+/** True if a refusal is not the reply to its request. */
+export function isUndecided({ eventSeq, code }: Message<'Refused'>): boolean {
+    return !eventSeq && UNDECIDED_CODES.includes(code);
+}
+
 export class Requests {
     /** Oldest first. Each gets its number when it is first sent. */
     #pending: Request[] = [];
@@ -55,7 +60,7 @@ export class Requests {
 
     onReply(reply: Message & { requestSeq: number, eventSeq: number }): void {
         const request = this.#pending.find(({ requestSeq }) => requestSeq > 0 && requestSeq === reply.requestSeq);
-        if (request && reply.message === 'Refused' && !reply.eventSeq && UNDECIDED_CODES.includes(reply.code)) {
+        if (request && reply.message === 'Refused' && isUndecided(reply)) {
             request.isSent = false;
         } else if (request) {
             this.#pending = this.#pending.filter(it => it !== request);

@@ -6,13 +6,13 @@ source="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 app="$1"
 gzipped_max=32000
 
-mkdir "$app-sdk"
-cd "$app-sdk"
-cp -r "$source"/{src,test,README.md,package.json,package-lock.json,tsconfig.json,eslint.config.js} .
+mkdir -p "$app-sdk/typescript"
+cd "$app-sdk/typescript"
+cp -r "$source"/{src,plain,test,README.md,package.json,package-lock.json,tsconfig.json,eslint.config.js} .
 # This also builds the SDK, by its script "prepare".
 npm ci --prefer-offline --no-audit --no-fund
 PATH="$PWD/node_modules/.bin:$PATH"
-eslint src test
+npm run --silent lint
 node --no-warnings test/versions.mjs
 node --no-warnings test/connection.mjs
 node --no-warnings test/values.mjs
@@ -26,8 +26,11 @@ then
 fi
 
 npm run --silent bundle
-cmp bundle/muster-client.js "$source/bundle/muster-client.js" ||
-    { echo "the bundle is out of date: run 'npm run bundle' in client/typescript"; exit 1; }
+for bundle in bundle/muster-client.js ../src/main/js/player.mjs
+do
+    cmp "$bundle" "$source/$bundle" ||
+        { echo "$bundle is out of date: run 'npm run bundle' in client/typescript"; exit 1; }
+done
 gzipped="$(gzip < bundle/muster-client.js | wc -c)"
 echo "the SDK has $gzipped of at most $gzipped_max bytes, minified and gzipped"
 ((gzipped <= gzipped_max))

@@ -1,16 +1,3 @@
-/** The error with which the promises of a player are rejected. */
-export class Refusal extends Error
-{
-    name = 'Refusal';
+// The error with which the promises of a player are rejected. Its `code` never changes its meaning.
 
-    /**
-     * @param {string} code a RefusalCode of docs/reference/protocol.md, or REPLY_LOST. Codes never change their
-     * meaning.
-     * @param {string} [sentence] for people. It may be the text of a game or an operator.
-     */
-    constructor(code, sentence)
-    {
-        super(sentence || code);
-        this.code = code;
-    }
-}
+export { Refusal } from './player.mjs';

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
 import { keywordOf, wordOf } from '../../../../client/src/main/js/keyword.mjs';
-import { Login } from '../../../../client/src/main/js/login.mjs';
+import { Refusal } from '../../../../client/src/main/js/refusal.mjs';
 import { Schema } from '../../../../client/src/main/js/sbe.mjs';
 import { ObservedPlayer } from './observed-player.mjs';
 
@@ -31,6 +31,7 @@ globalThis.WebSocket = class
     send(bytes)
     {
         this.sent.push(schema.decode(bytes));
+        this.onSent?.();
     }
 
     close()
@@ -43,9 +44,17 @@ globalThis.WebSocket = class
         this.onmessage({ data: schema.encode(name, values).buffer });
     }
 
-    welcome(values)
+    /** Returns the message with which the player logs in. */
+    async open()
     {
         this.onopen();
+        await new Promise(resolve => setImmediate(resolve));
+        return this.sent.at(-1);
+    }
+
+    async welcome(values)
+    {
+        await this.open();
         this.reply('Welcome', { userId: 1n, heartbeatMs: 60_000, key: 'key', ...values });
         return this;
     }
@@ -59,10 +68,10 @@ globalThis.WebSocket = class
 
 const nextSocket = () => new Promise(resolve => onSocket = resolve);
 
-function connect(who, url = 'ws://127.0.0.1/')
+function connect(who, url = 'ws://127.0.0.1/', deviceSecret = undefined)
 {
     const socket = nextSocket();
-    ada = new ObservedPlayer(schema, url, who);
+    ada = new ObservedPlayer(schema, url, who, deviceSecret);
     return socket;
 }
 
@@ -83,24 +92,22 @@ test('reads a message of an earlier version, which ends before the new data', ()
     assert.deepEqual([reason, text], ['LEFT', '']);
 });
 
-test('shows the secret of a device, whatever the identity contains', () =>
+test('shows the secret of a device, whatever the identity contains', async () =>
 {
-    let first;
-    new Login({ ...STORED, accountId: '9', token: btoa('token') }, new Uint8Array(16))
-        .enter({ enter: (name, values) => first = [name, values.kind] }, 0n, 1n);
-    assert.deepEqual(first, ['LoginAccount', 'DEVICE']);
+    const node = await connect({ ...STORED, accountId: '9', token: btoa('token') }, undefined, new Uint8Array(16));
+    const { message, kind } = await node.open();
+    assert.deepEqual([message, kind], ['LoginAccount', 'DEVICE']);
 });
 
 test('marks each return as automatic, and forgets the token at a logout', async () =>
 {
-    const node = (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome({ loginId: 4n });
+    const node = await (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome({ loginId: 4n });
     const entries = [node.sent.find(sent => sent.message === 'Resume')];
     ada.player.interrupt(0);
     for (const code of ['USER_UNKNOWN', 'USER_MOVED'])
     {
         const next = await nextSocket();
-        next.onopen();
-        entries.push(next.sent.at(-1));
+        entries.push(await next.open());
         next.reply('Refused', { code });
     }
 
@@ -112,7 +119,7 @@ test('marks each return as automatic, and forgets the token at a logout', async 
 
 test('ends the token just before a logout', async () =>
 {
-    const node = (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome({ loginId: 4n });
+    const node = await (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome({ loginId: 4n });
     const ended = ada.player.logout();
 
     assert.deepEqual(node.sent.slice(-2).map(sent => sent.message), ['EndToken', 'Logout']);
@@ -122,7 +129,7 @@ test('ends the token just before a logout', async () =>
 
 test('keeps a restored seat when events of an earlier seat in the same instance arrive again', async () =>
 {
-    const node = (await connect(STORED)).welcome({ ...SEATED, eventSeq: 3n });
+    const node = await (await connect(STORED)).welcome({ ...SEATED, eventSeq: 3n });
     const { seat } = ada.player;
     node.reply('SeatClosed', { ...SEATED, eventSeq: 2n, reason: 'LEFT' });
     node.reply('SeatGranted', { ...SEATED, eventSeq: 3n });
@@ -134,18 +141,19 @@ test('keeps a restored seat when events of an earlier seat in the same instance 
 
 test('numbers early inputs after a reload when Attached arrives, and only then leaves', async () =>
 {
-    const node = (await connect(STORED)).welcome(SEATED);
+    const node = await (await connect(STORED)).welcome(SEATED);
     ada.player.input('last');
     ada.player.request('Leave', { instanceId: 5 });
     assert.deepEqual(node.play, []);
 
     node.reply('Attached', { ...SEATED, ackedInputSeq: 40n });
+    await new Promise(resolve => node.onSent = resolve);
     assert.deepEqual(node.play, ['Input 41', 'Leave 41']);
 });
 
 test('continues at the first output if an earlier game node gives no number', async () =>
 {
-    const node = (await connect(STORED)).welcome(SEATED);
+    const node = await (await connect(STORED)).welcome(SEATED);
     node.reply('Attached', { ...SEATED, ackedOutputSeq: -(2n ** 63n) });
     [8n, 10n, 9n].forEach(outputSeq => node.reply('Output', { ...SEATED, outputSeq }));
 
@@ -154,11 +162,11 @@ test('continues at the first output if an earlier game node gives no number', as
 
 test('repeats an undecided request with its number', async () =>
 {
-    const node = (await connect('Ada')).welcome({ requestSeq: 6n });
+    const node = await (await connect('Ada')).welcome({ requestSeq: 6n });
     const seat = ada.player.rooms.create('puppet');
     node.reply('Refused', { requestSeq: 7n, code: 'MASTER_UNAVAILABLE' });
     ada.player.interrupt(0);
-    const next = (await nextSocket()).welcome({ requestSeq: 6n });
+    const next = await (await nextSocket()).welcome({ requestSeq: 6n });
     assert.equal(next.sent.at(-1).requestSeq, 7n);
 
     next.reply('SeatGranted', { ...SEATED, requestSeq: 7n, eventSeq: 1n });
@@ -167,21 +175,21 @@ test('repeats an undecided request with its number', async () =>
 
 test('takes its seat from the next Welcome when the mailbox has dropped the reply', async () =>
 {
-    const node = (await connect('Ada')).welcome();
+    const node = await (await connect('Ada')).welcome();
     const reply = ada.player.rooms.create('puppet');
     const next = nextSocket();
     node.reply('Resync', { eventSeq: 9n, requestSeq: 1n });
     await assert.rejects(reply, { code: 'REPLY_LOST' });
 
-    (await next).welcome({ ...SEATED, eventSeq: 9n, requestSeq: 1n });
+    await (await next).welcome({ ...SEATED, eventSeq: 9n, requestSeq: 1n });
     assert.equal((await ada.next('SeatGranted')).instanceId, 5n);
 });
 
 test('reports the loss of its seat when it returns as a new user', async () =>
 {
-    (await connect(STORED)).welcome(SEATED);
+    await (await connect(STORED)).welcome(SEATED);
     ada.player.interrupt(0);
-    (await nextSocket()).welcome({ userId: 2n });
+    await (await nextSocket()).welcome({ userId: 2n });
 
     assert.equal((await ada.next('SeatClosed')).reason, 'USER_GONE');
     assert.equal(ada.player.seat, null);
@@ -189,7 +197,7 @@ test('reports the loss of its seat when it returns as a new user', async () =>
 
 test('does not follow a move to a node without TLS', async () =>
 {
-    const node = (await connect('Ada', 'wss://127.0.0.1/')).welcome();
+    const node = await (await connect('Ada', 'wss://127.0.0.1/')).welcome();
     node.reply('SessionNodes', { nodes: [{ nodeId: 2 }], webSocketUrls: [{ nodeId: 2, url: 'ws://127.0.0.2/' }] });
     node.reply('MoveToNode', { nodeId: 2 });
     node.reply('Closing', { code: 'NODE_STOPPING' });
@@ -199,7 +207,7 @@ test('does not follow a move to a node without TLS', async () =>
 
 test('packs the UUIDs of a list that would not fit a ticket', async () =>
 {
-    const node = (await connect('Ada')).welcome();
+    const node = await (await connect('Ada')).welcome();
     const uuids = Array.from({ length: 20 }, (_, i) => `00000000-0000-0000-0000-0000000000${10 + i}`);
 
     ada.player.tickets.submit('duel', { attributes: { avoid: ['Bo', ...uuids] } });
@@ -213,33 +221,85 @@ test('packs the UUIDs of a list that would not fit a ticket', async () =>
 
 test('refuses arguments above their limits without sending them', async () =>
 {
-    const node = (await connect('Ada')).welcome();
+    const node = await (await connect('Ada')).welcome();
     const { rooms, tickets } = ada.player;
 
     await assert.rejects(rooms.join(5n, new Uint8Array(257)), /joinData may have 256 bytes, not 257/);
     await assert.rejects(rooms.joinByCode('abc'), { code: 'CODE_UNKNOWN' });
     await assert.rejects(rooms.find('puppet', { tags: [...'abcdefg'] }), /conditions may have 6 entries/);
     assert.throws(() => tickets.submit([...'abcde']), /queues may have 4 entries/);
-    assert.deepEqual(node.sent.map(sent => sent.message), ['CheckIn', 'Login']);
+    assert.deepEqual(node.sent.map(sent => sent.message), ['CheckIn', 'Login', 'PlayerHeartbeat']);
+});
+
+test('keeps trying its first connection, and reports each attempt', async t =>
+{
+    t.mock.method(Math, 'random', () => 0);
+    let node = await connect('Ada', 'wss://127.0.0.1/');
+    for (let attempt = 0; attempt < 5; attempt++)
+    {
+        node.onclose();
+        assert.equal(ada.player.state, 'reconnecting');
+        node = await nextSocket();
+    }
+    await node.welcome();
+
+    assert.deepEqual(ada.messages.map(({ message, code }) => code ?? message), [...Array(5).fill('NONE'), 'Welcome']);
+});
+
+test('keeps every digit of a balance and of an attribute', async () =>
+{
+    const node = await (await connect('Ada')).welcome();
+    const value = 2n ** 60n + 1n;
+    const balances = ada.player.balances();
+    node.reply('BalancesRead', { ...node.sent.at(-1), balances: [{ asset: 'coins', amount: value }] });
+    const page = ada.player.rooms.find('puppet');
+    const room = schema.encode('ListedRoom', { attributes: [{ name: keywordOf('seed'), kind: 'INTEGER', value }] });
+    node.reply('RoomsFound', { ...node.sent.at(-1), rooms: [{ room }] });
+
+    assert.deepEqual([(await balances).get('coins'), (await page).rooms[0].attributes.seed], [value, value]);
+});
+
+test('ends a stopped watch again if its changes still arrive', async () =>
+{
+    const node = await (await connect('Ada')).welcome();
+    const watch = ada.player.rooms.watch('puppet', {}, assert.fail);
+    watch.stop();
+    node.reply('RoomsChanged', node.sent.at(-1));
+
+    assert.deepEqual(node.sent.slice(-3).map(sent => sent.message), ['WatchRooms', 'UnwatchRooms', 'UnwatchRooms']);
+    await watch.ended;
+});
+
+test('ends its ticket and its requests when it is closed', async () =>
+{
+    await (await connect('Ada')).welcome();
+    const ticketId = ada.player.tickets.submit('duel');
+    const seat = ada.player.rooms.join(5n);
+    ada.player.close();
+
+    assert.deepEqual(ada.messages.slice(1), [
+        { message: 'TicketEnded', eventSeq: 0n, ticketId, code: 'NOT_LOGGED_IN' },
+        { message: 'Disconnected', code: 'NOT_LOGGED_IN', sentence: 'The application has closed the player' }]);
+    await assert.rejects(seat, Refusal);
 });
 
 for (const release of ['25af58f2', '93ca4c75'])
 {
-    test(`continues the identities that ${release} has stored`, () =>
+    test(`continues the identities that ${release} has stored`, async () =>
     {
         const file = new URL(`../../../../client/releases/${release}/storage-javascript.json`, import.meta.url);
         const { visitor, device } = JSON.parse(readFileSync(file, 'utf8'));
         const shown = [];
-        const connection = {
-            enter: (name, { key, secret, clientId }) =>
-                shown.push(name === 'Login' ? String(clientId) : Buffer.from(key ?? secret).toString('base64'))
-        };
 
-        for (const login of [new Login(visitor), new Login(device)])
+        for (const identity of [visitor, device])
         {
-            login.enter(connection, 0n, 1n);
-            login.onLoss('USER_UNKNOWN');
-            login.enter(connection, 0n, 2n);
+            const node = await connect(identity);
+            assert.deepEqual(ada.player.identity, identity);
+            const { key } = await node.open();
+            node.reply('Refused', { code: 'USER_UNKNOWN' });
+            const { secret, clientId } = await (await nextSocket()).open();
+            shown.push(...[key, secret].map(it => it ? Buffer.from(it).toString('base64') : String(clientId)));
+            ada.player.close();
         }
 
         assert.deepEqual(shown, [visitor.key, visitor.clientId, device.key, device.token]);

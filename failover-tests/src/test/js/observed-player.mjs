@@ -5,7 +5,7 @@ import { Player } from '../../../../client/src/main/js/player.mjs';
 
 const HANG_MS = Number(process.env.HANG_MS ?? 60_000);
 
-/** @typedef {import('../../../../client/src/main/js/connection.mjs').Message} Message */
+/** @typedef {{message: string} & Record<string, any>} Message */
 
 export class ObservedPlayer
 {
@@ -21,8 +21,9 @@ export class ObservedPlayer
      * @param {import('../../../../client/src/main/js/sbe.mjs').Schema} schema
      * @param {string} url
      * @param {string | object} who
+     * @param {Uint8Array} [deviceSecret]
      */
-    constructor(schema, url, who)
+    constructor(schema, url, who, deviceSecret)
     {
         this.player = new Player(schema, url, who, message =>
         {
@@ -30,7 +31,7 @@ export class ObservedPlayer
                 message);
             this.#wake();
             this.onMessage(message);
-        });
+        }, deviceSecret);
     }
 
     /**
