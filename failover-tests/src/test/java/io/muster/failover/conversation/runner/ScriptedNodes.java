@@ -1,0 +1,206 @@
+package io.muster.failover.conversation.runner;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The clock and the three session nodes of a conversation. By themselves the nodes only answer CheckIn and keep up
+ * heartbeats. Each action of the client goes to an observer.
+ */
+final class ScriptedNodes
+{
+    private static final int PORT_BASE = 7_000;
+    private static final int HEARTBEAT_MS = 1_000;
+    private static final Phrase NODES = Phrase.parse("SessionNodes nodes=" + Stream.of("1", "2", "3")
+        .map((id) -> "[nodeId=# tcpPort=700# webSocketPort=700# host=127.0.0.1]".replace("#", id))
+        .collect(Collectors.joining()));
+
+    private final Map<String, NodeSocket> byId = new LinkedHashMap<>();
+    private final Map<String, NodeSocket> byName = new HashMap<>();
+    private final Queue<NodeSocket> unnamed = new ArrayDeque<>();
+    private final DriverProcess driver;
+    private final WireCodec codec;
+    private final Consumer<Phrase> observer;
+    private long nowMs;
+
+    private static final class NodeSocket
+    {
+        String id;
+        String name = "?";
+        boolean isOpen;
+        boolean isEnded;
+        boolean isHanging;
+        long sentMs;
+        long receivedMs;
+        /** 0 before Welcome. */
+        long heartbeatMs;
+    }
+
+    ScriptedNodes(final DriverProcess driver, final WireCodec codec, final Consumer<Phrase> observer)
+    {
+        this.driver = driver;
+        this.codec = codec;
+        this.observer = observer;
+    }
+
+    long nowMs()
+    {
+        return nowMs;
+    }
+
+    /** Names the oldest socket without a name. */
+    void name(final String name)
+    {
+        unnamed.element().name = name;
+        byName.put(name, unnamed.remove());
+    }
+
+    void open(final String name)
+    {
+        final NodeSocket socket = byName.get(name);
+        socket.isOpen = true;
+        socket.sentMs = nowMs;
+        execute("opened " + socket.id);
+    }
+
+    void hang(final String name)
+    {
+        byName.get(name).isHanging = true;
+    }
+
+    void drop(final String name)
+    {
+        final NodeSocket socket = byName.get(name);
+        socket.isEnded = true;
+        if (byId.containsKey(socket.id))
+        {
+            execute("closed " + socket.id);
+        }
+    }
+
+    /** After Closing the node closes the connection. */
+    void send(final String name, final Phrase message, final boolean isLater, final Variables variables)
+    {
+        final NodeSocket socket = byName.get(name);
+        Phrase.require(socket.isOpen && !socket.isEnded, name + " is not open");
+        socket.isEnded = message.word(0).equals("Closing");
+        if (message.fields().get("heartbeatMs") instanceof String interval)
+        {
+            socket.heartbeatMs = Long.parseLong(interval);
+            socket.receivedMs = nowMs;
+        }
+        deliver(socket, codec.encode(message, isLater, variables::resolve));
+        if (socket.isEnded)
+        {
+            drop(name);
+        }
+    }
+
+    void advance(final long ms)
+    {
+        nowMs += ms;
+        execute("advance " + ms);
+        for (final NodeSocket socket : List.copyOf(byId.values()))
+        {
+            if (!socket.isEnded && socket.heartbeatMs > 0 && nowMs - socket.receivedMs > socket.heartbeatMs)
+            {
+                throw new IllegalArgumentException(
+                    "expected a message on " + socket.name + " every " + socket.heartbeatMs + " ms, but none came");
+            }
+            if (nowMs - socket.sentMs >= HEARTBEAT_MS)
+            {
+                answer(socket, Phrase.of("SessionHeartbeat"));
+            }
+        }
+    }
+
+    void execute(final String command)
+    {
+        final List<Runnable> answers = new ArrayList<>();
+        for (final String line : driver.execute(command))
+        {
+            try
+            {
+                onLine(Phrase.of(line.split(" +")), answers);
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                throw new IllegalArgumentException("the driver wrote '" + line + "', but " + ex.getMessage(), ex);
+            }
+        }
+        answers.forEach(Runnable::run);
+    }
+
+    private void onLine(final Phrase line, final List<Runnable> answers)
+    {
+        final NodeSocket socket = byId.get(line.word(1));
+        switch (line.word(0))
+        {
+            case "sees" -> observer.accept(line);
+            case "connect" ->
+            {
+                Phrase.require(socket == null && line.word(2).matches("\\d{1,5}"), "it needs a new socket and a port");
+                final NodeSocket added = new NodeSocket();
+                added.id = line.word(1);
+                byId.put(added.id, added);
+                unnamed.add(added);
+                observer.accept(Phrase.of("?", "connects", "" + (Integer.parseInt(line.word(2)) - PORT_BASE)));
+            }
+            case "close" ->
+            {
+                if (byId.remove(line.word(1)) != null && !socket.isEnded)
+                {
+                    socket.isEnded = true;
+                    observer.accept(Phrase.of(socket.name, "closes"));
+                }
+            }
+            case "send" ->
+            {
+                Phrase.require(socket != null && socket.isOpen, "that socket is not open");
+                onMessage(socket, codec.decode(HexFormat.of().parseHex(line.word(2))), answers);
+            }
+            default -> throw new IllegalArgumentException("a line begins with connect, send, close, sees or done");
+        }
+    }
+
+    private void onMessage(final NodeSocket socket, final Phrase message, final List<Runnable> answers)
+    {
+        socket.receivedMs = nowMs;
+        if (!socket.isEnded)
+        {
+            observer.accept(new Phrase(List.of(socket.name, ">", message.word(0)), message.fields()));
+        }
+        if (message.word(0).equals("CheckIn"))
+        {
+            answers.add(() -> answer(socket, NODES));
+        }
+        else if (message.word(0).equals("PlayerHeartbeat"))
+        {
+            answers.add(() -> answer(socket, new Phrase(List.of("SessionHeartbeat"), message.fields())));
+        }
+    }
+
+    private void answer(final NodeSocket socket, final Phrase message)
+    {
+        if (socket.isOpen && !socket.isEnded && !socket.isHanging)
+        {
+            deliver(socket, codec.encode(message, false, UnaryOperator.identity()));
+        }
+    }
+
+    private void deliver(final NodeSocket socket, final byte[] message)
+    {
+        socket.sentMs = nowMs;
+        execute("receive " + socket.id + " " + HexFormat.of().formatHex(message));
+    }
+}
