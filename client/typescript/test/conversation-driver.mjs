@@ -1,19 +1,10 @@
 // The verbs of the conversations in the SDK for TypeScript. It runs the bundle: client/conversations/run typescript
-import { ADDRESS, kill, see, serve } from './conversation-host.mjs';
+import { ADDRESS, GAME, kill, report, see, serve, textOf } from './conversation-host.mjs';
 import { connect } from '../bundle/muster-client.js';
 
-const GAME = 'arena';
-
-/** @param {Uint8Array} bytes */
-const textOf = bytes => new TextDecoder().decode(bytes);
 /** @param {{ id: string }[]} rooms */
 const idsOf = rooms => rooms.map(({ id }) => id);
 const nothing = () => [];
-
-/** Reports the end of a call. @type {<T>(verb: string, call: Promise<T>, wordsOf?: (value: T) => unknown) => void} */
-const report = (verb, call, wordsOf = nothing) => void call.then(
-    value => see(verb, 'ok', wordsOf(value)),
-    error => see(verb, error.isOutcomeUnknown ? 'unknown' : ['refused', error.code ?? error]));
 
 function newVerbs() {
     const items = new Map();
@@ -96,4 +87,4 @@ function newVerbs() {
     };
 }
 
-await serve(newVerbs, ['nearer']);
+await serve(newVerbs, ['nearer', 'banReason', 'stateAfterGap']);

@@ -3,6 +3,7 @@
 import { createInterface } from 'node:readline';
 
 export const ADDRESS = 'ws://127.0.0.1:7001/';
+export const GAME = 'arena';
 const START_MS = 1_000_000;
 
 /** @type {Set<{ dueMs: number, everyMs?: number, run: () => void }>} */
@@ -64,6 +65,14 @@ async function advance(ms) {
 export function see(...words) {
     lines.push(['sees', ...words].flat().join(' '));
 }
+
+/** Reports the end of a call. @type {<T>(verb: string, call: Promise<T>, wordsOf?: (value: T) => unknown) => void} */
+export const report = (verb, call, wordsOf = () => []) => void call.then(
+    value => see(verb, 'ok', wordsOf(value)),
+    error => see(verb, error.isOutcomeUnknown ? 'unknown' : ['refused', error.code ?? error]));
+
+/** @param {Uint8Array} bytes */
+export const textOf = bytes => new TextDecoder().decode(bytes);
 
 /** Ends the application as a killed process ends: its sockets close, and none of its code runs again. */
 export function kill() {

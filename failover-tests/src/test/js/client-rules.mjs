@@ -283,6 +283,24 @@ test('ends its ticket and its requests when it is closed', async () =>
     await assert.rejects(seat, Refusal);
 });
 
+test('shows a state once, and none after a gap', async () =>
+{
+    const node = await (await connect(STORED)).welcome(SEATED);
+    node.reply('Attached', SEATED);
+    [[2n, 0n], [2n, 0n], [5n, 4n], [4n, 2n]].forEach(([stateSeq, previousStateSeq]) =>
+        node.reply('State', { ...SEATED, stateSeq, previousStateSeq }));
+
+    assert.deepEqual(ada.all('State').map(state => state.stateSeq), [2n, 4n]);
+});
+
+test('ends at once when its account is banned', async () =>
+{
+    const node = await (await connect({ ...STORED, accountId: '9', token: btoa('token') })).welcome();
+    node.reply('Closing', { code: 'ACCOUNT_BANNED' });
+
+    assert.deepEqual([ada.player.state, ada.all('Disconnected')[0].code], ['closed', 'ACCOUNT_BANNED']);
+});
+
 for (const release of ['25af58f2', '93ca4c75'])
 {
     test(`continues the identities that ${release} has stored`, async () =>
