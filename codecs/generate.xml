@@ -26,7 +26,7 @@
             <arg value="${basedir}/src/main/sbe/muster.xml"/>
             <arg value="${basedir}/src/main/sbe/samples.xml"/>
         </java>
-        <!-- Our own generator: frame checks, printers and the sentences of refusals. -->
+        <!-- Our own generator: frame checks, printers, the sentences of refusals, and the requests of the Java SDK. -->
         <mkdir dir="${generator.classes}"/>
         <javac srcdir="${basedir}/src/generator/java" destdir="${generator.classes}" classpath="${sbe.classpath}"
                release="17" encoding="UTF-8" includeantruntime="false"/>
@@ -34,8 +34,8 @@
               classpath="${generator.classes}:${sbe.classpath}">
             <jvmarg line="--add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${jvm.options.quick}"/>
             <arg value="${sbe.output}"/>
-            <arg value="${sbe.output}/muster.sbeir"/>
-            <arg value="${sbe.output}/samples.sbeir"/>
+            <arg value="${basedir}/src/main/sbe/muster.xml"/>
+            <arg value="${basedir}/src/main/sbe/samples.xml"/>
         </java>
         <touch file="${sbe.output}/.stamp"/>
     </target>

@@ -133,6 +133,16 @@ namespace Muster
         public Task<string> ConfigAsync<TState>(Game<TState> game, string name) where TState : class =>
             _session.Versions.ConfigAsync(_session.Versions.Use(game), name);
 
+        /// <summary>Sends a copy of a plain message of docs/reference/protocol.md by its retry rule.</summary>
+        public async Task<TReply> RequestAsync<TReply>(IPlainRequest<TReply> request) where TReply : Message
+        {
+            Message copy = Message.Decode(((Message)request).Encode())!;
+            // An older node would refuse the message without its number.
+            return copy.SinceVersion > _session.SchemaVersion ?
+                throw new RefusalException(RefusalCode.TemplateUnknown) :
+                await _session.RequestAsync((IRequest<TReply>)copy);
+        }
+
         /// <summary>Drops the connection as a failing network would, to test a game.</summary>
         public void Interrupt() => _session.Interrupt();
 

@@ -15,8 +15,7 @@ namespace Muster
             : base(sentence.Length > 0 ? sentence : Schema.SentenceOf(code))
         {
             Code = code;
-            UntilMs = code is RefusalCode.Overloaded or RefusalCode.ConnectionsFull ?
-                DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() + OverloadMs : 0;
+            UntilMs = RefusalClass.Overload(code) ? DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() + OverloadMs : 0;
         }
 
         public RefusalCode Code { get; }

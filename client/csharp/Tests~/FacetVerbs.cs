@@ -40,6 +40,7 @@ namespace Muster.Driver
             (Friends friends, Party party, Guild guild) = (_client.Friends, _client.Party, _client.Guild);
             return verb switch
             {
+                "request" => await RequestVerb.RunAsync(_client, a, b),
                 "rooms.joinOrCreate" => await TakeAsync(_client.Rooms.JoinOrCreateAsync(Game)),
                 "rooms.spectate" => await TakeAsync(_client.Rooms.SpectateAsync(Game, a)),
                 "rooms.travel" => await TakeAsync(_client.Rooms.EnterAsync(Game, Number(a))),

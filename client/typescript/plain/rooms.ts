@@ -43,7 +43,7 @@ export class Rooms {
     async find(gameType: string, filter: ListOptions & { afterInstanceId?: bigint } = {}):
         Promise<{ rooms: object[], hasMore: boolean }> {
         const values = { ...this.#queryOf(gameType, filter), afterInstanceId: String(filter.afterInstanceId ?? 0) };
-        const page = await withoutTimeout(() => this.#channel.session.call('FindRooms', values, 'RoomsFound'));
+        const page = await withoutTimeout(() => this.#channel.session.request('FindRooms', values));
         return { rooms: page.rooms.map(({ room }) => this.#listed(room)), hasMore: page.hasMore };
     }
 

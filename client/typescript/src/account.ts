@@ -1,10 +1,12 @@
-import type { Name, Values } from './codec.js';
+import type { RequestFor, Values } from './codec.js';
 import type { Messages } from './generated/protocol.js';
 import { proofOf, type Credential } from './login.js';
 import type { Code, Refusal } from './refusal.js';
 import type { Session } from './session.js';
 
 const PROFILES_PER_CALL = 200;
+
+type AccountCall = RequestFor<'AccountDescribed'>;
 
 export type AccountDescription = Omit<Messages['AccountDescribed'], 'callId'>;
 export type Profile = Messages['ProfilesRead']['profiles'][0];
@@ -25,7 +27,7 @@ export class Account {
 
     /** Shows a credential again. After the refusal CREDENTIAL_REQUIRED, call this method and repeat the change. */
     async confirm(credential: Credential): Promise<void> {
-        await this.session.call('ConfirmCredential', await proofOf(credential), 'CredentialConfirmed');
+        await this.session.request('ConfirmCredential', await proofOf(credential));
     }
 
     /** Mails a code to the address of the account, unless that address is verified. */
@@ -74,8 +76,8 @@ export class Account {
     }
 
     /** The application does not know the credential of a guest, so the SDK shows that credential. */
-    #call<N extends Name>(name: N, values: Values<N>): Promise<AccountDescription> {
-        const call = (): Promise<AccountDescription> => this.session.call(name, values, 'AccountDescribed');
+    #call<N extends AccountCall>(name: N, values: Values<N>): Promise<AccountDescription> {
+        const call = (): Promise<AccountDescription> => this.session.request(name, values);
         return call().catch(async (refusal: Refusal) => {
             const { device } = this.session.login;
             if (refusal.code !== 'CREDENTIAL_REQUIRED' || !device) {
@@ -90,7 +92,7 @@ export class Account {
     }
 
     /** The closing that the call causes may overtake its reply. */
-    async #closingCall<N extends Name>(closing: Code, name: N, values: Values<N>): Promise<void> {
+    async #closingCall<N extends AccountCall>(closing: Code, name: N, values: Values<N>): Promise<void> {
         await this.#call(name, values).catch((refusal: Refusal) => {
             if (refusal.code !== closing) {
                 throw refusal;
@@ -110,12 +112,12 @@ export class Profiles {
         const profiles: Profile[] = [];
         while (rest.length > 0) {
             const accounts = rest.splice(0, PROFILES_PER_CALL);
-            profiles.push(...(await this.session.call('ReadProfiles', { accounts }, 'ProfilesRead')).profiles);
+            profiles.push(...(await this.session.request('ReadProfiles', { accounts })).profiles);
         }
         return profiles;
     }
 
     async find(name: string): Promise<Profile | undefined> {
-        return (await this.session.call('FindProfile', { name }, 'ProfilesRead')).profiles[0];
+        return (await this.session.request('FindProfile', { name })).profiles[0];
     }
 }

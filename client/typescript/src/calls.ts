@@ -1,6 +1,7 @@
 // Calls to world nodes and queries of the replicas. No node stores one, so each is repeated until it has a reply.
 
 import type { Message, Name, Values } from './codec.js';
+import { hasClass, LAYOUTS, TEMPORARY } from './generated/protocol.js';
 import { Deferred, Refusal, withUnknownOutcome, type Code } from './refusal.js';
 
 const CALLS_MAX = 256;
@@ -9,8 +10,6 @@ const CALLS_MAX = 256;
 const SENT_MAX = 8;
 const ATTEMPTS_MAX = 12;
 const REPEAT_MS = 1_000;
-const TEMPORARY_CODES: Code[] =
-    ['RATE_LIMITED', 'AUTH_BUSY', 'MASTER_UNAVAILABLE', 'POSITION_NOT_REACHED', 'QUERIES_FULL'];
 
 interface Call {
     id: number;
@@ -29,12 +28,7 @@ interface Call {
 
 /** True if a refused call, query or login is repeated. */
 export function isTemporary({ code, untilMs }: { code: Code, untilMs?: number }): boolean {
-    return TEMPORARY_CODES.includes(code) || code === 'NO_WORLD_NODE' && Boolean(untilMs);
-}
-
-/** The store may have taken a chat message or a call of a service before it went away. */
-function isUndecided({ name }: Call, code: Code): boolean {
-    return (name === 'SendChat' || name === 'CallService') && code === 'STORE_AWAY';
+    return hasClass(code, TEMPORARY) && (code !== 'NO_WORLD_NODE' || Boolean(untilMs));
 }
 
 export class Calls {
@@ -89,8 +83,9 @@ export class Calls {
             this.#take(call).resolve(reply);
         } else if (call && (reply.message === 'Refused' || reply.message === 'CallRefused') &&
             !isTemporary(reply) && !(call.isWrite && reply.code === 'NO_WORLD_NODE')) {
+            const [, , , , , unknownAfter] = LAYOUTS[call.name];
             this.#take(call).reject('detail' in reply ?
-                new Refusal(reply.code, reply.detail, reply.untilMs, isUndecided(call, reply.code)) :
+                new Refusal(reply.code, reply.detail, reply.untilMs, reply.code === unknownAfter) :
                 new Refusal(reply.code, reply.sentence));
         }
         this.send();

@@ -1,15 +1,14 @@
 import type { Message } from './codec.js';
 import { Emitter } from './emitter.js';
-import type { ChatKind, Messages } from './generated/protocol.js';
+import { hasClass, OUTAGE, type ChatKind, type Messages } from './generated/protocol.js';
 import { randomId } from './login.js';
-import { Refusal, type Code } from './refusal.js';
+import { Refusal } from './refusal.js';
 import type { Session } from './session.js';
 
 const PAGE_MESSAGES = 50;
 const NEWEST = Number.MAX_SAFE_INTEGER;
 const EARLY_MAX = 256;
 const RETRY_MS = 1_000;
-const PASSING_CODES: Code[] = ['STORE_AWAY', 'NO_WORLD_NODE', 'CALL_TIMED_OUT', 'CALLS_TOO_MANY'];
 
 /** A channel by its name, that of a guild, a party or a room by its id, or one of the account itself. */
 export type Channel =
@@ -118,7 +117,7 @@ export class ChatReader extends Emitter<{
             try {
                 this.#resumeAfter(await (this.#isFollowed ? this.#catchUp() : this.#follow()) ? 0 : RETRY_MS);
             } catch (error) {
-                if (PASSING_CODES.includes((error as Refusal).code)) {
+                if (hasClass((error as Refusal).code, OUTAGE)) {
                     this.#resumeAfter(RETRY_MS);
                 } else {
                     this.#end(error as Refusal);
@@ -135,7 +134,7 @@ export class ChatReader extends Emitter<{
     }
 
     async #follow(): Promise<boolean> {
-        this.channelId = (await this.session.call('FollowChat', addressOf(this.channel), 'ChatFollowed')).channelId;
+        this.channelId = (await this.session.request('FollowChat', addressOf(this.channel))).channelId;
         return this.#isFollowed = this.#isReadNeeded = true;
     }
 
@@ -155,7 +154,7 @@ export class ChatReader extends Emitter<{
 
     #read(messagesMax: number): Promise<Message<'ChatRead'>> {
         const page = { ...addressOf(this.channel), number: this.#delivered, isAscending: true, messagesMax };
-        return this.session.call('ReadChat', page, 'ChatRead');
+        return this.session.request('ReadChat', page);
     }
 
     #deliver(number: number, entry: Entry | undefined): void {
@@ -207,7 +206,7 @@ export class Chat {
     send(to: Exclude<Channel, string> | { account: string }, text: string): Promise<number> {
         const address = 'account' in to ? { kind: 'INBOX' as const, key: to.account } : addressOf(to);
         const message = { ...address, text, messageId: String(++this.#lastMessageId) };
-        const stored = this.#sent.then(() => this.session.call('SendChat', message, 'ChatStored'));
+        const stored = this.#sent.then(() => this.session.request('SendChat', message));
         this.#sent = stored.catch(() => undefined);
         return stored.then(({ number }) => number);
     }
@@ -215,18 +214,18 @@ export class Chat {
     /** Reads earlier messages. @param before by default the page has the newest. */
     async history(channel: Channel, before = NEWEST, messagesMax = PAGE_MESSAGES): Promise<ChatPage> {
         const { entries, channelId, reached, hasMore, last, seen, unread } =
-            await this.session.call('ReadChat', { ...addressOf(channel), number: before, messagesMax }, 'ChatRead');
+            await this.session.request('ReadChat', { ...addressOf(channel), number: before, messagesMax });
         const messages = entries.filter(({ kind }) => kind !== 'REMOVAL').map(entry => ({ ...entry, channelId }));
         return { messages, reached, hasMore, last, seen, unread };
     }
 
     async markRead(kind: 'INBOX' | 'NOTIFICATIONS', number: number): Promise<void> {
-        await this.session.call('MarkChatRead', { kind, number }, 'ChatStored');
+        await this.session.request('MarkChatRead', { kind, number });
     }
 
     /** Reports a message to the moderators, and returns the id of the report. */
     async report({ channelId, number }: ChatMessage, reason: string): Promise<string> {
-        return (await this.session.call('ReportMessage', { channelId, number, reason }, 'MessageReported')).reportId;
+        return (await this.session.request('ReportMessage', { channelId, number, reason })).reportId;
     }
 
     /** Names that differ in case have one id, so another reader may still need the channel. */
@@ -235,7 +234,7 @@ export class Chat {
         this.#followed = this.#followed.then((): unknown => {
             const { channelId } = reader;
             const isUsed = !channelId || [...this.#readers].some(it => it.channelId === channelId);
-            return isUsed || this.session.call('UnfollowChat', { channelId }, 'ChatFollowed');
+            return isUsed || this.session.request('UnfollowChat', { channelId });
         }).catch(() => undefined);
     }
 }

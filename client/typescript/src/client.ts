@@ -1,10 +1,11 @@
 import { Account, Profiles } from './account.js';
 import { Chat } from './chat.js';
+import type { Reply, Values } from './codec.js';
 import type { SessionNode } from './connection.js';
 import { Emitter } from './emitter.js';
 import { Entries, targetOf, type AskForSeat, type JoinOptions, type JoinTarget } from './entries.js';
 import { Friends } from './friends.js';
-import type { Messages } from './generated/protocol.js';
+import { LAYOUTS, type Messages, type PlainReplies } from './generated/protocol.js';
 import { Guild } from './guild.js';
 import { Leaderboards } from './leaderboards.js';
 import { leaveCopiedTab, Login, type Auth, type Storage } from './login.js';
@@ -243,6 +244,16 @@ export class Client extends Entries {
             signal?.removeEventListener('abort', cancel);
         });
         return roomOf(this.#session, this.#rooms.latest, game);
+    }
+
+    /** Sends a plain message of docs/reference/protocol.md by its retry rule, and returns its reply. */
+    async request<N extends keyof PlainReplies>(name: N, values: Values<N> = {}): Promise<Reply<N>> {
+        const [, , , plainSince = -1] = LAYOUTS[name] ?? [];
+        // An older node would refuse the message without its number.
+        if (plainSince < 0 || plainSince > this.#session.schemaVersion) {
+            throw new Refusal('TEMPLATE_UNKNOWN');
+        }
+        return this.#session.request(name, values);
     }
 
     /** Drops the connection as a failing network would, to test a game. */

@@ -1,11 +1,16 @@
 // Encodes and decodes the messages of players, by their generated layouts.
 
-import { LAYOUTS, SCHEMA_ID, SCHEMA_VERSION, type Messages } from './generated/protocol.js';
+import { LAYOUTS, SCHEMA_ID, SCHEMA_VERSION, type Messages, type Replies } from './generated/protocol.js';
 import { keywordOf, wordOf } from './keyword.js';
 import type { Kind, Layout } from './layout.js';
 
 export type Name = keyof Messages;
 export type Message<N extends Name = Name> = { [K in N]: { message: K } & Messages[K] }[N];
+
+export type Reply<N extends keyof Replies> = Message<Replies[N]>;
+
+/** The names of the requests that have the reply R. */
+export type RequestFor<R extends Name> = { [N in keyof Replies]: Replies[N] extends R ? N : never }[keyof Replies];
 
 /** The values of a message to send. What is left out is zero or empty. */
 export type Values<N extends Name> = { [K in keyof Messages[N]]?: Loose<Messages[N][K]> };
@@ -123,13 +128,15 @@ export function decode(frame: Uint8Array): Message | undefined {
     };
     const length = short();
     const message = NAMES.get(short());
-    at = HEADER_BYTES;
+    at = HEADER_BYTES - 2;
+    const schemaVersion = short();
     const decoded = message && { message, ...read(LAYOUTS[message][1], length) } as Message;
     // A node of 0.4, whose header ends with the version 6, does not count unread messages.
-    if (decoded?.message === 'ChatRead' && unsigned(frame.subarray(HEADER_BYTES - 2, HEADER_BYTES)) < 7) {
+    if (decoded?.message === 'ChatRead' && schemaVersion < 7) {
         decoded.unread = decoded.last - decoded.seen;
     }
-    return decoded;
+    // The version is for the session, and no field that a copy of the message should have.
+    return message === 'Welcome' ? Object.defineProperty(decoded, 'schemaVersion', { value: schemaVersion }) : decoded;
 }
 
 function unsigned(bytes: Uint8Array): number {

@@ -1,16 +1,14 @@
 // The ways into a room, for one player or for a whole party.
 
-import type { Bytes, Name, Values } from './codec.js';
+import type { Bytes, RequestFor, Values } from './codec.js';
+import { hasClass, LOST_RACE } from './generated/protocol.js';
 import { keywordOf } from './keyword.js';
-import { Refusal, type Code } from './refusal.js';
+import { Refusal } from './refusal.js';
 import type { Game, Room } from './room.js';
 import { conditionsOf, type RoomFilter } from './room-lists.js';
 import { nameOf } from './versions.js';
 
 const ATTEMPTS_MAX = 4;
-
-/** The master has chosen a room that has closed before its game could answer. */
-const RACE_CODES: Code[] = ['INSTANCE_LOCKED', 'INSTANCE_ENDED', 'INSTANCE_FULL'];
 
 export interface JoinOptions {
     /** Up to 256 bytes about the player, for the game. */
@@ -37,8 +35,8 @@ export interface CreateOptions extends RoomOptions {
 export type JoinTarget = ({ id: string } | { code: string }) & JoinOptions;
 
 /** Sends a request whose reply is a seat, and returns the room of that seat. */
-export type AskForSeat = <N extends Name, S, I, E>(game: Game<S, I, E>, name: N, values: Values<N>) =>
-    Promise<Room<S, I, E>>;
+export type AskForSeat = <N extends RequestFor<'SeatGranted'>, S, I, E>(
+    game: Game<S, I, E>, name: N, values: Values<N>) => Promise<Room<S, I, E>>;
 
 /** Returns a code as the master knows it. Case, blanks and hyphens do not matter. */
 export function codeOf(typed: string): string {
@@ -90,12 +88,13 @@ export function targetOf(target: JoinTarget): Values<'JoinRoom'> {
     return { ...'id' in target ? { instanceId: target.id } : { code: codeOf(target.code) }, joinData: target.joinData };
 }
 
-export async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
+export /** Asks again if the master has chosen a room that has closed before its game could answer. */
+async function retrying<T>(attempt: () => Promise<T>): Promise<T> {
     for (let left = ATTEMPTS_MAX - 1; ; left--) {
         try {
             return await attempt();
         } catch (error) {
-            if (left === 0 || !RACE_CODES.includes((error as Refusal).code)) {
+            if (left === 0 || !hasClass((error as Refusal).code, LOST_RACE)) {
                 throw error;
             }
         }

@@ -47,7 +47,7 @@ export class Friends extends Emitter<{ change: [list: FriendList], presence: [pr
     }
 
     async list(): Promise<FriendList> {
-        return listOf(await this.#session.call('ListFriends', {}, 'FriendsListed'));
+        return listOf(await this.#session.request('ListFriends', {}));
     }
 
     request(accountId: string): Promise<FriendList> {
@@ -79,7 +79,7 @@ export class Friends extends Emitter<{ change: [list: FriendList], presence: [pr
     }
 
     async #change(action: FriendAction, accountId: string): Promise<FriendList> {
-        return listOf(await this.#session.write('ChangeFriend', [{ action, accountId }], 'FriendsListed'));
+        return listOf(await this.#session.request('ChangeFriend', { action, accountId }));
     }
 
     #onList(list: FriendList): void {

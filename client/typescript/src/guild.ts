@@ -76,8 +76,7 @@ export class Guild extends Emitter<{
 
     /** Returns the id of the new guild. */
     async create(name: string, admission: GuildAdmission = 'BY_APPLICATION'): Promise<string> {
-        const reply = await this.#session.request<'NameGuild', 'GuildRequestApplied'>('NameGuild', { name, admission });
-        return reply.guildId;
+        return (await this.#session.request('NameGuild', { name, admission })).guildId;
     }
 
     async rename(name: string): Promise<void> {
@@ -154,15 +153,15 @@ export class Guild extends Emitter<{
     async search(beginning: string, cursor = '0 0'): Promise<Page<ListedGuild>> {
         const [afterKey, afterGuildId] = cursor.split(' ');
         const prefix = textOf(bytesOf(fold(beginning)).subarray(0, PREFIX_BYTES_MAX)).replace(/\uFFFD$/, '');
-        const page = await this.#session.call(
-            'FindGuilds', { prefix, afterKey, afterGuildId, guildsMax: PAGE_ITEMS }, 'GuildsFound');
+        const page = await this.#session.request(
+            'FindGuilds', { prefix, afterKey, afterGuildId, guildsMax: PAGE_ITEMS });
         const next = page.afterGuildId === '0' ? undefined : `${page.afterKey} ${page.afterGuildId}`;
         return { items: page.guilds, next };
     }
 
     async roster(guildId?: string, cursor = '0'): Promise<Roster> {
-        const page = await this.#session.call('FindGuildRoster',
-            { guildId: guildId ?? this.#id, afterNumber: Number(cursor), membersMax: PAGE_ITEMS }, 'GuildRosterFound');
+        const page = await this.#session.request('FindGuildRoster',
+            { guildId: guildId ?? this.#id, afterNumber: Number(cursor), membersMax: PAGE_ITEMS });
         const ranks = page.ranks.map(({ name, permissions }) => ({ name, permissions: permissionsOf(permissions) }));
         return { ...page, ranks, next: page.afterNumber ? String(page.afterNumber) : undefined };
     }
@@ -170,13 +169,12 @@ export class Guild extends Emitter<{
     /** Returns the open invitations or applications of the account, or those of its guild. */
     async offers(kind: 'INVITE' | 'APPLY', of: 'account' | 'guild'): Promise<GuildOffer[]> {
         const guildId = of === 'guild' ? this.#id : '0';
-        return (await this.#session.call('FindGuildOffers', { guildId, kind }, 'GuildOffersFound')).offers;
+        return (await this.#session.request('FindGuildOffers', { guildId, kind })).offers;
     }
 
     /** Returns the changes of the guild, newest first. */
     async audit(cursor = '0'): Promise<Page<GuildChange>> {
-        const page = await this.#session.call(
-            'ReadGuildAudit', { guildId: this.#id, beforeNumber: Number(cursor) }, 'GuildAuditRead');
+        const page = await this.#session.request('ReadGuildAudit', { guildId: this.#id, beforeNumber: Number(cursor) });
         const items = page.entries.map(({ storedMs, change }) => {
             const decoded = decode(change) as Message<'GuildChanged'>;
             return { ...decoded, timeMs: decoded.timeMs || storedMs };
@@ -185,16 +183,16 @@ export class Guild extends Emitter<{
     }
 
     async balances(): Promise<Map<string, number>> {
-        return balancesOf(await this.#session.call('ReadGuildBalances', { guildId: this.#id }, 'BalancesRead'));
+        return balancesOf(await this.#session.request('ReadGuildBalances', { guildId: this.#id }));
     }
 
     read(name: string): Promise<StoredDocument | undefined> {
-        return readDocument(() => this.#session.call('ReadGuildDocument', { guildId: this.#id, name }, 'DocumentRead'));
+        return readDocument(() => this.#session.request('ReadGuildDocument', { guildId: this.#id, name }));
     }
 
     documents(): Promise<ListedDocument[]> {
         return listDocuments(afterName =>
-            this.#session.call('ListGuildDocuments', { guildId: this.#id, afterName }, 'DocumentsListed'));
+            this.#session.request('ListGuildDocuments', { guildId: this.#id, afterName }));
     }
 
     /** Returns the new version. */
@@ -219,11 +217,11 @@ export class Guild extends Emitter<{
 
     async #store(values: Values<'WriteGuildDocument'>): Promise<number> {
         const document = { ...values, guildId: this.#id };
-        return (await this.#session.write('WriteGuildDocument', [document], 'DocumentWritten')).version;
+        return (await this.#session.request('WriteGuildDocument', document)).version;
     }
 
     async #transfer(action: GuildAction, asset: string, amount: number): Promise<void> {
-        const result = this.#transferOf(await this.#session.request<'TransferGuildAsset', 'GuildRequestApplied'>(
+        const result = this.#transferOf(await this.#session.request(
             'TransferGuildAsset', { guildId: this.#id, action, asset, amount }));
         const timer = setTimeout(() => result.reject(withUnknownOutcome(new Refusal('CALL_TIMED_OUT'))), TRANSFER_MS);
         await result.promise.finally(() => {

@@ -6,3 +6,8 @@ export type Layout = [
     fields: [name: string, bytes: number, kind: Kind][],
     groups?: [name: string, entriesMax: number, entry: Layout][],
     data?: [name: string, bytesMax: number, isText: number][]];
+
+/** A message, with the rule of a request. `plainSince` is its first schema version, or -1 if it is not plain. */
+export type Declaration = [
+    templateId: number, layout: Layout,
+    retry?: 'request' | 'query' | 'call' | 'write', plainSince?: number, replyId?: number, unknownAfter?: string];

@@ -26,13 +26,12 @@ export class Leaderboards {
 
     /** Returns the running season of each leaderboard. */
     async list(): Promise<Season[]> {
-        return (await this.session.call('ListLeaderboards', {}, 'LeaderboardsListed')).boards;
+        return (await this.session.request('ListLeaderboards', {})).boards;
     }
 
     async read(board: string, options: ScoreOptions = {}): Promise<ScorePage> {
         const { view = 'TOP', entriesMax = 20 } = options;
-        const page =
-            await this.session.call('ReadLeaderboard', { ...options, board, view, entriesMax }, 'LeaderboardRead');
+        const page = await this.session.request('ReadLeaderboard', { ...options, board, view, entriesMax });
         return { ...page, entries: page.entries.map(entry => ({ ...entry, value: Number(entry.value) })) };
     }
 }

@@ -1,6 +1,7 @@
 // The proofs of a player's identity, and the message with which each new connection presents them.
 
 import { encode, type Message, type Values } from './codec.js';
+import { ENDS_KEY, ENDS_TOKEN, hasClass } from './generated/protocol.js';
 import { Refusal, type Code } from './refusal.js';
 
 /** A proof of an account. */
@@ -39,8 +40,6 @@ interface Identity {
 }
 
 const TAB_MS = 1_000;
-const KEY_CODES: Code[] = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN', 'KICKED'];
-const TOKEN_CODES: Code[] = ['TOKEN_EXPIRED', 'TOKEN_FOREIGN', 'OWNER_DELETED'];
 
 const toBase64 = (bytes: Uint8Array): string => btoa(String.fromCharCode(...bytes));
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), character => character.charCodeAt(0));
@@ -233,7 +232,7 @@ export class Login {
 
     /** Discards a key that is refused or ended, so that the next attempt is a login. */
     onLoss(code: Code): void {
-        if (KEY_CODES.includes(code) || code === 'LOGGED_OUT' || code.startsWith('ACCOUNT_')) {
+        if (hasClass(code, ENDS_KEY)) {
             this.#update({ key: undefined });
         } else if (code === 'OWNER_DELETED') {
             this.onLogout();
@@ -245,7 +244,7 @@ export class Login {
      * itself replaces only a token whose time is over, since it would otherwise undo a logout everywhere.
      */
     dropToken(code: Code, nowMs: number): boolean {
-        if (this.call?.kind !== 'TOKEN' || !TOKEN_CODES.includes(code)) {
+        if (this.call?.kind !== 'TOKEN' || !hasClass(code, ENDS_TOKEN)) {
             return false;
         }
         this.#update({ token: undefined });

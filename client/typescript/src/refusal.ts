@@ -1,4 +1,4 @@
-import type { RefusalCode } from './generated/protocol.js';
+import { hasClass, OVERLOAD, type RefusalCode } from './generated/protocol.js';
 
 /** The codes of the protocol, and those that only the SDK gives. */
 export type Code = RefusalCode | 'REPLY_LOST' | 'TYPES_MISMATCH' | 'CONNECTION_FAILED';
@@ -15,7 +15,7 @@ export class Refusal extends Error {
      * @param isOutcomeUnknown true if the call was sent and has no reply, so that it may have had its effect.
      */
     constructor(readonly code: Code, sentence?: string,
-        readonly untilMs = code === 'OVERLOADED' || code === 'CONNECTIONS_FULL' ? Date.now() + OVERLOAD_MS : 0,
+        readonly untilMs = hasClass(code, OVERLOAD) ? Date.now() + OVERLOAD_MS : 0,
         readonly isOutcomeUnknown = false) {
         super(sentence || code);
     }

@@ -1,12 +1,10 @@
 // Requests to the master. They are sent in order, and again with the same number, so that each is applied once.
 
 import type { Message, Name, Values } from './codec.js';
-import { Deferred, Refusal, withUnknownOutcome, type Code } from './refusal.js';
+import { hasClass, UNDECIDED } from './generated/protocol.js';
+import { Deferred, Refusal, withUnknownOutcome } from './refusal.js';
 
 const SENT_MAX = 8;
-
-/** After such a refusal by the session node, only the same request again shows what the master has decided. */
-const UNDECIDED_CODES: Code[] = ['MASTER_UNAVAILABLE', 'REQUEST_PENDING', 'REQUESTS_TOO_MANY'];
 
 interface Request {
     name: Name;
@@ -18,7 +16,7 @@ interface Request {
 
 /** True if a refusal is not the reply to its request. */
 export function isUndecided({ eventSeq, code }: Message<'Refused'>): boolean {
-    return !eventSeq && UNDECIDED_CODES.includes(code);
+    return !eventSeq && hasClass(code, UNDECIDED);
 }
 
 export class Requests {

@@ -142,7 +142,7 @@ export class RoomList {
         for (let hasMore = true; hasMore && rooms.length < values.roomsMax;) {
             const rest = { roomsMax: values.roomsMax - rooms.length, afterInstanceId: rooms.at(-1)?.id };
             const page = await this.versions.attempt(this.game,
-                types => this.session.call('FindRooms', { ...values, ...rest, types }, 'RoomsFound'));
+                types => this.session.request('FindRooms', { ...values, ...rest, types }));
             rooms.push(...page.rooms.map(roomOf));
             hasMore = page.hasMore && page.rooms.length > 0;
         }

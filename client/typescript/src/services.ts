@@ -19,8 +19,8 @@ export class Services {
      * CALL_DECLINED, and the code of its author as the message.
      */
     async call<T>(method: string, values: object = {}): Promise<T> {
-        const parts = [{ method, takesParts: true, arguments: JSON.stringify(values) }];
-        return JSON.parse((await this.session.write('CallService', parts, 'ServiceReplied')).result) as T;
+        const call = { method, takesParts: true, arguments: JSON.stringify(values) };
+        return JSON.parse((await this.session.request('CallService', call)).result) as T;
     }
 
     /** Returns the typed methods of a service from `muster generate`. */
@@ -37,7 +37,7 @@ export class Services {
         let handled = 0;
         return watchAccount(this.session, results.on('notice', listener), async () => {
             do {
-                const { notices } = await this.session.call('ReadNotices', { handled: String(handled) }, 'NoticesRead');
+                const { notices } = await this.session.request('ReadNotices', { handled: String(handled) });
                 handled = 0;
                 for (const { number, name, contents, sender, timeMs } of results.has('notice') ? notices : []) {
                     handled = number;

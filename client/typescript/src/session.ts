@@ -1,16 +1,14 @@
 // The user of a player, over one connection after another. No request, input or output is lost or applied twice.
 
 import { Calls, isTemporary } from './calls.js';
-import { encode, type Message, type Name, type Values } from './codec.js';
+import { encode, type Message, type Name, type Reply, type Values } from './codec.js';
 import { Connection } from './connection.js';
 import { Emitter } from './emitter.js';
+import { ENDS_SESSION, hasClass, LAYOUTS, SCHEMA_VERSION, type Replies } from './generated/protocol.js';
 import { randomId, type Login } from './login.js';
 import { Deferred, Refusal, type Code } from './refusal.js';
 import { Requests } from './requests.js';
 import { Seat } from './seat.js';
-
-/** A reconnect would not help, would undo a decision, or would disconnect another connection of the user. */
-const FINAL_CODES = /^(LOGGED_OUT|KICKED|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED|TLS_MISMATCH)$/;
 
 /** The first login gives up after so many attempts for each address. Later ones never do. */
 const FIRST_ATTEMPTS = 4;
@@ -34,6 +32,9 @@ export class Session extends Emitter<SessionEvents> {
     userId = '0';
     takesTicks = false;
     seat?: Seat;
+
+    /** The version of the schema that the session node speaks. */
+    schemaVersion = SCHEMA_VERSION;
 
     /** True if the first login follows the rules of a reconnect: it never gives up, and a kick is final. */
     isReturn = false;
@@ -84,26 +85,26 @@ export class Session extends Emitter<SessionEvents> {
         this.connection.send(name, values);
     }
 
-    /** Sends a request, which the master applies once. */
-    async request<N extends Name, R extends Name = Name>(name: N, values: Values<N>): Promise<Message<R>> {
-        this.#check(name, [values]);
-        return await this.#requests.add(name, values) as unknown as Message<R>;
-    }
-
-    /** Sends a call or a query, which changes nothing or may be applied twice. */
-    async call<N extends Name, R extends Name>(name: N, values: Values<N>, reply: R): Promise<Message<R>> {
-        this.#check(name, [values]);
-        return as(reply, await this.#calls.add(name, [values], false));
-    }
-
-    /** Sends a write in one or more parts, which is applied once, after the earlier writes. */
-    async write<N extends Name, R extends Name>(name: N, parts: Values<N>[], reply: R): Promise<Message<R>> {
-        this.#check(name, parts);
-        if (!this.login.accountId) {
+    /** Sends a message by its retry rule, and returns its reply. Only a write may have several parts. */
+    async request<N extends keyof Replies>(name: N, ...parts: Values<N>[]): Promise<Reply<N>> {
+        const [, , retry, , replyId] = LAYOUTS[name];
+        if (this.state === 'closed' || this.#logout) {
+            throw new Refusal('NOT_LOGGED_IN');
+        }
+        // Wrong values throw here, and not when the message is due.
+        parts.forEach(values => encode(name, values));
+        if (retry === 'request') {
+            return await this.#requests.add(name, { ...parts[0] }) as unknown as Reply<N>;
+        }
+        if (retry === 'write' && !this.login.accountId) {
             throw new Refusal('ACCOUNT_REQUIRED');
         }
-        const id = { writer: this.#writer, number: ++this.#lastWrite };
-        return as(reply, await this.#calls.add(name, parts.map(part => ({ ...part, ...id })), true));
+        const id = retry === 'write' && { writer: this.#writer, number: ++this.#lastWrite };
+        const reply = await this.#calls.add(name, parts.map(part => ({ ...part, ...id })), retry === 'write');
+        if (LAYOUTS[reply.message][0] !== replyId) {
+            throw new Refusal('FRAME_MALFORMED', `The reply to ${name} is ${reply.message}`);
+        }
+        return reply as unknown as Reply<N>;
     }
 
     nextId(): number {
@@ -138,14 +139,6 @@ export class Session extends Emitter<SessionEvents> {
             this.ended.resolve(refusal);
             this.emit('connection', 'closed', refusal);
         }
-    }
-
-    /** Wrong values throw here, and not when the message is due. */
-    #check<N extends Name>(name: N, parts: Values<N>[]): void {
-        if (this.state === 'closed' || this.#logout) {
-            throw new Refusal('NOT_LOGGED_IN');
-        }
-        parts.forEach(values => encode(name, values));
     }
 
     async #enter(): Promise<void> {
@@ -239,11 +232,12 @@ export class Session extends Emitter<SessionEvents> {
         }
     }
 
-    #onWelcome(welcome: Message<'Welcome'>): void {
+    #onWelcome(welcome: Message<'Welcome'> & { schemaVersion?: number }): void {
         if (this.userId !== '0' && welcome.userId !== this.userId) {
             this.#forgetUser(new Refusal('USER_UNKNOWN', 'The player was disconnected for longer than the grace time'));
         }
         this.userId = welcome.userId;
+        this.schemaVersion = welcome.schemaVersion ?? SCHEMA_VERSION;
         this.takesTicks = welcome.checksTypes;
         this.#isBanned = false;
         this.login.onWelcome(welcome);
@@ -333,7 +327,7 @@ export class Session extends Emitter<SessionEvents> {
         this.#isBanned = code === 'ACCOUNT_BANNED' && this.login.hasToken;
         const isFirst = this.userId === '0' && !this.isReturn;
         const isRefusedKey = code === 'KICKED' && isFirst && connection.failures === 0;
-        if (FINAL_CODES.test(code) && !isRefusedKey && !this.#isBanned || this.#logout && !this.login.hasKey ||
+        if (hasClass(code, ENDS_SESSION) && !isRefusedKey && !this.#isBanned || this.#logout && !this.login.hasKey ||
             isFirst && connection.failures >= FIRST_ATTEMPTS * connection.nodes.length) {
             // The logout has deleted the user, and its confirmation was lost with the connection.
             const isLoggedOut = this.#logout && code === 'USER_UNKNOWN';
@@ -351,11 +345,4 @@ export class Session extends Emitter<SessionEvents> {
             this.emit('retry', code, sentence);
         }
     }
-}
-
-function as<R extends Name>(name: R, reply: Message): Message<R> {
-    if (reply.message !== name) {
-        throw new Refusal('FRAME_MALFORMED', `The reply is ${reply.message} instead of ${name}`);
-    }
-    return reply as unknown as Message<R>;
 }

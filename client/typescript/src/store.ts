@@ -93,8 +93,8 @@ export class Store {
 
     async balances(): Promise<Map<string, number>> {
         for (let all: Message<'BalancesRead'> | undefined; ;) {
-            const reply: Message<'BalancesRead'> = await this.session.call('ReadBalances',
-                { takesParts: true, start: all?.balances.length, version: all?.version }, 'BalancesRead');
+            const reply: Message<'BalancesRead'> = await this.session.request('ReadBalances',
+                { takesParts: true, start: all?.balances.length, version: all?.version });
             all = reply.version === all?.version ? { ...reply, balances: [...all.balances, ...reply.balances] } : reply;
             if (!reply.hasMore) {
                 return balancesOf(all);
@@ -115,13 +115,11 @@ export class Store {
 
     /** Returns undefined if there is no such document. @param owner another account, for a public collection. */
     read(collection: string, name: string, owner?: string): Promise<StoredDocument | undefined> {
-        return readDocument(start =>
-            this.session.call('ReadDocument', { collection, name, owner, start }, 'DocumentRead'));
+        return readDocument(start => this.session.request('ReadDocument', { collection, name, owner, start }));
     }
 
     list(collection: string): Promise<ListedDocument[]> {
-        return listDocuments(afterName =>
-            this.session.call('ListDocuments', { collection, afterName }, 'DocumentsListed'));
+        return listDocuments(afterName => this.session.request('ListDocuments', { collection, afterName }));
     }
 
     /** Returns the new version. A write is applied once, and waits while the store is away. */
@@ -131,11 +129,11 @@ export class Store {
             collection, name, expectedVersion, totalBytes: bytes.length,
             start: i * PART_BYTES, part: bytes.slice(i * PART_BYTES, (i + 1) * PART_BYTES)
         }));
-        return (await this.session.write('WriteDocument', parts, 'DocumentWritten')).version;
+        return (await this.session.request('WriteDocument', ...parts)).version;
     }
 
     async delete(collection: string, name: string, expectedVersion = ANY_VERSION): Promise<void> {
-        await this.session.write('DeleteDocument', [{ collection, name, expectedVersion }], 'DocumentWritten');
+        await this.session.request('DeleteDocument', { collection, name, expectedVersion });
     }
 
     /** Returns undefined before the first rated match in the queue. */

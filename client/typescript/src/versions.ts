@@ -128,7 +128,7 @@ export class Versions {
         const parts: Uint8Array[] = [];
         let source = '';
         for (let partOffset = 0, hasMore = true; hasMore;) {
-            const read = await this.session.call('ReadVersionFile', { version, partOffset, path }, 'VersionFileRead');
+            const read = await this.session.request('ReadVersionFile', { version, partOffset, path });
             if (partOffset > 0 && read.version !== source) {
                 return this.read(version, path);
             }
@@ -192,8 +192,7 @@ export class Versions {
     #send(known: Known): Promise<Message<'TypesAnnounced'>> {
         const { name, types } = known;
         this.#announced = [...this.#announced.filter(it => it.name !== name), known].slice(-GAMES_MAX);
-        const reply =
-            this.session.request<'AnnounceTypes', 'TypesAnnounced'>('AnnounceTypes', { gameType: name, types });
+        const reply = this.session.request('AnnounceTypes', { gameType: name, types });
         reply.catch(() => this.#announced = this.#announced.filter(it => it !== known));
         return reply;
     }

@@ -1,12 +1,29 @@
 import { Bar } from './services.js';
 import tavern from './tavern.js';
 
+const read = (value, [name, ...rest]) => name ? [value[name]].flat().flatMap(it => read(it, rest)) :
+    [value instanceof Uint8Array ? new TextDecoder().decode(value) : value];
+
+/** Sends any plain message. The codec takes a text for each kind of value but a flag. */
+async function request(client, message, shown) {
+    const [name, ...assignments] = message.split(',');
+    const values = {};
+    for (const [path, text] of assignments.map(it => it.split(/=(.*)/))) {
+        const keys = path.split('.');
+        const target = keys.slice(0, -1).reduce((outer, key, i) => outer[key] ??= i % 2 ? {} : [], values);
+        target[keys.at(-1)] = text === 'true' || text !== 'false' && text;
+    }
+    const reply = await client.request(name, values);
+    return shown?.split(',').flatMap(path => read(reply, path.split('.')));
+}
+
 /** Returns the verbs of the form `facet.verb` for one client. `take` makes a room the room of the player. */
 export function facetVerbs(client, take) {
     const { chat, friends, guild, leaderboards, party, tickets } = client;
     const seen = { texts: [], toasts: [] };
     const bar = client.services.of(Bar);
     return {
+        request: (a, b) => request(client, a, b),
         'rooms.joinOrCreate': () => take(client.joinOrCreate(tavern)),
         'rooms.spectate': a => take(client.spectate(tavern, { code: a })),
         'rooms.travel': a => take(client.enter(tavern, { id: a })),

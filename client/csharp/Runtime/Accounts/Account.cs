@@ -22,7 +22,7 @@ namespace Muster
         public async Task ConfirmAsync(Credential credential)
         {
             LoginAccount proof = await credential.ProveAsync(_session.Loop);
-            await _session.CallAsync<CredentialConfirmed>(
+            await _session.RequestAsync(
                 new ConfirmCredential { Kind = proof.Kind, Subject = proof.Subject, Secret = proof.Secret });
         }
 
@@ -72,11 +72,11 @@ namespace Muster
         }
 
         /// <summary>The application does not know the credential of a guest, so the SDK shows it.</summary>
-        private async Task<AccountDescribed> CallAsync(Message call)
+        private async Task<AccountDescribed> CallAsync(IRequest<AccountDescribed> call)
         {
             try
             {
-                return await _session.CallAsync<AccountDescribed>(call);
+                return await _session.RequestAsync(call);
             }
             catch (RefusalException refusal)
                 when (refusal.Code == RefusalCode.CredentialRequired && _session.Login.Device is Credential device)
@@ -90,11 +90,11 @@ namespace Muster
                     // The device has been unlinked, so the application must show another credential.
                     throw refusal;
                 }
-                return await _session.CallAsync<AccountDescribed>(call);
+                return await _session.RequestAsync(call);
             }
         }
 
-        private async Task CloseAsync(RefusalCode closing, Message call)
+        private async Task CloseAsync(RefusalCode closing, IRequest<AccountDescribed> call)
         {
             try
             {
@@ -124,12 +124,12 @@ namespace Muster
             for (int start = 0; start < ids.Count; start += ProfilesPerCall)
             {
                 var call = new ReadProfiles { Accounts = ids.Skip(start).Take(ProfilesPerCall).ToList() };
-                profiles.AddRange((await _session.CallAsync<ProfilesRead>(call)).Profiles);
+                profiles.AddRange((await _session.RequestAsync(call)).Profiles);
             }
             return profiles;
         }
 
         public async Task<ProfilesReadProfilesEntry?> FindAsync(string name) =>
-            (await _session.CallAsync<ProfilesRead>(new FindProfile { Name = name })).Profiles.FirstOrDefault();
+            (await _session.RequestAsync(new FindProfile { Name = name })).Profiles.FirstOrDefault();
     }
 }

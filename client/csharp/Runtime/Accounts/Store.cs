@@ -62,7 +62,7 @@ namespace Muster
             var balances = new Dictionary<string, long>();
             for (long version = 0; ;)
             {
-                BalancesRead page = await _session.CallAsync<BalancesRead>(
+                BalancesRead page = await _session.RequestAsync(
                     new ReadBalances { TakesParts = true, Start = balances.Count, Version = version });
                 balances = page.Version == version ? balances : new();
                 version = page.Version;
@@ -96,46 +96,39 @@ namespace Muster
         /// <summary>Returns the new version. A write is applied once, and waits while the store is away.</summary>
         public async Task<long> WriteAsync(
             string collection, string name, byte[] bytes, long expectedVersion = AnyVersion) =>
-            (await _session.WriteAsync<DocumentWritten>((writer, number) =>
+            (await _session.RequestAsync(
                 Enumerable.Range(0, Math.Max(1, (bytes.Length + PartBytes - 1) / PartBytes)).Select(
                     i => new WriteDocument
                 {
-                    Writer = writer,
-                    Number = number,
                     Collection = collection,
                     Name = name,
                     ExpectedVersion = expectedVersion,
                     TotalBytes = bytes.Length,
                     Start = i * PartBytes,
                     Part = bytes[(i * PartBytes)..Math.Min(bytes.Length, (i + 1) * PartBytes)],
-                }))).Version;
+                }).ToArray())).Version;
 
         public Task DeleteAsync(string collection, string name, long expectedVersion = AnyVersion) =>
-            _session.WriteAsync<DocumentWritten>((writer, number) => new[]
-            {
-                new DeleteDocument
-                {
-                    Writer = writer, Number = number, Collection = collection, Name = name,
-                        ExpectedVersion = expectedVersion,
-                },
-            });
+            _session.RequestAsync(
+                new DeleteDocument { Collection = collection, Name = name, ExpectedVersion = expectedVersion });
 
         /// <summary>Returns null before the first rated match in the queue.</summary>
         public async Task<Rating?> RatingAsync(string queue, long owner = 0) =>
             await ReadAsync("ratings", queue, owner) is StoredDocument document ? new Rating(document.Text) : null;
 
-        internal static async Task<IReadOnlyDictionary<string, long>> BalancesAsync(Session session, Message call) =>
-            (await session.CallAsync<BalancesRead>(call)).Balances.ToDictionary(it => it.Asset, it => it.Amount);
+        internal static async Task<IReadOnlyDictionary<string, long>> BalancesAsync(
+            Session session, IRequest<BalancesRead> call) =>
+            (await session.RequestAsync(call)).Balances.ToDictionary(it => it.Asset, it => it.Amount);
 
         /// <summary>Reads a document part by part, and starts again if the document changes in between.</summary>
-        internal static async Task<StoredDocument?> ReadAsync(Session session, Func<int, Message> partAt)
+        internal static async Task<StoredDocument?> ReadAsync(Session session, Func<int, IRequest<DocumentRead>> partAt)
         {
             var bytes = new List<byte>();
             try
             {
                 for (long version = 0; ;)
                 {
-                    DocumentRead reply = await session.CallAsync<DocumentRead>(partAt(bytes.Count));
+                    DocumentRead reply = await session.RequestAsync(partAt(bytes.Count));
                     bytes = bytes.Count > 0 && reply.Version != version ? new() : bytes.Concat(reply.Part).ToList();
                     version = reply.Version;
                     if (bytes.Count >= reply.TotalBytes)
@@ -151,13 +144,12 @@ namespace Muster
         }
 
         internal static async Task<IReadOnlyList<DocumentsListedDocumentsEntry>> ListAsync(
-            Session session, Func<string, Message> pageAfter)
+            Session session, Func<string, IRequest<DocumentsListed>> pageAfter)
         {
             var documents = new List<DocumentsListedDocumentsEntry>();
             for (bool hasMore = true; hasMore;)
             {
-                DocumentsListed page =
-                    await session.CallAsync<DocumentsListed>(pageAfter(documents.LastOrDefault()?.Name ?? ""));
+                DocumentsListed page = await session.RequestAsync(pageAfter(documents.LastOrDefault()?.Name ?? ""));
                 documents.AddRange(page.Documents);
                 hasMore = page.HasMore;
             }

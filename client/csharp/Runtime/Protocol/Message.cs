@@ -3,6 +3,24 @@ using System.Linq;
 
 namespace Muster.Protocol
 {
+    internal enum RetryRule
+    {
+        Request,
+        Query,
+        Call,
+        Write,
+    }
+
+    /// <summary>A request, a query, a call or a write, with the type of its reply.</summary>
+    internal interface IRequest<TReply> where TReply : Message
+    {
+    }
+
+    /// <summary>A message that an application may pass to <see cref="MusterClient.RequestAsync"/>.</summary>
+    public interface IPlainRequest<TReply> where TReply : Message
+    {
+    }
+
     /// <summary>A block of SBE with its groups and data: a message, or an entry of a group.</summary>
     public abstract class Entry
     {
@@ -31,6 +49,15 @@ namespace Muster.Protocol
 
         internal abstract int TemplateId { get; }
 
+        /// <summary>The version in the header of a received message.</summary>
+        internal int SchemaVersion { get; private set; }
+
+        // A request overrides these members with its declaration in the schema.
+        internal virtual RetryRule RetryRule => default;
+        internal virtual int SinceVersion => 0;
+        internal virtual RefusalCode? UnknownAfter => null;
+        internal virtual void SetWriteId(long writer, long number) => throw new NotSupportedException();
+
         /// <summary>Throws an <see cref="ArgumentException"/> that names a value beyond its limit.</summary>
         internal byte[] Encode()
         {
@@ -51,8 +78,12 @@ namespace Muster.Protocol
             var frame = new Frame(bytes);
             int length = frame.TakeShort();
             Message? message = Schema.Create(frame.TakeShort());
-            frame.Take(HeaderBytes - 4);
-            message?.Read(new Block(frame, frame.Take(length), length));
+            frame.Take(HeaderBytes - 6);
+            if (message != null)
+            {
+                message.SchemaVersion = frame.TakeShort();
+                message.Read(new Block(frame, frame.Take(length), length));
+            }
             return message;
         }
     }

@@ -793,7 +793,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class Create : Message
+    public sealed class Create : Message, IRequest<SeatGranted>
     {
         public string GameType { get; set; } = "";
         public int SeatsMax { get; set; }
@@ -801,6 +801,8 @@ namespace Muster.Protocol
         public byte[] Parameters { get; set; } = Array.Empty<byte>();
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 11;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 0;
         internal override int Length => 25;
 
         internal override void Write(Block block)
@@ -824,11 +826,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class Join : Message
+    public sealed class Join : Message, IRequest<SeatGranted>
     {
         public long InstanceId { get; set; }
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 12;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 0;
         internal override int Length => 16;
 
         internal override void Write(Block block)
@@ -846,11 +850,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class Leave : Message
+    public sealed class Leave : Message, IRequest<SeatClosed>
     {
         public long InstanceId { get; set; }
         public long InputSeq { get; set; }
         internal override int TemplateId => 13;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 0;
         internal override int Length => 24;
 
         internal override void Write(Block block)
@@ -893,12 +899,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class Find : Message
+    public sealed class Find : Message, IRequest<Found>, IPlainRequest<Found>
     {
         public string GameType { get; set; } = "";
         public int InstancesMax { get; set; }
         public List<FindConditionsEntry> Conditions { get; set; } = new List<FindConditionsEntry>();
         internal override int TemplateId => 14;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 0;
         internal override int Length => 25;
 
         internal override void Write(Block block)
@@ -962,9 +970,11 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class DescribeUser : Message
+    public sealed class DescribeUser : Message, IRequest<UserDescribed>
     {
         internal override int TemplateId => 16;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 0;
         internal override int Length => 8;
 
         internal override void Write(Block block)
@@ -1640,9 +1650,11 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class DescribeAccount : Message
+    public sealed class DescribeAccount : Message, IRequest<AccountDescribed>, IPlainRequest<AccountDescribed>
     {
         internal override int TemplateId => 350;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -1658,12 +1670,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class LinkCredential : Message
+    public sealed class LinkCredential : Message, IRequest<AccountDescribed>
     {
         public CredentialKind Kind { get; set; }
         public string Subject { get; set; } = "";
         public byte[] Secret { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 351;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 10;
 
         internal override void Write(Block block)
@@ -1685,10 +1699,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class UnlinkCredential : Message
+    public sealed class UnlinkCredential : Message, IRequest<AccountDescribed>, IPlainRequest<AccountDescribed>
     {
         public long CredentialId { get; set; }
         internal override int TemplateId => 352;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -1706,11 +1722,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ChangePassword : Message
+    public sealed class ChangePassword : Message, IRequest<AccountDescribed>
     {
         public byte[] OldPassword { get; set; } = Array.Empty<byte>();
         public byte[] NewPassword { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 353;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -1730,9 +1748,11 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class LogOutEverywhere : Message
+    public sealed class LogOutEverywhere : Message, IRequest<AccountDescribed>
     {
         internal override int TemplateId => 354;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -1748,9 +1768,11 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class DeleteAccount : Message
+    public sealed class DeleteAccount : Message, IRequest<AccountDescribed>
     {
         internal override int TemplateId => 355;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -1819,13 +1841,15 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadDocument : Message
+    public sealed class ReadDocument : Message, IRequest<DocumentRead>, IPlainRequest<DocumentRead>
     {
         public long Owner { get; set; }
         public string Collection { get; set; } = "";
         public int Start { get; set; }
         public string Name { get; set; } = "";
         internal override int TemplateId => 370;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 29;
 
         internal override void Write(Block block)
@@ -1874,11 +1898,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ListDocuments : Message
+    public sealed class ListDocuments : Message, IRequest<DocumentsListed>, IPlainRequest<DocumentsListed>
     {
         public string Collection { get; set; } = "";
         public string AfterName { get; set; } = "";
         internal override int TemplateId => 372;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -1942,12 +1968,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadBalances : Message
+    public sealed class ReadBalances : Message, IRequest<BalancesRead>, IPlainRequest<BalancesRead>
     {
         public bool TakesParts { get; set; }
         public int Start { get; set; }
         public long Version { get; set; }
         internal override int TemplateId => 374;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 22;
 
         internal override void Write(Block block)
@@ -2013,7 +2041,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class WriteDocument : Message
+    public sealed class WriteDocument : Message, IRequest<DocumentWritten>
     {
         public long Writer { get; set; }
         public long Number { get; set; }
@@ -2024,6 +2052,9 @@ namespace Muster.Protocol
         public string Name { get; set; } = "";
         public byte[] Part { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 376;
+        internal override RetryRule RetryRule => RetryRule.Write;
+        internal override int SinceVersion => 5;
+        internal override void SetWriteId(long writer, long number) => (Writer, Number) = (writer, number);
         internal override int Length => 49;
 
         internal override void Write(Block block)
@@ -2055,7 +2086,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class DeleteDocument : Message
+    public sealed class DeleteDocument : Message, IRequest<DocumentWritten>, IPlainRequest<DocumentWritten>
     {
         public long Writer { get; set; }
         public long Number { get; set; }
@@ -2063,6 +2094,9 @@ namespace Muster.Protocol
         public long ExpectedVersion { get; set; }
         public string Name { get; set; } = "";
         internal override int TemplateId => 377;
+        internal override RetryRule RetryRule => RetryRule.Write;
+        internal override int SinceVersion => 5;
+        internal override void SetWriteId(long writer, long number) => (Writer, Number) = (writer, number);
         internal override int Length => 41;
 
         internal override void Write(Block block)
@@ -2129,7 +2163,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class CreateRoom : Message
+    public sealed class CreateRoom : Message, IRequest<SeatGranted>
     {
         public string GameType { get; set; } = "";
         public int SeatsMax { get; set; }
@@ -2141,6 +2175,8 @@ namespace Muster.Protocol
         public byte[] Parameters { get; set; } = Array.Empty<byte>();
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 430;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 29;
 
         internal override void Write(Block block)
@@ -2172,7 +2208,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class JoinRoom : Message
+    public sealed class JoinRoom : Message, IRequest<SeatGranted>
     {
         public long InstanceId { get; set; }
         public string Code { get; set; } = "";
@@ -2180,6 +2216,8 @@ namespace Muster.Protocol
         public bool IsForParty { get; set; }
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 431;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 26;
 
         internal override void Write(Block block)
@@ -2228,7 +2266,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class FindRooms : Message
+    public sealed class FindRooms : Message, IRequest<RoomsFound>
     {
         public long Position { get; set; }
         public long UserId { get; set; }
@@ -2240,6 +2278,8 @@ namespace Muster.Protocol
         public long Types { get; set; }
         public List<FindRoomsConditionsEntry> Conditions { get; set; } = new List<FindRoomsConditionsEntry>();
         internal override int TemplateId => 440;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 5;
         internal override int Length => 62;
 
         internal override void Write(Block block)
@@ -2592,12 +2632,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class CreateParty : Message
+    public sealed class CreateParty : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public int SizeMax { get; set; }
         public bool IsOpen { get; set; }
         public bool NeedsReady { get; set; }
         internal override int TemplateId => 500;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 11;
 
         internal override void Write(Block block)
@@ -2617,12 +2659,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class InviteToParty : Message
+    public sealed class InviteToParty : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public long UserId { get; set; }
         public long AccountId { get; set; }
         public string Name { get; set; } = "";
         internal override int TemplateId => 501;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 24;
 
         internal override void Write(Block block)
@@ -2642,11 +2686,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class AnswerPartyInvitation : Message
+    public sealed class AnswerPartyInvitation : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public long PartyId { get; set; }
         public bool IsAccepted { get; set; }
         internal override int TemplateId => 502;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -2664,10 +2710,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class JoinParty : Message
+    public sealed class JoinParty : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public string Code { get; set; } = "";
         internal override int TemplateId => 503;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 16;
 
         internal override void Write(Block block)
@@ -2683,11 +2731,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ChangeParty : Message
+    public sealed class ChangeParty : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public long UserId { get; set; }
         public PartyAction Action { get; set; }
         internal override int TemplateId => 504;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -2705,10 +2755,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ShareWithParty : Message
+    public sealed class ShareWithParty : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public byte[] Shared { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 505;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 8;
 
         internal override void Write(Block block)
@@ -2740,10 +2792,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class SubmitPartyTicket : Message
+    public sealed class SubmitPartyTicket : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
     {
         public List<SubmitPartyTicketQueuesEntry> Queues { get; set; } = new List<SubmitPartyTicketQueuesEntry>();
         internal override int TemplateId => 506;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 8;
 
         internal override void Write(Block block)
@@ -2784,12 +2838,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class JoinRoomByFilter : Message
+    public sealed class JoinRoomByFilter : Message, IRequest<SeatGranted>
     {
         public string GameType { get; set; } = "";
         public List<JoinRoomByFilterConditionsEntry> Conditions { get; set; } = new List<JoinRoomByFilterConditionsEntry>();
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 507;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 24;
 
         internal override void Write(Block block)
@@ -3027,7 +3083,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class NameGuild : Message
+    public sealed class NameGuild : Message, IRequest<GuildRequestApplied>, IPlainRequest<GuildRequestApplied>
     {
         public long GuildId { get; set; }
         public long NameKeyHigh { get; set; }
@@ -3036,6 +3092,8 @@ namespace Muster.Protocol
         public string Name { get; set; } = "";
         public string Folded { get; set; } = "";
         internal override int TemplateId => 530;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 33;
 
         internal override void Write(Block block)
@@ -3061,12 +3119,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class DescribeGuild : Message
+    public sealed class DescribeGuild : Message, IRequest<GuildRequestApplied>, IPlainRequest<GuildRequestApplied>
     {
         public long GuildId { get; set; }
         public GuildAdmission Admission { get; set; }
         public string Description { get; set; } = "";
         internal override int TemplateId => 531;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -3102,13 +3162,15 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class DefineGuildRank : Message
+    public sealed class DefineGuildRank : Message, IRequest<GuildRequestApplied>, IPlainRequest<GuildRequestApplied>
     {
         public long GuildId { get; set; }
         public int Rank { get; set; }
         public List<DefineGuildRankPermissionsEntry> Permissions { get; set; } = new List<DefineGuildRankPermissionsEntry>();
         public string Name { get; set; } = "";
         internal override int TemplateId => 532;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -3130,7 +3192,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ChangeGuild : Message
+    public sealed class ChangeGuild : Message, IRequest<GuildRequestApplied>, IPlainRequest<GuildRequestApplied>
     {
         public long GuildId { get; set; }
         public long AccountId { get; set; }
@@ -3138,6 +3200,8 @@ namespace Muster.Protocol
         public int Rank { get; set; }
         public string Reason { get; set; } = "";
         internal override int TemplateId => 533;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 26;
 
         internal override void Write(Block block)
@@ -3161,13 +3225,15 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class TransferGuildAsset : Message
+    public sealed class TransferGuildAsset : Message, IRequest<GuildRequestApplied>
     {
         public long GuildId { get; set; }
         public long Amount { get; set; }
         public GuildAction Action { get; set; }
         public string Asset { get; set; } = "";
         internal override int TemplateId => 534;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 25;
 
         internal override void Write(Block block)
@@ -3381,7 +3447,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class FindGuilds : Message
+    public sealed class FindGuilds : Message, IRequest<GuildsFound>, IPlainRequest<GuildsFound>
     {
         public long Position { get; set; }
         public long UserId { get; set; }
@@ -3391,6 +3457,8 @@ namespace Muster.Protocol
         public int GuildsMax { get; set; }
         public string Prefix { get; set; } = "";
         internal override int TemplateId => 543;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 5;
         internal override int Length => 45;
 
         internal override void Write(Block block)
@@ -3480,7 +3548,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class FindGuildRoster : Message
+    public sealed class FindGuildRoster : Message, IRequest<GuildRosterFound>, IPlainRequest<GuildRosterFound>
     {
         public long Position { get; set; }
         public long UserId { get; set; }
@@ -3490,6 +3558,8 @@ namespace Muster.Protocol
         public long AfterNumber { get; set; }
         public int MembersMax { get; set; }
         internal override int TemplateId => 545;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 5;
         internal override int Length => 53;
 
         internal override void Write(Block block)
@@ -3616,7 +3686,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class FindGuildOffers : Message
+    public sealed class FindGuildOffers : Message, IRequest<GuildOffersFound>, IPlainRequest<GuildOffersFound>
     {
         public long Position { get; set; }
         public long UserId { get; set; }
@@ -3624,6 +3694,8 @@ namespace Muster.Protocol
         public long GuildId { get; set; }
         public GuildAction Kind { get; set; }
         internal override int TemplateId => 547;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 5;
         internal override int Length => 37;
 
         internal override void Write(Block block)
@@ -3694,11 +3766,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadGuildDocument : Message
+    public sealed class ReadGuildDocument : Message, IRequest<DocumentRead>, IPlainRequest<DocumentRead>
     {
         public long GuildId { get; set; }
         public string Name { get; set; } = "";
         internal override int TemplateId => 549;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -3718,11 +3792,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ListGuildDocuments : Message
+    public sealed class ListGuildDocuments : Message, IRequest<DocumentsListed>, IPlainRequest<DocumentsListed>
     {
         public long GuildId { get; set; }
         public string AfterName { get; set; } = "";
         internal override int TemplateId => 550;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -3742,10 +3818,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadGuildBalances : Message
+    public sealed class ReadGuildBalances : Message, IRequest<BalancesRead>, IPlainRequest<BalancesRead>
     {
         public long GuildId { get; set; }
         internal override int TemplateId => 551;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -3763,7 +3841,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class WriteGuildDocument : Message
+    public sealed class WriteGuildDocument : Message, IRequest<DocumentWritten>, IPlainRequest<DocumentWritten>
     {
         public long GuildId { get; set; }
         public long Writer { get; set; }
@@ -3773,6 +3851,9 @@ namespace Muster.Protocol
         public string Name { get; set; } = "";
         public byte[] Contents { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 552;
+        internal override RetryRule RetryRule => RetryRule.Write;
+        internal override int SinceVersion => 5;
+        internal override void SetWriteId(long writer, long number) => (Writer, Number) = (writer, number);
         internal override int Length => 42;
 
         internal override void Write(Block block)
@@ -3802,11 +3883,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadGuildAudit : Message
+    public sealed class ReadGuildAudit : Message, IRequest<GuildAuditRead>, IPlainRequest<GuildAuditRead>
     {
         public long GuildId { get; set; }
         public long BeforeNumber { get; set; }
         internal override int TemplateId => 553;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 25;
 
         internal override void Write(Block block)
@@ -3867,13 +3950,16 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ChangeFriend : Message
+    public sealed class ChangeFriend : Message, IRequest<FriendsListed>, IPlainRequest<FriendsListed>
     {
         public long Writer { get; set; }
         public long Number { get; set; }
         public long AccountId { get; set; }
         public FriendAction Action { get; set; }
         internal override int TemplateId => 580;
+        internal override RetryRule RetryRule => RetryRule.Write;
+        internal override int SinceVersion => 5;
+        internal override void SetWriteId(long writer, long number) => (Writer, Number) = (writer, number);
         internal override int Length => 34;
 
         internal override void Write(Block block)
@@ -3897,9 +3983,11 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ListFriends : Message
+    public sealed class ListFriends : Message, IRequest<FriendsListed>, IPlainRequest<FriendsListed>
     {
         internal override int TemplateId => 581;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -3979,10 +4067,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class SetStatus : Message
+    public sealed class SetStatus : Message, IRequest<StatusSet>, IPlainRequest<StatusSet>
     {
         public PresenceState Status { get; set; }
         internal override int TemplateId => 584;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -4016,12 +4106,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class FollowChat : Message
+    public sealed class FollowChat : Message, IRequest<ChatFollowed>
     {
         public long Key { get; set; }
         public ChatKind Kind { get; set; }
         public string Name { get; set; } = "";
         internal override int TemplateId => 610;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 18;
 
         internal override void Write(Block block)
@@ -4043,10 +4135,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class UnfollowChat : Message
+    public sealed class UnfollowChat : Message, IRequest<ChatFollowed>
     {
         public long ChannelId { get; set; }
         internal override int TemplateId => 611;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -4083,7 +4177,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class SendChat : Message
+    public sealed class SendChat : Message, IRequest<ChatStored>
     {
         public long MessageId { get; set; }
         public long Key { get; set; }
@@ -4091,6 +4185,9 @@ namespace Muster.Protocol
         public string Name { get; set; } = "";
         public string Text { get; set; } = "";
         internal override int TemplateId => 613;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
+        internal override RefusalCode? UnknownAfter => RefusalCode.StoreAway;
         internal override int Length => 26;
 
         internal override void Write(Block block)
@@ -4116,7 +4213,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadChat : Message
+    public sealed class ReadChat : Message, IRequest<ChatRead>, IPlainRequest<ChatRead>
     {
         public long Key { get; set; }
         public long Number { get; set; }
@@ -4125,6 +4222,8 @@ namespace Muster.Protocol
         public int MessagesMax { get; set; }
         public string Name { get; set; } = "";
         internal override int TemplateId => 614;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 28;
 
         internal override void Write(Block block)
@@ -4152,11 +4251,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class MarkChatRead : Message
+    public sealed class MarkChatRead : Message, IRequest<ChatStored>, IPlainRequest<ChatStored>
     {
         public long Number { get; set; }
         public ChatKind Kind { get; set; }
         internal override int TemplateId => 615;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 18;
 
         internal override void Write(Block block)
@@ -4350,9 +4451,11 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ListLeaderboards : Message
+    public sealed class ListLeaderboards : Message, IRequest<LeaderboardsListed>, IPlainRequest<LeaderboardsListed>
     {
         internal override int TemplateId => 662;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -4415,7 +4518,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadLeaderboard : Message
+    public sealed class ReadLeaderboard : Message, IRequest<LeaderboardRead>, IPlainRequest<LeaderboardRead>
     {
         public string Board { get; set; } = "";
         public int Season { get; set; }
@@ -4423,6 +4526,8 @@ namespace Muster.Protocol
         public LeaderboardView View { get; set; }
         public string Cursor { get; set; } = "";
         internal override int TemplateId => 664;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 23;
 
         internal override void Write(Block block)
@@ -4529,10 +4634,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadProfiles : Message
+    public sealed class ReadProfiles : Message, IRequest<ProfilesRead>, IPlainRequest<ProfilesRead>
     {
         public List<ReadProfilesAccountsEntry> Accounts { get; set; } = new List<ReadProfilesAccountsEntry>();
         internal override int TemplateId => 710;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -4550,10 +4657,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class FindProfile : Message
+    public sealed class FindProfile : Message, IRequest<ProfilesRead>, IPlainRequest<ProfilesRead>
     {
         public string Name { get; set; } = "";
         internal override int TemplateId => 711;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -4612,12 +4721,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReportMessage : Message
+    public sealed class ReportMessage : Message, IRequest<MessageReported>, IPlainRequest<MessageReported>
     {
         public long ChannelId { get; set; }
         public long Number { get; set; }
         public string Reason { get; set; } = "";
         internal override int TemplateId => 726;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 5;
         internal override int Length => 25;
 
         internal override void Write(Block block)
@@ -4684,12 +4795,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class Travel : Message
+    public sealed class Travel : Message, IRequest<SeatGranted>
     {
         public string Area { get; set; } = "";
         public long InstanceId { get; set; }
         public byte[] JoinData { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 782;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 5;
         internal override int Length => 24;
 
         internal override void Write(Block block)
@@ -4709,12 +4822,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ConfirmCredential : Message
+    public sealed class ConfirmCredential : Message, IRequest<CredentialConfirmed>, IPlainRequest<CredentialConfirmed>
     {
         public CredentialKind Kind { get; set; }
         public string Subject { get; set; } = "";
         public byte[] Secret { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 820;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 6;
         internal override int Length => 10;
 
         internal override void Write(Block block)
@@ -4752,10 +4867,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class RenameAccount : Message
+    public sealed class RenameAccount : Message, IRequest<AccountDescribed>
     {
         public string Name { get; set; } = "";
         internal override int TemplateId => 822;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 6;
         internal override int Length => 9;
 
         internal override void Write(Block block)
@@ -4830,11 +4947,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class AnnounceTypes : Message
+    public sealed class AnnounceTypes : Message, IRequest<TypesAnnounced>
     {
         public long Types { get; set; }
         public string GameType { get; set; } = "";
         internal override int TemplateId => 977;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 6;
         internal override int Length => 32;
 
         internal override void Write(Block block)
@@ -4879,12 +4998,14 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadVersionFile : Message
+    public sealed class ReadVersionFile : Message, IRequest<VersionFileRead>, IPlainRequest<VersionFileRead>
     {
         public string Version { get; set; } = "";
         public int PartOffset { get; set; }
         public string Path { get; set; } = "";
         internal override int TemplateId => 979;
+        internal override RetryRule RetryRule => RetryRule.Query;
+        internal override int SinceVersion => 6;
         internal override int Length => 20;
 
         internal override void Write(Block block)
@@ -4929,7 +5050,7 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class CallService : Message
+    public sealed class CallService : Message, IRequest<ServiceReplied>
     {
         public long Writer { get; set; }
         public long Number { get; set; }
@@ -4938,6 +5059,10 @@ namespace Muster.Protocol
         public string Method { get; set; } = "";
         public string Arguments { get; set; } = "";
         internal override int TemplateId => 1000;
+        internal override RetryRule RetryRule => RetryRule.Write;
+        internal override int SinceVersion => 6;
+        internal override RefusalCode? UnknownAfter => RefusalCode.StoreAway;
+        internal override void SetWriteId(long writer, long number) => (Writer, Number) = (writer, number);
         internal override int Length => 30;
 
         internal override void Write(Block block)
@@ -4990,10 +5115,12 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class ReadNotices : Message
+    public sealed class ReadNotices : Message, IRequest<NoticesRead>
     {
         public long Handled { get; set; }
         internal override int TemplateId => 1002;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 6;
         internal override int Length => 17;
 
         internal override void Write(Block block)
@@ -5075,11 +5202,13 @@ namespace Muster.Protocol
         }
     }
 
-    public sealed class VerifyEmail : Message
+    public sealed class VerifyEmail : Message, IRequest<AccountDescribed>, IPlainRequest<AccountDescribed>
     {
         public bool AsksForCode { get; set; }
         public byte[] Code { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 1020;
+        internal override RetryRule RetryRule => RetryRule.Call;
+        internal override int SinceVersion => 6;
         internal override int Length => 10;
 
         internal override void Write(Block block)
@@ -5160,6 +5289,76 @@ namespace Muster.Protocol
             NextSeq = block.Number(0, 8);
             LastDatagram = (int)block.Number(8, 4);
         }
+    }
+
+    internal static class RefusalClass
+    {
+        internal static bool Temporary(RefusalCode code) => code is
+            RefusalCode.RateLimited or
+            RefusalCode.MasterUnavailable or
+            RefusalCode.QueriesFull or
+            RefusalCode.PositionNotReached or
+            RefusalCode.NoWorldNode or
+            RefusalCode.AuthBusy;
+        internal static bool Undecided(RefusalCode code) => code is
+            RefusalCode.RequestPending or
+            RefusalCode.MasterUnavailable or
+            RefusalCode.RequestsTooMany;
+        internal static bool EndsSession(RefusalCode code) => code is
+            RefusalCode.NameEmpty or
+            RefusalCode.NameTooLong or
+            RefusalCode.NameMalformed or
+            RefusalCode.NameTaken or
+            RefusalCode.UsersFull or
+            RefusalCode.NameTooShort or
+            RefusalCode.NameSymbol or
+            RefusalCode.NameMarks or
+            RefusalCode.NameScripts or
+            RefusalCode.NameReserved or
+            RefusalCode.UserMoved or
+            RefusalCode.LoggedOut or
+            RefusalCode.OwnerDeleted or
+            RefusalCode.AccountRequired or
+            RefusalCode.AccountUnknown or
+            RefusalCode.AccountBanned or
+            RefusalCode.AccountLoggedOut or
+            RefusalCode.Kicked or
+            RefusalCode.TlsMismatch;
+        internal static bool EndsKey(RefusalCode code) => code is
+            RefusalCode.KeyExpired or
+            RefusalCode.KeyForged or
+            RefusalCode.UserUnknown or
+            RefusalCode.LoggedOut or
+            RefusalCode.AccountRequired or
+            RefusalCode.AccountUnknown or
+            RefusalCode.AccountBanned or
+            RefusalCode.AccountLoggedOut or
+            RefusalCode.Kicked;
+        internal static bool EndsToken(RefusalCode code) => code is
+            RefusalCode.OwnerDeleted or
+            RefusalCode.TokenExpired or
+            RefusalCode.TokenForeign;
+        internal static bool EndsLogin(RefusalCode code) => code is
+            RefusalCode.LoggedOut or
+            RefusalCode.OwnerDeleted or
+            RefusalCode.AccountUnknown or
+            RefusalCode.AccountLoggedOut;
+        internal static bool LostRace(RefusalCode code) => code is
+            RefusalCode.InstanceEnded or
+            RefusalCode.InstanceFull or
+            RefusalCode.InstanceLocked;
+        internal static bool Outage(RefusalCode code) => code is
+            RefusalCode.StoreAway or
+            RefusalCode.NoWorldNode or
+            RefusalCode.CallsTooMany or
+            RefusalCode.CallTimedOut;
+        internal static bool Overload(RefusalCode code) => code is
+            RefusalCode.ConnectionsFull or
+            RefusalCode.Overloaded;
+        internal static bool Replica(RefusalCode code) => code is
+            RefusalCode.MasterUnavailable or
+            RefusalCode.QueriesFull or
+            RefusalCode.PositionNotReached;
     }
 
     internal static class Schema

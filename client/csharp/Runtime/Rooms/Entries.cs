@@ -49,7 +49,7 @@ namespace Muster
 
         private protected static byte[] OrEmpty(byte[]? bytes) => bytes ?? Array.Empty<byte>();
 
-        private protected async Task<Room<TState>> AskAsync<TState>(Game<TState> game, Message request)
+        private protected async Task<Room<TState>> AskAsync<TState>(Game<TState> game, IRequest<SeatGranted> request)
             where TState : class
         {
             await Session.Versions.AttemptAsync(Session.Versions.Use(game), _ => Session.RequestAsync(request));
@@ -57,8 +57,8 @@ namespace Muster
         }
 
         /// <summary>Asks again if the master has chosen a room that has closed before its game could answer.</summary>
-        private protected async Task<Room<TState>> AskAgainAsync<TState>(Game<TState> game, Message request)
-            where TState : class
+        private protected async Task<Room<TState>> AskAgainAsync<TState>(
+            Game<TState> game, IRequest<SeatGranted> request) where TState : class
         {
             for (int attempt = 1; ; attempt++)
             {
@@ -66,8 +66,7 @@ namespace Muster
                 {
                     return await AskAsync(game, request);
                 }
-                catch (RefusalException refusal) when (attempt < AttemptsMax &&
-                    refusal.Code is RefusalCode.InstanceLocked or RefusalCode.InstanceEnded or RefusalCode.InstanceFull)
+                catch (RefusalException refusal) when (attempt < AttemptsMax && RefusalClass.LostRace(refusal.Code))
                 {
                     continue;
                 }

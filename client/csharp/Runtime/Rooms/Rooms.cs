@@ -50,7 +50,7 @@ namespace Muster
             var rooms = new List<RoomListing>();
             for (bool hasMore = true; hasMore && rooms.Count < filter.RoomsMax;)
             {
-                Task<RoomsFound> ReadAsync(long types) => Session.CallAsync<RoomsFound>(new FindRooms
+                Task<RoomsFound> ReadAsync(long types) => Session.RequestAsync(new FindRooms
                 {
                     GameType = game,
                     Types = types,

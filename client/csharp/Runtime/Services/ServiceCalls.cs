@@ -34,13 +34,8 @@ namespace Muster
         /// as the message.
         /// </summary>
         public async Task<string> CallAsync(string method, string arguments = "{}") =>
-            (await _session.WriteAsync<ServiceReplied>((writer, number) => new[]
-            {
-                new CallService
-                {
-                    Writer = writer, Number = number, Method = method, Arguments = arguments, TakesParts = true,
-                },
-            })).Result;
+            (await _session.RequestAsync(
+                new CallService { Method = method, Arguments = arguments, TakesParts = true })).Result;
 
         /// <summary>
         /// Passes each notice of the account to a listener, the oldest first: those from the time offline, and each new
@@ -53,7 +48,7 @@ namespace Muster
             {
                 do
                 {
-                    NoticesRead page = await _session.CallAsync<NoticesRead>(new ReadNotices { Handled = handled });
+                    NoticesRead page = await _session.RequestAsync(new ReadNotices { Handled = handled });
                     handled = 0;
                     for (int i = 0; i < page.Notices.Count && watch.IsOn; i++)
                     {

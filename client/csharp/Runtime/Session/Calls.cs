@@ -26,9 +26,7 @@ namespace Muster
 
         /// <summary>True if a refused call, query or login is repeated.</summary>
         internal static bool IsTemporary(RefusalCode code, long untilMs = 0) =>
-            code is RefusalCode.RateLimited or RefusalCode.AuthBusy or RefusalCode.MasterUnavailable
-                or RefusalCode.PositionNotReached or RefusalCode.QueriesFull ||
-            code == RefusalCode.NoWorldNode && untilMs != 0;
+            RefusalClass.Temporary(code) && (code != RefusalCode.NoWorldNode || untilMs != 0);
 
         internal long NextId() => ++_lastId;
 
@@ -100,8 +98,7 @@ namespace Muster
                 Take(call).Reject(new RefusalException(code, sentence)
                 {
                     UntilMs = untilMs,
-                    // The store may have taken a chat message or a call of a service before it went away.
-                    IsOutcomeUnknown = call.Parts[0] is SendChat or CallService && code == RefusalCode.StoreAway,
+                    IsOutcomeUnknown = code == call.Parts[0].UnknownAfter,
                 });
             }
             Send();

@@ -147,8 +147,7 @@ namespace Muster
         /// <summary>Discards a key that is refused or ended, so that the next attempt is a login.</summary>
         internal void OnLoss(RefusalCode code)
         {
-            if (code is RefusalCode.KeyExpired or RefusalCode.KeyForged or RefusalCode.UserUnknown or RefusalCode.Kicked
-                or RefusalCode.LoggedOut || EndsAccount(code))
+            if (RefusalClass.EndsKey(code))
             {
                 _key = Array.Empty<byte>();
                 Save();
@@ -159,17 +158,13 @@ namespace Muster
             }
         }
 
-        internal static bool EndsAccount(RefusalCode code) => code is RefusalCode.AccountRequired
-            or RefusalCode.AccountUnknown or RefusalCode.AccountBanned or RefusalCode.AccountLoggedOut;
-
         /// <summary>
         /// Discards a token that is refused. Returns true if the credential is still worth a try. A client that returns
         /// by itself replaces only a token whose time is over, since it would otherwise undo a logout everywhere.
         /// </summary>
         internal bool DropToken(RefusalCode code, double nowMs)
         {
-            if (Call?.Kind != CredentialKind.Token ||
-                code is not (RefusalCode.TokenExpired or RefusalCode.TokenForeign or RefusalCode.OwnerDeleted))
+            if (Call?.Kind != CredentialKind.Token || !RefusalClass.EndsToken(code))
             {
                 return false;
             }

@@ -60,8 +60,7 @@ namespace Muster
                 return;
             }
             // After such a refusal by the session node, only the same request again shows what the master has decided.
-            if (reply is Refused { EventSeq: 0 } undecided && undecided.Code
-                is RefusalCode.MasterUnavailable or RefusalCode.RequestPending or RefusalCode.RequestsTooMany)
+            if (reply is Refused { EventSeq: 0 } undecided && RefusalClass.Undecided(undecided.Code))
             {
                 request.IsSent = false;
                 return;

@@ -77,21 +77,24 @@ namespace Muster
         /// <summary>The last event whose effect the player has.</summary>
         internal long EventSeq => Math.Max(_eventSeq, _restoredSeq);
 
-        /// <summary>Sends a request, which the master applies once.</summary>
-        internal async Task<Message> RequestAsync(Message request) => await _requests.Add(Checked(request));
+        /// <summary>The version of the schema that the session node speaks.</summary>
+        internal int SchemaVersion { get; private set; } = Schema.Version;
 
-        /// <summary>Sends a call or a query, which changes nothing or may be applied twice.</summary>
-        internal async Task<T> CallAsync<T>(Message call) where T : Message =>
-            As<T>(await Calls.Add(new[] { Checked(call) }, false));
-
-        /// <summary>
-        /// Sends the parts of a write, which have its writer and number. It is applied once, in order.
-        /// </summary>
-        internal async Task<T> WriteAsync<T>(Func<long, long, IEnumerable<Message>> parts) where T : Message
+        /// <summary>Sends a message by its retry rule. Only a write may have several parts.</summary>
+        internal async Task<T> RequestAsync<T>(params IRequest<T>[] parts) where T : Message
         {
-            List<Message> messages = parts(_writer, ++_lastWrite).Select(Checked).ToList();
-            return Login.AccountId == 0 ? throw new RefusalException(RefusalCode.AccountRequired) :
-                As<T>(await Calls.Add(messages, true));
+            List<Message> messages = parts.Cast<Message>().Select(Checked).ToList();
+            RetryRule rule = messages[0].RetryRule;
+            if (rule == RetryRule.Write)
+            {
+                long number =
+                    Login.AccountId != 0 ? ++_lastWrite : throw new RefusalException(RefusalCode.AccountRequired);
+                messages.ForEach(it => it.SetWriteId(_writer, number));
+            }
+            Message reply = await (rule == RetryRule.Request ?
+                _requests.Add(messages[0]) : Calls.Add(messages, rule == RetryRule.Write));
+            return reply as T ?? throw new RefusalException(
+                RefusalCode.FrameMalformed, $"The reply has the template {reply.TemplateId}");
         }
 
         internal void Interrupt()
@@ -215,7 +218,8 @@ namespace Muster
             }
             _isBanned = code == RefusalCode.AccountBanned && Login.HasToken;
             bool isRefusedKey = code == RefusalCode.Kicked && UserId == 0 && Connection.Failures == 0;
-            if (IsFinal(code) && !isRefusedKey && !_isBanned || _logoutUntilMs != null && !Login.HasKey ||
+            if (RefusalClass.EndsSession(code) && !isRefusedKey && !_isBanned ||
+                _logoutUntilMs != null && !Login.HasKey ||
                 UserId == 0 && Connection.Failures >= FirstAttempts * Connection.Nodes.Count)
             {
                 // The logout has deleted the user, and its confirmation was lost with the connection.
@@ -234,19 +238,6 @@ namespace Muster
                 Become(ConnectionState.Reconnecting, new RefusalException(code, sentence));
             }
         }
-
-        /// <summary>
-        /// True if a reconnect would not help, would undo a decision, or would evict another connection.
-        /// </summary>
-        private static bool IsFinal(RefusalCode code) => Login.EndsAccount(code) ||
-            code is RefusalCode.LoggedOut or RefusalCode.Kicked or RefusalCode.UserMoved or RefusalCode.UsersFull
-                or RefusalCode.OwnerDeleted or RefusalCode.TlsMismatch or RefusalCode.NameEmpty
-                or RefusalCode.NameTooLong or RefusalCode.NameMalformed or RefusalCode.NameTaken
-                or RefusalCode.NameTooShort or RefusalCode.NameSymbol or RefusalCode.NameMarks
-                or RefusalCode.NameScripts or RefusalCode.NameReserved;
-
-        private static T As<T>(Message reply) where T : Message => reply as T ??
-            throw new RefusalException(RefusalCode.FrameMalformed, $"The reply has the template {reply.TemplateId}");
 
         /// <summary>Wrong values throw here, and not when the message is due.</summary>
         private Message Checked(Message message)
@@ -328,6 +319,7 @@ namespace Muster
                     RefusalCode.UserUnknown, "The player was disconnected for longer than the grace time"));
             }
             (UserId, _isBanned, TakesTicks) = (welcome.UserId, false, welcome.ChecksTypes);
+            SchemaVersion = welcome.SchemaVersion;
             Login.OnWelcome(welcome);
             if (_isSeatUnknown)
             {

@@ -231,8 +231,7 @@ namespace Muster
             _announced.RemoveAll(it => it.Name == known.Name);
             _announced.Add(known);
             _announced.RemoveRange(0, Math.Max(0, _announced.Count - GamesMax));
-            return (TypesAnnounced)await _session.RequestAsync(
-                new AnnounceTypes { GameType = known.Name, Types = known.Types });
+            return await _session.RequestAsync(new AnnounceTypes { GameType = known.Name, Types = known.Types });
         }
 
         private async Task<TypesAnnounced?> TrySendAsync(Known known)
@@ -279,7 +278,7 @@ namespace Muster
             string source = "";
             for (bool hasMore = true; hasMore;)
             {
-                VersionFileRead read = await _session.CallAsync<VersionFileRead>(
+                VersionFileRead read = await _session.RequestAsync(
                     new ReadVersionFile { Version = version, PartOffset = bytes.Count, Path = path });
                 if (bytes.Count > 0 && read.Version != source)
                 {

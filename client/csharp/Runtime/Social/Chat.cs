@@ -69,7 +69,7 @@ namespace Muster
         {
             var message = new SendChat { Kind = to.Kind, Key = to.Key, Name = to.Name, Text = text };
             message.MessageId = ++_lastMessageId;
-            return InTurn(ref _sent, async () => (await _session.CallAsync<ChatStored>(message)).Number);
+            return InTurn(ref _sent, async () => (await _session.RequestAsync(message)).Number);
         }
 
         /// <summary>
@@ -77,18 +77,18 @@ namespace Muster
         /// </summary>
         public async Task<ChatRead> HistoryAsync(Channel channel, long before = long.MaxValue, int messagesMax = PageMessages)
         {
-            ChatRead page = await _session.CallAsync<ChatRead>(channel.Page(before, false, messagesMax));
+            ChatRead page = await _session.RequestAsync(channel.Page(before, false, messagesMax));
             page.Entries.RemoveAll(entry => entry.Kind == ChatEntryKind.Removal);
             return page;
         }
 
         /// <summary>Marks the inbox or the notifications as read up to a number.</summary>
         public Task MarkReadAsync(Channel channel, long number) =>
-            _session.CallAsync<ChatStored>(new MarkChatRead { Kind = channel.Kind, Number = number });
+            _session.RequestAsync(new MarkChatRead { Kind = channel.Kind, Number = number });
 
         /// <summary>Reports a message to the moderators, and returns the id of the report.</summary>
         public async Task<long> ReportAsync(long channelId, long number, string reason) =>
-            (await _session.CallAsync<MessageReported>(
+            (await _session.RequestAsync(
                 new ReportMessage { ChannelId = channelId, Number = number, Reason = reason })).ReportId;
 
         /// <summary>The next turn waits for a task of its own, which the application's code cannot delay.</summary>
@@ -119,7 +119,7 @@ namespace Muster
             _readers.Remove(reader);
             _ = InTurn(ref _followed, async () =>
                 reader.ChannelId == 0 || _readers.Exists(it => it.ChannelId == reader.ChannelId) ? null :
-                await _session.CallAsync<ChatFollowed>(new UnfollowChat { ChannelId = reader.ChannelId }));
+                await _session.RequestAsync(new UnfollowChat { ChannelId = reader.ChannelId }));
         }
     }
 }

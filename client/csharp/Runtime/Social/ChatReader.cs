@@ -144,8 +144,7 @@ namespace Muster
             {
                 ResumeAfter(await (_isFollowed ? CatchUpAsync() : FollowAsync()) ? 0 : RetryMs);
             }
-            catch (RefusalException refusal) when (refusal.Code is RefusalCode.StoreAway
-                or RefusalCode.NoWorldNode or RefusalCode.CallTimedOut or RefusalCode.CallsTooMany)
+            catch (RefusalException refusal) when (RefusalClass.Outage(refusal.Code))
             {
                 ResumeAfter(RetryMs);
             }
@@ -164,7 +163,7 @@ namespace Muster
         private async Task<bool> FollowAsync()
         {
             var follow = new FollowChat { Kind = _channel.Kind, Key = _channel.Key, Name = _channel.Name };
-            ChannelId = (await _session.CallAsync<ChatFollowed>(follow)).ChannelId;
+            ChannelId = (await _session.RequestAsync(follow)).ChannelId;
             return _isFollowed = _isReadNeeded = true;
         }
 
@@ -186,7 +185,7 @@ namespace Muster
         }
 
         private Task<ChatRead> ReadAsync(int messagesMax) =>
-            _session.CallAsync<ChatRead>(_channel.Page(_delivered, true, messagesMax));
+            _session.RequestAsync(_channel.Page(_delivered, true, messagesMax));
 
         private void Deliver(long number, ChatReadEntriesEntry? entry)
         {

@@ -31,13 +31,11 @@ namespace Muster
 
         /// <summary>Returns the relation to each account, as all the changes do.</summary>
         public async Task<IReadOnlyDictionary<long, FriendRelation>> ListAsync() =>
-            RelationsOf(await _session.CallAsync<FriendsListed>(new ListFriends()));
+            RelationsOf(await _session.RequestAsync(new ListFriends()));
 
         /// <summary>Requests, accepts, declines, removes, blocks or unblocks.</summary>
         public async Task<IReadOnlyDictionary<long, FriendRelation>> ChangeAsync(FriendAction action, long accountId) =>
-            RelationsOf(await _session.WriteAsync<FriendsListed>((writer, number) =>
-                new[] { new ChangeFriend { Writer = writer, Number = number, Action = action,
-                    AccountId = accountId } }));
+            RelationsOf(await _session.RequestAsync(new ChangeFriend { Action = action, AccountId = accountId }));
 
         /// <summary>Sets Online, Away or Invisible.</summary>
         public Task SetStatusAsync(PresenceState status) => _session.RequestAsync(new SetStatus { Status = status });

@@ -50,8 +50,7 @@ namespace Muster
 
         /// <summary>Returns the id of the new guild.</summary>
         public async Task<long> CreateAsync(string name, GuildAdmission admission = GuildAdmission.ByApplication) =>
-            ((GuildRequestApplied)await _session.RequestAsync(
-                new NameGuild { Name = name, Admission = admission })).GuildId;
+            (await _session.RequestAsync(new NameGuild { Name = name, Admission = admission })).GuildId;
 
         public async Task RenameAsync(string name) =>
             await _session.RequestAsync(new NameGuild { GuildId = Id, Name = name });
@@ -108,7 +107,7 @@ namespace Muster
         public Task<GuildsFound> SearchAsync(string beginning, GuildsFound? after = null)
         {
             byte[] prefix = Encoding.UTF8.GetBytes(Fold(beginning));
-            return _session.CallAsync<GuildsFound>(new FindGuilds
+            return _session.RequestAsync(new FindGuilds
             {
                 Prefix = Encoding.UTF8.GetString(prefix, 0, Math.Min(prefix.Length, PrefixBytesMax)).TrimEnd('\uFFFD'),
                 AfterKey = after?.AfterKey ?? 0,
@@ -121,21 +120,19 @@ namespace Muster
         /// Lists the members of a guild, by default the own. A page whose AfterNumber is not 0 has a next.
         /// </summary>
         public async Task<GuildRosterFound> RosterAsync(long? guildId = null, GuildRosterFound? after = null) =>
-            await _session.CallAsync<GuildRosterFound>(
+            await _session.RequestAsync(
                 new FindGuildRoster { GuildId = guildId ?? Id, AfterNumber = after?.AfterNumber ?? 0,
                     MembersMax = PageItems });
 
         /// <summary>Returns the open offers of the kind Invite or Apply: of the account, or of its guild.</summary>
         public async Task<IReadOnlyList<GuildOffersFoundOffersEntry>> OffersAsync(GuildAction kind, bool isOfGuild) =>
-            (await _session.CallAsync<GuildOffersFound>(
-                new FindGuildOffers { GuildId = isOfGuild ? Id : 0, Kind = kind }))
-            .Offers;
+            (await _session.RequestAsync(new FindGuildOffers { GuildId = isOfGuild ? Id : 0, Kind = kind })).Offers;
 
         /// <summary>Returns the changes of the guild, newest first, and the cursor of the next page or 0.</summary>
         public async Task<(IReadOnlyList<GuildChanged> Changes, long Next)> AuditAsync(long cursor = 0)
         {
             GuildAuditRead page =
-                await _session.CallAsync<GuildAuditRead>(new ReadGuildAudit { GuildId = Id, BeforeNumber = cursor });
+                await _session.RequestAsync(new ReadGuildAudit { GuildId = Id, BeforeNumber = cursor });
             return (page.Entries.ConvertAll(entry =>
             {
                 var change = (GuildChanged)Message.Decode(entry.Change)!;
@@ -176,16 +173,15 @@ namespace Muster
                 Reason = reason,
             });
 
-        private async Task<long> StoreAsync(WriteGuildDocument write) =>
-            (await _session.WriteAsync<DocumentWritten>((writer, number) =>
-            {
-                (write.GuildId, write.Writer, write.Number) = (Id, writer, number);
-                return new[] { write };
-            })).Version;
+        private async Task<long> StoreAsync(WriteGuildDocument write)
+        {
+            write.GuildId = Id;
+            return (await _session.RequestAsync(write)).Version;
+        }
 
         private async Task TransferAsync(GuildAction action, string asset, long amount)
         {
-            var applied = (GuildRequestApplied)await _session.RequestAsync(
+            GuildRequestApplied applied = await _session.RequestAsync(
                 new TransferGuildAsset { GuildId = Id, Action = action, Asset = asset, Amount = amount });
             Deferred<RefusalCode> result = TransferOf(applied.GuildId, applied.Revision);
             _session.Loop.After(TransferMs, () => result.Resolve(RefusalCode.CallTimedOut));

@@ -101,7 +101,7 @@ namespace Muster
 
         public Task CancelTicketAsync() => ChangeAsync(PartyAction.CancelTicket);
 
-        private Task<Message> ChangeAsync(PartyAction action, long userId = 0) =>
+        private Task<PartyRequestApplied> ChangeAsync(PartyAction action, long userId = 0) =>
             _session.RequestAsync(new ChangeParty { Action = action, UserId = userId });
 
         private void Receive(Message message)

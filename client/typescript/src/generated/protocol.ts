@@ -1,6 +1,6 @@
 // Generated from codecs/src/main/sbe/muster.xml. Do not edit.
 
-import type { Layout } from '../layout.js';
+import type { Declaration } from '../layout.js';
 
 export const SCHEMA_ID = 901;
 export const SCHEMA_VERSION = 7;
@@ -212,7 +212,74 @@ export interface Messages {
     SessionNumbering: { nextSeq: number, lastDatagram: number };
 }
 
-export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {
+export interface PlainReplies {
+    AnswerPartyInvitation: 'PartyRequestApplied';
+    ChangeFriend: 'FriendsListed';
+    ChangeGuild: 'GuildRequestApplied';
+    ChangeParty: 'PartyRequestApplied';
+    ConfirmCredential: 'CredentialConfirmed';
+    CreateParty: 'PartyRequestApplied';
+    DefineGuildRank: 'GuildRequestApplied';
+    DeleteDocument: 'DocumentWritten';
+    DescribeAccount: 'AccountDescribed';
+    DescribeGuild: 'GuildRequestApplied';
+    Find: 'Found';
+    FindGuildOffers: 'GuildOffersFound';
+    FindGuildRoster: 'GuildRosterFound';
+    FindGuilds: 'GuildsFound';
+    FindProfile: 'ProfilesRead';
+    InviteToParty: 'PartyRequestApplied';
+    JoinParty: 'PartyRequestApplied';
+    ListDocuments: 'DocumentsListed';
+    ListFriends: 'FriendsListed';
+    ListGuildDocuments: 'DocumentsListed';
+    ListLeaderboards: 'LeaderboardsListed';
+    MarkChatRead: 'ChatStored';
+    NameGuild: 'GuildRequestApplied';
+    ReadBalances: 'BalancesRead';
+    ReadChat: 'ChatRead';
+    ReadDocument: 'DocumentRead';
+    ReadGuildAudit: 'GuildAuditRead';
+    ReadGuildBalances: 'BalancesRead';
+    ReadGuildDocument: 'DocumentRead';
+    ReadLeaderboard: 'LeaderboardRead';
+    ReadProfiles: 'ProfilesRead';
+    ReadVersionFile: 'VersionFileRead';
+    ReportMessage: 'MessageReported';
+    SetStatus: 'StatusSet';
+    ShareWithParty: 'PartyRequestApplied';
+    SubmitPartyTicket: 'PartyRequestApplied';
+    UnlinkCredential: 'AccountDescribed';
+    VerifyEmail: 'AccountDescribed';
+    WriteGuildDocument: 'DocumentWritten';
+}
+
+export interface Replies extends PlainReplies {
+    AnnounceTypes: 'TypesAnnounced';
+    CallService: 'ServiceReplied';
+    ChangePassword: 'AccountDescribed';
+    Create: 'SeatGranted';
+    CreateRoom: 'SeatGranted';
+    DeleteAccount: 'AccountDescribed';
+    DescribeUser: 'UserDescribed';
+    FindRooms: 'RoomsFound';
+    FollowChat: 'ChatFollowed';
+    Join: 'SeatGranted';
+    JoinRoom: 'SeatGranted';
+    JoinRoomByFilter: 'SeatGranted';
+    Leave: 'SeatClosed';
+    LinkCredential: 'AccountDescribed';
+    LogOutEverywhere: 'AccountDescribed';
+    ReadNotices: 'NoticesRead';
+    RenameAccount: 'AccountDescribed';
+    SendChat: 'ChatStored';
+    TransferGuildAsset: 'GuildRequestApplied';
+    Travel: 'SeatGranted';
+    UnfollowChat: 'ChatFollowed';
+    WriteDocument: 'DocumentWritten';
+}
+
+export const LAYOUTS: Record<keyof Messages, Declaration> = {
     CheckIn: [1, [[['sdkVersion', 4, 'int']]]],
     SessionNodes: [2, [[], [['nodes', 65534, [[['nodeId', 4, 'int'], ['tcpPort', 4, 'int'], ['webSocketPort', 4, 'int']], [], [['host', 65534, 1]]]], ['webSocketUrls', 65534, [[['nodeId', 4, 'int']], [], [['url', 65534, 1]]]]]]],
     Login: [3, [[['clientId', 8, 'id']], [], [['name', 256, 1]]]],
@@ -223,12 +290,12 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     Logout: [8, [[['clientNs', 8, 'int'], ['inputSeq', 8, 'int']]]],
     PlayerHeartbeat: [9, [[['clientNs', 8, 'int']]]],
     SessionHeartbeat: [10, [[['clientNs', 8, 'int'], ['serverMs', 8, 'int']]]],
-    Create: [11, [[['requestSeq', 8, 'int'], ['gameType', 16, 'chars'], ['seatsMax', 1, 'uint']], [['attributes', 8, [[['name', 8, 'word'], ['value', 8, 'id'], ['kind', 1, AttributeKind]]]]], [['parameters', 512, 0], ['joinData', 256, 0]]]],
-    Join: [12, [[['requestSeq', 8, 'int'], ['instanceId', 8, 'id']], [], [['joinData', 256, 0]]]],
-    Leave: [13, [[['requestSeq', 8, 'int'], ['instanceId', 8, 'id'], ['inputSeq', 8, 'int']]]],
-    Find: [14, [[['queryId', 8, 'int'], ['gameType', 16, 'chars'], ['instancesMax', 1, 'uint']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]]]],
+    Create: [11, [[['requestSeq', 8, 'int'], ['gameType', 16, 'chars'], ['seatsMax', 1, 'uint']], [['attributes', 8, [[['name', 8, 'word'], ['value', 8, 'id'], ['kind', 1, AttributeKind]]]]], [['parameters', 512, 0], ['joinData', 256, 0]]], 'request', -1, 18],
+    Join: [12, [[['requestSeq', 8, 'int'], ['instanceId', 8, 'id']], [], [['joinData', 256, 0]]], 'request', -1, 18],
+    Leave: [13, [[['requestSeq', 8, 'int'], ['instanceId', 8, 'id'], ['inputSeq', 8, 'int']]], 'request', -1, 19],
+    Find: [14, [[['queryId', 8, 'int'], ['gameType', 16, 'chars'], ['instancesMax', 1, 'uint']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]]], 'query', 0, 15],
     Found: [15, [[['queryId', 8, 'int'], ['position', 8, 'int']], [['instances', 65534, [[['instanceId', 8, 'id'], ['seatsTaken', 1, 'uint'], ['seatsMax', 1, 'uint']]]]]]],
-    DescribeUser: [16, [[['queryId', 8, 'int']]]],
+    DescribeUser: [16, [[['queryId', 8, 'int']]], 'query', -1, 17],
     UserDescribed: [17, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['instanceId', 8, 'id'], ['seat', 1, 'uint']]]],
     SeatGranted: [18, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['instanceId', 8, 'id'], ['gameType', 16, 'chars'], ['seat', 1, 'uint'], ['seatsMax', 1, 'uint'], ['code', 8, 'word']]]],
     SeatClosed: [19, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['instanceId', 8, 'id'], ['reason', 1, SeatReason]], [], [['text', 160, 1]]]],
@@ -250,111 +317,125 @@ export const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout
     LoginAccount: [330, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['kind', 1, CredentialKind], ['mayCreate', 1, 'bool'], ['loginId', 8, 'id'], ['reset', 1, ResetStep]], [], [['name', 256, 1], ['subject', 254, 1], ['secret', 8192, 0]]]],
     AccountAccepted: [331, [[['callId', 8, 'int'], ['accountId', 8, 'id'], ['tokenExpiresMs', 8, 'int'], ['isCreated', 1, 'bool']], [], [['name', 32, 1], ['token', 8192, 0]]]],
     CallRefused: [342, [[['callId', 8, 'int'], ['untilMs', 8, 'int'], ['code', 2, RefusalCode]], [], [['detail', 160, 1]]]],
-    DescribeAccount: [350, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]]],
-    LinkCredential: [351, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['kind', 1, CredentialKind]], [], [['subject', 254, 1], ['secret', 8192, 0]]]],
-    UnlinkCredential: [352, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['credentialId', 8, 'id']]]],
-    ChangePassword: [353, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['oldPassword', 8192, 0], ['newPassword', 8192, 0]]]],
-    LogOutEverywhere: [354, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]]],
-    DeleteAccount: [355, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]]],
+    DescribeAccount: [350, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]], 'call', 5, 356],
+    LinkCredential: [351, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['kind', 1, CredentialKind]], [], [['subject', 254, 1], ['secret', 8192, 0]]], 'call', -1, 356],
+    UnlinkCredential: [352, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['credentialId', 8, 'id']]], 'call', 5, 356],
+    ChangePassword: [353, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['oldPassword', 8192, 0], ['newPassword', 8192, 0]]], 'call', -1, 356],
+    LogOutEverywhere: [354, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]], 'call', -1, 356],
+    DeleteAccount: [355, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]], 'call', -1, 356],
     AccountDescribed: [356, [[['callId', 8, 'int'], ['accountId', 8, 'id'], ['createdMs', 8, 'int'], ['isEmailVerified', 1, 'bool']], [['credentials', 32, [[['credentialId', 8, 'id'], ['kind', 1, CredentialKind]], [], [['label', 254, 1]]]]], [['name', 32, 1]]]],
-    ReadDocument: [370, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['owner', 8, 'id'], ['collection', 8, 'word'], ['start', 4, 'int']], [], [['name', 48, 1]]]],
+    ReadDocument: [370, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['owner', 8, 'id'], ['collection', 8, 'word'], ['start', 4, 'int']], [], [['name', 48, 1]]], 'call', 5, 371],
     DocumentRead: [371, [[['callId', 8, 'int'], ['version', 8, 'int'], ['totalBytes', 4, 'int']], [], [['part', 16384, 0]]]],
-    ListDocuments: [372, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['collection', 8, 'word']], [], [['afterName', 48, 1]]]],
+    ListDocuments: [372, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['collection', 8, 'word']], [], [['afterName', 48, 1]]], 'call', 5, 373],
     DocumentsListed: [373, [[['callId', 8, 'int'], ['hasMore', 1, 'bool']], [['documents', 65534, [[['version', 8, 'int'], ['totalBytes', 4, 'int']], [], [['name', 48, 1]]]]]]],
-    ReadBalances: [374, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['takesParts', 1, 'bool'], ['start', 4, 'int'], ['version', 8, 'int']]]],
+    ReadBalances: [374, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['takesParts', 1, 'bool'], ['start', 4, 'int'], ['version', 8, 'int']]], 'call', 5, 375],
     BalancesRead: [375, [[['callId', 8, 'int'], ['version', 8, 'int'], ['hasMore', 1, 'bool']], [['balances', 65534, [[['amount', 8, 'int']], [], [['asset', 48, 1]]]]]]],
-    WriteDocument: [376, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['collection', 8, 'word'], ['expectedVersion', 8, 'int'], ['totalBytes', 4, 'int'], ['start', 4, 'int']], [], [['name', 48, 1], ['part', 16384, 0]]]],
-    DeleteDocument: [377, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['collection', 8, 'word'], ['expectedVersion', 8, 'int']], [], [['name', 48, 1]]]],
+    WriteDocument: [376, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['collection', 8, 'word'], ['expectedVersion', 8, 'int'], ['totalBytes', 4, 'int'], ['start', 4, 'int']], [], [['name', 48, 1], ['part', 16384, 0]]], 'write', -1, 378],
+    DeleteDocument: [377, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['collection', 8, 'word'], ['expectedVersion', 8, 'int']], [], [['name', 48, 1]]], 'write', 5, 378],
     DocumentWritten: [378, [[['callId', 8, 'int'], ['version', 8, 'int']]]],
-    CreateRoom: [430, [[['requestSeq', 8, 'int'], ['gameType', 16, 'chars'], ['seatsMax', 1, 'uint'], ['joinsExisting', 1, 'bool'], ['isUnlisted', 1, 'bool'], ['hasCode', 1, 'bool'], ['isForParty', 1, 'bool']], [['attributes', 8, [[['name', 8, 'word'], ['value', 8, 'id'], ['kind', 1, AttributeKind]]]]], [['parameters', 512, 0], ['joinData', 256, 0]]]],
-    JoinRoom: [431, [[['requestSeq', 8, 'int'], ['instanceId', 8, 'id'], ['code', 8, 'word'], ['isSpectator', 1, 'bool'], ['isForParty', 1, 'bool']], [], [['joinData', 256, 0]]]],
-    FindRooms: [440, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['afterInstanceId', 8, 'id'], ['gameType', 16, 'chars'], ['roomsMax', 1, 'uint'], ['includesFull', 1, 'bool'], ['types', 8, 'id']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]]]],
+    CreateRoom: [430, [[['requestSeq', 8, 'int'], ['gameType', 16, 'chars'], ['seatsMax', 1, 'uint'], ['joinsExisting', 1, 'bool'], ['isUnlisted', 1, 'bool'], ['hasCode', 1, 'bool'], ['isForParty', 1, 'bool']], [['attributes', 8, [[['name', 8, 'word'], ['value', 8, 'id'], ['kind', 1, AttributeKind]]]]], [['parameters', 512, 0], ['joinData', 256, 0]]], 'request', -1, 18],
+    JoinRoom: [431, [[['requestSeq', 8, 'int'], ['instanceId', 8, 'id'], ['code', 8, 'word'], ['isSpectator', 1, 'bool'], ['isForParty', 1, 'bool']], [], [['joinData', 256, 0]]], 'request', -1, 18],
+    FindRooms: [440, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['afterInstanceId', 8, 'id'], ['gameType', 16, 'chars'], ['roomsMax', 1, 'uint'], ['includesFull', 1, 'bool'], ['types', 8, 'id']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]]], 'query', -1, 441],
     RoomsFound: [441, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['hasMore', 1, 'bool']], [['rooms', 65534, [[], [], [['room', 65534, 0]]]]]]],
     ListedRoom: [442, [[['instanceId', 8, 'id'], ['spectators', 2, 'uint'], ['spectatorsMax', 2, 'uint'], ['seatsTaken', 1, 'uint'], ['seatsMax', 1, 'uint'], ['isLocked', 1, 'bool'], ['isMatched', 1, 'bool']], [['attributes', 8, [[['name', 8, 'word'], ['value', 8, 'id'], ['kind', 1, AttributeKind]]]], ['tags', 65534, [[['name', 8, 'word']]]]], [['label', 256, 0]]]],
     WatchRooms: [443, [[['queryId', 8, 'int'], ['gameType', 16, 'chars'], ['roomsMax', 1, 'uint'], ['includesFull', 1, 'bool'], ['types', 8, 'id']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]]]],
     UnwatchRooms: [444, [[['queryId', 8, 'int']]]],
     RoomsChanged: [445, [[['queryId', 8, 'int'], ['isReset', 1, 'bool'], ['hasMore', 1, 'bool']], [['removed', 65534, [[['instanceId', 8, 'id']]]], ['rooms', 65534, [[], [], [['room', 65534, 0]]]]]]],
     TicketRestored: [470, [[['ticketId', 8, 'id'], ['eventSeq', 8, 'int'], ['createdMs', 8, 'int'], ['proof', 8, 'id']], [['queues', 4, [[['queue', 8, 'word']]]], ['party', 16, [[['userId', 8, 'id']]]]], [['attributes', 896, 0]]]],
-    CreateParty: [500, [[['requestSeq', 8, 'int'], ['sizeMax', 1, 'uint'], ['isOpen', 1, 'bool'], ['needsReady', 1, 'bool']]]],
-    InviteToParty: [501, [[['requestSeq', 8, 'int'], ['userId', 8, 'id'], ['accountId', 8, 'id']], [], [['name', 32, 1]]]],
-    AnswerPartyInvitation: [502, [[['requestSeq', 8, 'int'], ['partyId', 8, 'id'], ['isAccepted', 1, 'bool']]]],
-    JoinParty: [503, [[['requestSeq', 8, 'int'], ['code', 8, 'word']]]],
-    ChangeParty: [504, [[['requestSeq', 8, 'int'], ['userId', 8, 'id'], ['action', 1, PartyAction]]]],
-    ShareWithParty: [505, [[['requestSeq', 8, 'int']], [], [['shared', 256, 0]]]],
-    SubmitPartyTicket: [506, [[['requestSeq', 8, 'int']], [['queues', 4, [[['queue', 8, 'word']]]]]]],
-    JoinRoomByFilter: [507, [[['requestSeq', 8, 'int'], ['gameType', 16, 'chars']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]], [['joinData', 256, 0]]]],
+    CreateParty: [500, [[['requestSeq', 8, 'int'], ['sizeMax', 1, 'uint'], ['isOpen', 1, 'bool'], ['needsReady', 1, 'bool']]], 'request', 5, 510],
+    InviteToParty: [501, [[['requestSeq', 8, 'int'], ['userId', 8, 'id'], ['accountId', 8, 'id']], [], [['name', 32, 1]]], 'request', 5, 510],
+    AnswerPartyInvitation: [502, [[['requestSeq', 8, 'int'], ['partyId', 8, 'id'], ['isAccepted', 1, 'bool']]], 'request', 5, 510],
+    JoinParty: [503, [[['requestSeq', 8, 'int'], ['code', 8, 'word']]], 'request', 5, 510],
+    ChangeParty: [504, [[['requestSeq', 8, 'int'], ['userId', 8, 'id'], ['action', 1, PartyAction]]], 'request', 5, 510],
+    ShareWithParty: [505, [[['requestSeq', 8, 'int']], [], [['shared', 256, 0]]], 'request', 5, 510],
+    SubmitPartyTicket: [506, [[['requestSeq', 8, 'int']], [['queues', 4, [[['queue', 8, 'word']]]]]], 'request', 5, 510],
+    JoinRoomByFilter: [507, [[['requestSeq', 8, 'int'], ['gameType', 16, 'chars']], [['conditions', 6, [[['field', 8, 'word'], ['low', 8, 'id'], ['high', 8, 'id'], ['test', 1, ConditionTest]]]]], [['joinData', 256, 0]]], 'request', -1, 18],
     PartyRequestApplied: [510, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int']]]],
     PartyChanged: [511, [[['eventSeq', 8, 'int'], ['partyId', 8, 'id'], ['revision', 8, 'int'], ['leaderId', 8, 'id'], ['code', 8, 'word'], ['ticketId', 8, 'id'], ['userId', 8, 'id'], ['refusal', 2, RefusalCode], ['change', 1, PartyChange], ['sizeMax', 1, 'uint'], ['needsReady', 1, 'bool']], [['members', 16, [[['userId', 8, 'id'], ['isReady', 1, 'bool'], ['isAway', 1, 'bool']]]], ['invited', 16, [[['userId', 8, 'id']]]], ['queues', 4, [[['queue', 8, 'word']]]]], [['shared', 256, 0]]]],
     PartyMembersNamed: [512, [[['eventSeq', 8, 'int']], [['members', 16, [[['userId', 8, 'id'], ['accountId', 8, 'id']], [], [['name', 32, 1]]]]]]],
     PartyInvitationsChanged: [513, [[['eventSeq', 8, 'int']], [['invitations', 16, [[['partyId', 8, 'id'], ['leaderId', 8, 'id'], ['leaderAccountId', 8, 'id'], ['expiresInMs', 4, 'int']], [], [['leaderName', 32, 1]]]]]]],
-    NameGuild: [530, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['nameKeyHigh', 8, 'id'], ['nameKeyLow', 8, 'id'], ['admission', 1, GuildAdmission]], [], [['name', 256, 1], ['folded', 32, 1]]]],
-    DescribeGuild: [531, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['admission', 1, GuildAdmission]], [], [['description', 128, 1]]]],
-    DefineGuildRank: [532, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['rank', 1, 'uint']], [['permissions', 32, [[['permission', 1, GuildPermission]]]]], [['name', 128, 1]]]],
-    ChangeGuild: [533, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['accountId', 8, 'id'], ['action', 1, GuildAction], ['rank', 1, 'uint']], [], [['reason', 128, 1]]]],
-    TransferGuildAsset: [534, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['amount', 8, 'int'], ['action', 1, GuildAction]], [], [['asset', 48, 1]]]],
+    NameGuild: [530, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['nameKeyHigh', 8, 'id'], ['nameKeyLow', 8, 'id'], ['admission', 1, GuildAdmission]], [], [['name', 256, 1], ['folded', 32, 1]]], 'request', 5, 535],
+    DescribeGuild: [531, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['admission', 1, GuildAdmission]], [], [['description', 128, 1]]], 'request', 5, 535],
+    DefineGuildRank: [532, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['rank', 1, 'uint']], [['permissions', 32, [[['permission', 1, GuildPermission]]]]], [['name', 128, 1]]], 'request', 5, 535],
+    ChangeGuild: [533, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['accountId', 8, 'id'], ['action', 1, GuildAction], ['rank', 1, 'uint']], [], [['reason', 128, 1]]], 'request', 5, 535],
+    TransferGuildAsset: [534, [[['requestSeq', 8, 'int'], ['guildId', 8, 'id'], ['amount', 8, 'int'], ['action', 1, GuildAction]], [], [['asset', 48, 1]]], 'request', -1, 535],
     GuildRequestApplied: [535, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['guildId', 8, 'id'], ['revision', 8, 'int']]]],
     GuildOfferChanged: [536, [[['eventSeq', 8, 'int'], ['guildId', 8, 'id'], ['actorId', 8, 'id'], ['action', 1, GuildAction]], [], [['guildName', 32, 1]]]],
     GuildTransferEnded: [537, [[['eventSeq', 8, 'int'], ['guildId', 8, 'id'], ['revision', 8, 'int'], ['code', 2, RefusalCode]]]],
     GuildChanged: [539, [[['guildId', 8, 'id'], ['revision', 8, 'int'], ['timeMs', 8, 'int'], ['position', 8, 'int'], ['actorId', 8, 'id'], ['accountId', 8, 'id'], ['amount', 8, 'int'], ['permissions', 2, 'uint'], ['action', 1, GuildAction], ['rank', 1, 'uint'], ['isStrict', 1, 'bool'], ['isSeated', 1, 'bool']], [], [['text', 128, 1]]]],
     GuildStatesChanged: [540, [[['guildId', 8, 'id']], [['members', 65534, [[['accountId', 8, 'id'], ['state', 1, GuildMemberState]]]]]]],
     GuildMembership: [542, [[['guildId', 8, 'id'], ['permissions', 2, 'uint'], ['rank', 1, 'uint']]]],
-    FindGuilds: [543, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['afterKey', 8, 'id'], ['afterGuildId', 8, 'id'], ['guildsMax', 1, 'uint']], [], [['prefix', 32, 1]]]],
+    FindGuilds: [543, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['afterKey', 8, 'id'], ['afterGuildId', 8, 'id'], ['guildsMax', 1, 'uint']], [], [['prefix', 32, 1]]], 'query', 5, 544],
     GuildsFound: [544, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['afterKey', 8, 'id'], ['afterGuildId', 8, 'id']], [['guilds', 65534, [[['guildId', 8, 'id'], ['leaderId', 8, 'id'], ['createdMs', 8, 'int'], ['memberCount', 2, 'uint'], ['admission', 1, GuildAdmission]], [], [['name', 32, 1], ['description', 128, 1]]]]]]],
-    FindGuildRoster: [545, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['guildId', 8, 'id'], ['accountId', 8, 'id'], ['afterNumber', 8, 'int'], ['membersMax', 1, 'uint']]]],
+    FindGuildRoster: [545, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['guildId', 8, 'id'], ['accountId', 8, 'id'], ['afterNumber', 8, 'int'], ['membersMax', 1, 'uint']]], 'query', 5, 546],
     GuildRosterFound: [546, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['guildId', 8, 'id'], ['leaderId', 8, 'id'], ['createdMs', 8, 'int'], ['revision', 8, 'int'], ['afterNumber', 8, 'int'], ['memberCount', 2, 'uint'], ['admission', 1, GuildAdmission]], [['ranks', 65534, [[['permissions', 2, 'uint']], [], [['name', 32, 1]]]], ['members', 65534, [[['accountId', 8, 'id'], ['joinedMs', 8, 'int'], ['seenMs', 8, 'int'], ['rank', 1, 'uint'], ['state', 1, GuildMemberState]]]]], [['name', 32, 1], ['description', 128, 1]]]],
-    FindGuildOffers: [547, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['guildId', 8, 'id'], ['kind', 1, GuildAction]]]],
+    FindGuildOffers: [547, [[['queryId', 8, 'int'], ['position', 8, 'int'], ['userId', 8, 'id'], ['nodeId', 4, 'int'], ['guildId', 8, 'id'], ['kind', 1, GuildAction]]], 'query', 5, 548],
     GuildOffersFound: [548, [[['queryId', 8, 'int'], ['position', 8, 'int']], [['offers', 65534, [[['guildId', 8, 'id'], ['accountId', 8, 'id'], ['senderId', 8, 'id'], ['expiresMs', 8, 'int']]]]]]],
-    ReadGuildDocument: [549, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id']], [], [['name', 48, 1]]]],
-    ListGuildDocuments: [550, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id']], [], [['afterName', 48, 1]]]],
-    ReadGuildBalances: [551, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id']]]],
-    WriteGuildDocument: [552, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id'], ['writer', 8, 'id'], ['number', 8, 'int'], ['expectedVersion', 8, 'int'], ['isDeleted', 1, 'bool']], [], [['name', 48, 1], ['contents', 4096, 0]]]],
-    ReadGuildAudit: [553, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id'], ['beforeNumber', 8, 'int']]]],
+    ReadGuildDocument: [549, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id']], [], [['name', 48, 1]]], 'call', 5, 371],
+    ListGuildDocuments: [550, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id']], [], [['afterName', 48, 1]]], 'call', 5, 373],
+    ReadGuildBalances: [551, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id']]], 'call', 5, 375],
+    WriteGuildDocument: [552, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id'], ['writer', 8, 'id'], ['number', 8, 'int'], ['expectedVersion', 8, 'int'], ['isDeleted', 1, 'bool']], [], [['name', 48, 1], ['contents', 4096, 0]]], 'write', 5, 378],
+    ReadGuildAudit: [553, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['guildId', 8, 'id'], ['beforeNumber', 8, 'int']]], 'call', 5, 554],
     GuildAuditRead: [554, [[['callId', 8, 'int'], ['beforeNumber', 8, 'int']], [['entries', 65534, [[['storedMs', 8, 'int']], [], [['change', 65534, 0]]]]]]],
-    ChangeFriend: [580, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['accountId', 8, 'id'], ['action', 1, FriendAction]]]],
-    ListFriends: [581, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]]],
+    ChangeFriend: [580, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['accountId', 8, 'id'], ['action', 1, FriendAction]]], 'write', 5, 582],
+    ListFriends: [581, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]], 'call', 5, 582],
     FriendsListed: [582, [[['callId', 8, 'int']], [['relations', 65534, [[['accountId', 8, 'id'], ['relation', 1, FriendRelation]]]]]]],
     PresenceChanged: [583, [[['accountId', 8, 'id'], ['instanceId', 8, 'id'], ['gameType', 16, 'chars'], ['state', 1, PresenceState]]]],
-    SetStatus: [584, [[['requestSeq', 8, 'int'], ['status', 1, PresenceState]]]],
+    SetStatus: [584, [[['requestSeq', 8, 'int'], ['status', 1, PresenceState]]], 'request', 5, 585],
     StatusSet: [585, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int']]]],
-    FollowChat: [610, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['key', 8, 'id'], ['kind', 1, ChatKind]], [], [['name', 256, 1]]]],
-    UnfollowChat: [611, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['channelId', 8, 'id']]]],
+    FollowChat: [610, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['key', 8, 'id'], ['kind', 1, ChatKind]], [], [['name', 256, 1]]], 'call', -1, 612],
+    UnfollowChat: [611, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['channelId', 8, 'id']]], 'call', -1, 612],
     ChatFollowed: [612, [[['callId', 8, 'int'], ['channelId', 8, 'id']]]],
-    SendChat: [613, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['messageId', 8, 'id'], ['key', 8, 'id'], ['kind', 1, ChatKind]], [], [['name', 256, 1], ['text', 500, 1]]]],
-    ReadChat: [614, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['key', 8, 'id'], ['number', 8, 'int'], ['kind', 1, ChatKind], ['isAscending', 1, 'bool'], ['messagesMax', 1, 'uint']], [], [['name', 256, 1]]]],
-    MarkChatRead: [615, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['number', 8, 'int'], ['kind', 1, ChatKind]]]],
+    SendChat: [613, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['messageId', 8, 'id'], ['key', 8, 'id'], ['kind', 1, ChatKind]], [], [['name', 256, 1], ['text', 500, 1]]], 'call', -1, 616, 'STORE_AWAY'],
+    ReadChat: [614, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['key', 8, 'id'], ['number', 8, 'int'], ['kind', 1, ChatKind], ['isAscending', 1, 'bool'], ['messagesMax', 1, 'uint']], [], [['name', 256, 1]]], 'call', 5, 617],
+    MarkChatRead: [615, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['number', 8, 'int'], ['kind', 1, ChatKind]]], 'call', 5, 616],
     ChatStored: [616, [[['callId', 8, 'int'], ['number', 8, 'int']]]],
     ChatRead: [617, [[['callId', 8, 'int'], ['channelId', 8, 'id'], ['last', 8, 'int'], ['seen', 8, 'int'], ['reached', 8, 'int'], ['missed', 8, 'int'], ['hasMore', 1, 'bool'], ['unread', 4, 'int']], [['entries', 65534, [[['number', 8, 'int'], ['timeMs', 8, 'int'], ['accountId', 8, 'id'], ['userId', 8, 'id'], ['subject', 8, 'id'], ['kind', 1, ChatEntryKind]], [], [['text', 2000, 1]]]]]]],
     ChatPosted: [618, [[['channelId', 8, 'id'], ['number', 8, 'int'], ['timeMs', 8, 'int'], ['accountId', 8, 'id'], ['userId', 8, 'id'], ['subject', 8, 'id'], ['kind', 1, ChatEntryKind]], [], [['text', 2000, 1]]]],
     ChatAdvanced: [619, [[['channelId', 8, 'id'], ['number', 8, 'int'], ['isHidden', 1, 'bool']]]],
     ChatEnded: [620, [[['channelId', 8, 'id'], ['code', 2, RefusalCode]]]],
-    ListLeaderboards: [662, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]]],
+    ListLeaderboards: [662, [[['callId', 8, 'int'], ['attempt', 1, 'uint']]], 'call', 5, 663],
     LeaderboardsListed: [663, [[['callId', 8, 'int']], [['boards', 65534, [[['board', 8, 'word'], ['startsMs', 8, 'int'], ['endsMs', 8, 'int'], ['season', 4, 'int'], ['total', 4, 'int']]]]]]],
-    ReadLeaderboard: [664, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['board', 8, 'word'], ['season', 4, 'int'], ['entriesMax', 1, 'uint'], ['view', 1, LeaderboardView]], [], [['cursor', 64, 1]]]],
+    ReadLeaderboard: [664, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['board', 8, 'word'], ['season', 4, 'int'], ['entriesMax', 1, 'uint'], ['view', 1, LeaderboardView]], [], [['cursor', 64, 1]]], 'call', 5, 665],
     LeaderboardRead: [665, [[['callId', 8, 'int'], ['startsMs', 8, 'int'], ['endsMs', 8, 'int'], ['season', 4, 'int'], ['total', 4, 'int']], [['entries', 65534, [[['accountId', 8, 'id'], ['value', 8, 'id'], ['timeMs', 8, 'int'], ['subValue', 4, 'int'], ['rank', 4, 'int']], [], [['name', 32, 1]]]]], [['next', 64, 1]]]],
-    ReadProfiles: [710, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [['accounts', 200, [[['accountId', 8, 'id']]]]]]],
-    FindProfile: [711, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['name', 32, 1]]]],
+    ReadProfiles: [710, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [['accounts', 200, [[['accountId', 8, 'id']]]]]], 'call', 5, 712],
+    FindProfile: [711, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['name', 32, 1]]], 'call', 5, 712],
     ProfilesRead: [712, [[['callId', 8, 'int']], [['profiles', 200, [[['accountId', 8, 'id'], ['createdMs', 8, 'int']], [], [['name', 32, 1]]]]]]],
-    ReportMessage: [726, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['channelId', 8, 'id'], ['number', 8, 'int']], [], [['reason', 160, 1]]]],
+    ReportMessage: [726, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['channelId', 8, 'id'], ['number', 8, 'int']], [], [['reason', 160, 1]]], 'call', 5, 727],
     MessageReported: [727, [[['callId', 8, 'int'], ['reportId', 8, 'id']]]],
     Outages: [752, [[['isGameNodeSilent', 1, 'bool'], ['isGamePaused', 1, 'bool'], ['isStoreAway', 1, 'bool'], ['isWorldAway', 1, 'bool']]]],
-    Travel: [782, [[['requestSeq', 8, 'int'], ['area', 8, 'word'], ['instanceId', 8, 'id']], [], [['joinData', 256, 0]]]],
-    ConfirmCredential: [820, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['kind', 1, CredentialKind]], [], [['subject', 254, 1], ['secret', 8192, 0]]]],
+    Travel: [782, [[['requestSeq', 8, 'int'], ['area', 8, 'word'], ['instanceId', 8, 'id']], [], [['joinData', 256, 0]]], 'request', -1, 18],
+    ConfirmCredential: [820, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['kind', 1, CredentialKind]], [], [['subject', 254, 1], ['secret', 8192, 0]]], 'call', 6, 821],
     CredentialConfirmed: [821, [[['callId', 8, 'int']]]],
-    RenameAccount: [822, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['name', 256, 1]]]],
+    RenameAccount: [822, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['name', 256, 1]]], 'call', -1, 356],
     NameChanged: [825, [[['eventSeq', 8, 'int']], [], [['name', 32, 1]]]],
     EndToken: [826, [[['callId', 8, 'int'], ['attempt', 1, 'uint']], [], [['token', 8192, 0]]]],
     BalancesChanged: [865, [[['accountId', 8, 'id']]]],
-    AnnounceTypes: [977, [[['requestSeq', 8, 'int'], ['types', 8, 'id'], ['gameType', 16, 'chars']]]],
+    AnnounceTypes: [977, [[['requestSeq', 8, 'int'], ['types', 8, 'id'], ['gameType', 16, 'chars']]], 'request', -1, 978],
     TypesAnnounced: [978, [[['requestSeq', 8, 'int'], ['eventSeq', 8, 'int'], ['version', 8, 'word'], ['seatVersion', 8, 'word'], ['isFitting', 1, 'bool']]]],
-    ReadVersionFile: [979, [[['queryId', 8, 'int'], ['version', 8, 'word'], ['partOffset', 4, 'int']], [], [['path', 248, 1]]]],
+    ReadVersionFile: [979, [[['queryId', 8, 'int'], ['version', 8, 'word'], ['partOffset', 4, 'int']], [], [['path', 248, 1]]], 'query', 6, 980],
     VersionFileRead: [980, [[['queryId', 8, 'int'], ['fileLength', 4, 'int'], ['version', 8, 'word']], [], [['part', 30000, 0]]]],
-    CallService: [1000, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['takesParts', 1, 'bool'], ['start', 4, 'int']], [], [['method', 48, 1], ['arguments', 4096, 1]]]],
+    CallService: [1000, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['writer', 8, 'id'], ['number', 8, 'int'], ['takesParts', 1, 'bool'], ['start', 4, 'int']], [], [['method', 48, 1], ['arguments', 4096, 1]]], 'write', -1, 1001, 'STORE_AWAY'],
     ServiceReplied: [1001, [[['callId', 8, 'int'], ['changesBalances', 1, 'bool'], ['nextStart', 4, 'int']], [], [['result', 16000, 1]]]],
-    ReadNotices: [1002, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['handled', 8, 'id']]]],
+    ReadNotices: [1002, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['handled', 8, 'id']]], 'call', -1, 1003],
     NoticesRead: [1003, [[['callId', 8, 'int']], [['notices', 32, [[['number', 8, 'int'], ['timeMs', 8, 'int'], ['sender', 8, 'id']], [], [['name', 48, 1], ['contents', 16000, 1]]]]]]],
     NearerNode: [1014, [[['nodeId', 4, 'int']]]],
-    VerifyEmail: [1020, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['asksForCode', 1, 'bool']], [], [['code', 8192, 0]]]],
+    VerifyEmail: [1020, [[['callId', 8, 'int'], ['attempt', 1, 'uint'], ['asksForCode', 1, 'bool']], [], [['code', 8192, 0]]], 'call', 6, 356],
     DatagramsOffered: [1030, [[['port', 4, 'int']], [], [['host', 65534, 1], ['secret', 65534, 0], ['certificateHashes', 65534, 0]]]],
     PlayerNumbering: [1031, [[['nextSeq', 8, 'int']]]],
     SessionNumbering: [1032, [[['nextSeq', 8, 'int'], ['lastDatagram', 4, 'int']]]],
 };
+
+export const hasClass = (code: string, values: number[]): boolean =>
+    values.some(it => RefusalCode[it] === code);
+
+export const TEMPORARY = [40, 45, 70, 71, 134, 172];
+export const UNDECIDED = [41, 45, 47];
+export const ENDS_SESSION = [10, 11, 12, 13, 15, 16, 17, 18, 19, 32, 52, 55, 146, 160, 162, 163, 174, 202, 209];
+export const ENDS_KEY = [8, 9, 14, 55, 160, 162, 163, 174, 202];
+export const ENDS_TOKEN = [146, 169, 170];
+export const ENDS_LOGIN = [55, 146, 162, 174];
+export const LOST_RACE = [24, 25, 203];
+export const OUTAGE = [130, 134, 185, 186];
+export const OVERLOAD = [54, 520];
+export const REPLICA = [45, 70, 71];

@@ -16,6 +16,8 @@
     `maxValue` of a length or of `numInGroup`. The `semanticType` of such a type names the refusal code; the default is
     PAYLOAD_TOO_LARGE or ENTRIES_TOO_MANY. Data whose type ends in `Message` is printed as a message, and data whose type
     ends in `Secret` is not printed.
+    The instruction `client` declares the retry rule and the replies of each message that players send, and the class of
+    each refusal code; docs/reference/protocol.md explains them. SBE's XSD allows no attributes of our own.
     Over TCP each message has a FIX Simple Open Framing Header: message length (uint32, big endian, header included) and
     encoding type 0xEB50 (uint16, big endian: SBE 1.0, little endian). Over WebSocket each binary frame is one message.
     0 means "none" for every id and every sequence number; sequence numbers start at 1.
@@ -661,272 +663,272 @@
             <validValue name="DISCONNECTED" description="The connection is lost, and the grace time runs">4</validValue>
         </enum>
         <enum name="RefusalCode" encodingType="uint16" description="The reason for which a request was refused or a connection closed. No code ever gets a second meaning">
-            <validValue name="NONE" description="Nothing was refused">0</validValue>
-            <validValue name="FRAME_MALFORMED" description="The frame is not one valid message of this schema, or one of its fields is out of range">1</validValue>
-            <validValue name="FRAME_TOO_LARGE" description="The frame is longer than the limit">2</validValue>
-            <validValue name="FRAME_TRUNCATED" description="The frame ends before the end of its message">3</validValue>
-            <validValue name="TEMPLATE_UNKNOWN" description="The template id is unknown, or its message is not accepted here">4</validValue>
-            <validValue name="SCHEMA_FOREIGN" description="The message belongs to another schema">5</validValue>
-            <validValue name="NOT_LOGGED_IN" description="Log in first">6</validValue>
-            <validValue name="ALREADY_LOGGED_IN" description="This connection is already logged in">7</validValue>
-            <validValue name="KEY_EXPIRED" description="The key has expired; log in again">8</validValue>
-            <validValue name="KEY_FORGED" description="The signature of the key is not valid">9</validValue>
-            <validValue name="NAME_EMPTY" description="A name needs at least one visible character">10</validValue>
-            <validValue name="NAME_TOO_LONG" description="A name has at most 16 characters and 32 bytes of UTF-8">11</validValue>
-            <validValue name="NAME_MALFORMED" description="A name must be valid UTF-8 text without control characters and invisible characters">12</validValue>
-            <validValue name="NAME_TAKEN" description="Another player uses this name">13</validValue>
-            <validValue name="USER_UNKNOWN" description="The user was disconnected for longer than the grace time; log in again">14</validValue>
-            <validValue name="USERS_FULL" description="The limit of users is reached">15</validValue>
-            <validValue name="NAME_TOO_SHORT" description="A name has at least 2 characters">16</validValue>
-            <validValue name="NAME_SYMBOL" description="A name contains only letters, digits, spaces and the characters - _ . '">17</validValue>
-            <validValue name="NAME_MARKS" description="A name begins with a letter or digit, and has no repeated or stacked accents">18</validValue>
-            <validValue name="NAME_SCRIPTS" description="A name does not mix scripts that are not written together">19</validValue>
-            <validValue name="GAME_TYPE_UNKNOWN" description="No game node runs this game">20</validValue>
-            <validValue name="GAME_NODES_FULL" description="Every game node that runs this game is full">21</validValue>
-            <validValue name="INSTANCES_FULL" description="The limit of instances is reached">22</validValue>
-            <validValue name="INSTANCE_UNKNOWN" description="There is no instance with this id">23</validValue>
-            <validValue name="INSTANCE_ENDED" description="The instance has ended">24</validValue>
-            <validValue name="INSTANCE_FULL" description="Every seat is taken">25</validValue>
-            <validValue name="ALREADY_SEATED" description="The user already has a seat; leave it first">26</validValue>
-            <validValue name="NOT_SEATED" description="The user has no seat in this instance">27</validValue>
-            <validValue name="SEAT_DECLINED" description="The game did not accept this player">28</validValue>
-            <validValue name="INSTANCE_NOT_STARTED" description="The game node could not start the instance">29</validValue>
-            <validValue name="GAME_NODE_LOST" description="The game node of the instance is down">30</validValue>
-            <validValue name="SEATS_OUT_OF_RANGE" description="The game does not support this number of seats">31</validValue>
-            <validValue name="NAME_RESERVED" description="The name is reserved, or looks like a reserved one">32</validValue>
-            <validValue name="RATE_LIMITED" description="Too many messages of this kind; this one was dropped">40</validValue>
-            <validValue name="REQUEST_PENDING" description="An earlier request for a seat has no reply yet; wait for it">41</validValue>
-            <validValue name="REQUEST_STALE" description="A later request of this user has already been applied">42</validValue>
-            <validValue name="PAYLOAD_TOO_LARGE" description="The payload is longer than the limit">43</validValue>
-            <validValue name="INPUTS_TOO_MANY" description="Too many inputs are not acknowledged yet">44</validValue>
-            <validValue name="MASTER_UNAVAILABLE" description="The master did not reply in time; retry">45</validValue>
-            <validValue name="LIMIT_OUT_OF_RANGE" description="A search returns from 1 to 100 results">46</validValue>
-            <validValue name="REQUESTS_TOO_MANY" description="Eight requests of this user have no reply yet; wait for one">47</validValue>
-            <validValue name="HEARTBEAT_MISSED" description="No message was received for three heartbeat intervals">50</validValue>
-            <validValue name="CONSUMER_TOO_SLOW" description="The player does not read its messages fast enough">51</validValue>
-            <validValue name="USER_MOVED" description="The user is now connected by another connection">52</validValue>
-            <validValue name="NODE_STOPPING" description="This session node is stopping; connect to another one">53</validValue>
-            <validValue name="CONNECTIONS_FULL" description="The limit of connections is reached">54</validValue>
-            <validValue name="LOGGED_OUT" description="The user logged out">55</validValue>
-            <validValue name="LOGIN_TOO_LATE" description="The connection did not log in in time">56</validValue>
-            <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full">57</validValue>
-            <validValue name="NODE_UNKNOWN" description="The node is not registered; register again with a higher incarnation">60</validValue>
-            <validValue name="INCARNATION_STALE" description="A later incarnation of this node has registered">61</validValue>
-            <validValue name="NODES_FULL" description="The limit of nodes is reached">62</validValue>
-            <validValue name="LEASE_EXPIRED" description="The node sent nothing for longer than its lease">63</validValue>
-            <validValue name="OUTBOX_FULL" description="The node did not acknowledge its events before its outbox was full">64</validValue>
-            <validValue name="NODE_STOPPED" description="The node deregistered">65</validValue>
-            <validValue name="REGISTRATION_MALFORMED" description="A field of the registration is missing or out of range">66</validValue>
-            <validValue name="GAME_TYPES_FULL" description="The limit of 4,096 game types is reached">67</validValue>
-            <validValue name="ATTRIBUTES_DIFFER" description="Another node with this game declares different attributes or tags">68</validValue>
-            <validValue name="NODE_ID_IN_USE" description="Another process with the same node id is running">69</validValue>
-            <validValue name="QUERIES_FULL" description="The replica has too many pending queries; query another one">70</validValue>
-            <validValue name="POSITION_NOT_REACHED" description="The replica has not applied the requested position yet; query another one">71</validValue>
-            <validValue name="QUERY_MALFORMED" description="The query is incomplete, or has an unknown kind of record or comparison">72</validValue>
-            <validValue name="FIELD_UNKNOWN" description="The records have no such field, or its type does not suit the comparison or the order">73</validValue>
-            <validValue name="KEYWORD_MALFORMED" description="A value is not a valid keyword, or not one that the field can hold">74</validValue>
-            <validValue name="RANGE_IMPOSSIBLE" description="The low end of a range is above its high end">75</validValue>
-            <validValue name="TEXT_TOO_LONG" description="The text is longer than the field">76</validValue>
-            <validValue name="CONDITIONS_TOO_MANY" description="A query has at most 8 conditions">77</validValue>
-            <validValue name="CONTINUATION_FOREIGN" description="The continuation belongs to another query">78</validValue>
-            <validValue name="CONTINUATION_EXPIRED" description="The declared fields have changed since the previous page; restart the query">79</validValue>
-            <validValue name="QUERY_TOO_DEAR" description="The query would scan more than 100,000 records; add a condition on an indexed field, or change the order">80</validValue>
-            <validValue name="TABLE_UNKNOWN" description="The master has no table with this name">81</validValue>
-            <validValue name="ENTRIES_TOO_MANY" description="A group of the message has more entries than the schema allows">83</validValue>
-            <validValue name="SETTINGS_STALE" description="The settings of the cluster have changed since the sender read them">86</validValue>
-            <validValue name="OPERATION_RUNNING" description="Another operation of this kind is running">90</validValue>
-            <validValue name="OPERATION_TIMED_OUT" description="The operation did not end within its timeout">91</validValue>
-            <validValue name="OTHER_LEADER" description="Another master than the chosen one became the leader">92</validValue>
-            <validValue name="OPERATION_UNKNOWN" description="There is no operation with this id">93</validValue>
-            <validValue name="OPERATION_ENDED" description="The operation has already ended">94</validValue>
-            <validValue name="OTHER_EXECUTOR" description="Another process carries out the operation">95</validValue>
-            <validValue name="OPERATION_KEY_REUSED" description="An operation with this key and other contents exists">96</validValue>
-            <validValue name="OPERATIONS_FULL" description="The limit of 64 running operations is reached">97</validValue>
-            <validValue name="LAST_NODE" description="No other node that is up could take new players, or new instances of one of its games">98</validValue>
-            <validValue name="NODES_TOO_FULL" description="The other session nodes have no room for all players of the node">99</validValue>
-            <validValue name="BUILD_TOO_OLD" description="The build of a node does not support the feature level of the cluster; upgrade the node">100</validValue>
-            <validValue name="NODE_DRAINING" description="The game node of the instance is about to stop, so the instance accepts no more players">101</validValue>
-            <validValue name="QUEUE_UNKNOWN" description="There is no such queue">110</validValue>
-            <validValue name="QUEUE_FULL" description="The match node has no room for another ticket">111</validValue>
-            <validValue name="QUEUES_FULL" description="The cluster has the maximum number of queues">112</validValue>
-            <validValue name="QUEUE_CHANGED" description="The queue or its ranges were changed at the same time">113</validValue>
-            <validValue name="QUEUE_PAUSED" description="The queue makes no matches at present">114</validValue>
-            <validValue name="MATCH_NODES_FULL" description="No other match node can take the range">115</validValue>
-            <validValue name="TICKET_INVALID" description="The ticket does not fit the rules of its queue">116</validValue>
-            <validValue name="TICKET_OPEN" description="The user has another ticket, which must be cancelled first">117</validValue>
-            <validValue name="TICKET_STALE" description="The ticket has already ended">118</validValue>
-            <validValue name="TICKET_CANCELLED" description="The player has cancelled the ticket">119</validValue>
-            <validValue name="TICKET_TIMED_OUT" description="No match was found in time">120</validValue>
-            <validValue name="MATCH_DECLINED" description="The player has declined the match">121</validValue>
-            <validValue name="MATCH_NOT_ACCEPTED" description="The player did not accept the match in time">122</validValue>
-            <validValue name="BACKFILL_STALE" description="The players of the instance have changed">123</validValue>
-            <validValue name="INSTANCE_MATCHED" description="Only matchmaking fills the seats of this instance">124</validValue>
-            <validValue name="USER_DETACHED" description="The user has no connection">125</validValue>
-            <validValue name="STORE_AWAY" description="The store cannot be reached; retry later">130</validValue>
-            <validValue name="STORE_BEHIND" description="Too many writes wait for the store, so the game accepts no new players">131</validValue>
-            <validValue name="STORE_FOREIGN" description="The database of the world node is not the cluster's own">132</validValue>
-            <validValue name="STORE_REJECTED" description="The database has rejected the write, and would do so again">133</validValue>
-            <validValue name="NO_WORLD_NODE" description="No world node is up">134</validValue>
-            <validValue name="SAVE_PENDING" description="The player's previous game has not stored everything yet; retry">135</validValue>
-            <validValue name="SEAT_FENCED" description="The player has taken a later seat, whose game now owns the documents">136</validValue>
-            <validValue name="VERSION_CONFLICT" description="The document has another version than the expected one">137</validValue>
-            <validValue name="BALANCE_TOO_LOW" description="The balance would fall below zero">138</validValue>
-            <validValue name="BALANCE_TOO_HIGH" description="The balance would exceed its limit">139</validValue>
-            <validValue name="DOCUMENT_TOO_LARGE" description="The document is longer than its collection allows">140</validValue>
-            <validValue name="DOCUMENT_UNKNOWN" description="There is no such document">141</validValue>
-            <validValue name="COLLECTION_UNKNOWN" description="No game has declared this collection">142</validValue>
-            <validValue name="COLLECTION_READ_ONLY" description="Only games write this collection">143</validValue>
-            <validValue name="OWNER_FOREIGN" description="The documents belong to another account">144</validValue>
-            <validValue name="OWNER_FULL" description="The account has reached its limit of documents, bytes or balances">145</validValue>
-            <validValue name="OWNER_DELETED" description="The account was deleted">146</validValue>
-            <validValue name="WRITE_DIVERGED" description="A write with the same id and other contents was applied before">147</validValue>
-            <validValue name="WRITE_MALFORMED" description="A name, a kind or an amount of the write is not valid">148</validValue>
-            <validValue name="COLLECTIONS_FULL" description="The cluster has reached its limit of collections">149</validValue>
-            <validValue name="ASSET_NOT_TRADABLE" sinceVersion="6" description="Players cannot move this asset">430</validValue>
-            <validValue name="ASSETS_IN_PLAY" sinceVersion="6" description="The player's game uses its balances; leave the game first">431</validValue>
-            <validValue name="ASSETS_FULL" sinceVersion="6" description="The cluster has reached its limit of defined assets">432</validValue>
-            <validValue name="STORE_OLDER" sinceVersion="6" description="The store lacks the load or an earlier write of the seat, as after a restore">433</validValue>
-            <validValue name="ACCOUNT_REQUIRED" description="This needs an account, and the player is a visitor">160</validValue>
-            <validValue name="ACCOUNTS_AWAY" description="The database of accounts cannot be reached; retry later">161</validValue>
-            <validValue name="ACCOUNT_UNKNOWN" description="There is no such account">162</validValue>
-            <validValue name="ACCOUNT_BANNED" description="The account is banned">163</validValue>
-            <validValue name="CREDENTIAL_WRONG" description="The name, the e-mail address or the password is wrong">164</validValue>
-            <validValue name="CREDENTIAL_MALFORMED" description="The credential has the wrong form">165</validValue>
-            <validValue name="CREDENTIAL_TAKEN" description="The credential belongs to another account">166</validValue>
-            <validValue name="CREDENTIAL_LAST" description="The last credential of an account cannot be unlinked">167</validValue>
-            <validValue name="PASSWORD_WEAK" description="A password has 8 to 128 characters, and is not a common one">168</validValue>
-            <validValue name="TOKEN_EXPIRED" description="The token has expired or was revoked; log in with a credential">169</validValue>
-            <validValue name="TOKEN_FOREIGN" description="The token is from an unknown issuer, for another audience, or not signed by its issuer">170</validValue>
-            <validValue name="ISSUER_AWAY" description="The service that checks the token cannot be reached; retry later">171</validValue>
-            <validValue name="AUTH_BUSY" description="Too many logins are waiting; retry later">172</validValue>
-            <validValue name="GUESSES_TOO_MANY" description="Too many logins have failed; wait before the next one">173</validValue>
-            <validValue name="ACCOUNT_LOGGED_OUT" description="The account was logged out everywhere">174</validValue>
-            <validValue name="CREDENTIAL_PRESENT" description="The account has another e-mail address; unlink that one first">175</validValue>
-            <validValue name="CREDENTIALS_TOO_MANY" description="The account has reached its limit of credentials">176</validValue>
-            <validValue name="CREDENTIAL_REQUIRED" description="This change needs a credential that was shown just now; confirm one and try again">405</validValue>
-            <validValue name="CREDENTIAL_UNKNOWN" description="The account has no such credential">406</validValue>
-            <validValue name="RENAME_UNAVAILABLE" description="Accounts can be renamed once the upgrade of the cluster is finalized">407</validValue>
-            <validValue name="ACCOUNTS_TOO_MANY" description="Too many accounts were created from this network; wait before the next one">177</validValue>
-            <validValue name="PASSWORD_NONE" description="The account has no password">178</validValue>
-            <validValue name="CALLS_TOO_MANY" description="Too many calls of this player have no reply yet; wait for one">185</validValue>
-            <validValue name="CALL_TIMED_OUT" description="No world node has replied to the call">186</validValue>
-            <validValue name="GAME_FAILED" description="The game has failed">200</validValue>
-            <validValue name="INSTANCE_CLOSED" description="An operator has closed the instance">201</validValue>
-            <validValue name="KICKED" description="An operator has removed the player">202</validValue>
-            <validValue name="INSTANCE_LOCKED" description="The game accepts no more players">203</validValue>
-            <validValue name="CODE_UNKNOWN" description="No room or party has this code">204</validValue>
-            <validValue name="CODES_TOO_MANY" description="Too many codes were wrong; wait before the next one">205</validValue>
-            <validValue name="CREATE_FORBIDDEN" sinceVersion="6" description="Only queues and areas create instances of this game">420</validValue>
-            <validValue name="GAME_BLOCKED" sinceVersion="6" description="The game is in a step that has not ended">490</validValue>
-            <validValue name="PLAYER_STOPS_GAMES" sinceVersion="6" description="Inputs of the player have stopped several games; retry in ten minutes">491</validValue>
-            <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206</validValue>
-            <validValue name="SPECTATING" description="A spectator cannot send inputs">207</validValue>
-            <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
-            <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209</validValue>
-            <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210</validValue>
-            <validValue name="NOT_IN_PARTY" description="The player is in no party">220</validValue>
-            <validValue name="ALREADY_IN_PARTY" description="The player is in a party already">221</validValue>
-            <validValue name="NOT_PARTY_LEADER" description="Only the leader of the party may do this">222</validValue>
-            <validValue name="PARTY_FULL" description="The party has reached its limit of members">223</validValue>
-            <validValue name="PARTIES_FULL" description="The cluster has reached a limit for parties">224</validValue>
-            <validValue name="PARTY_MEMBER_UNKNOWN" description="This user is no other member of the party">225</validValue>
-            <validValue name="PARTY_INVITATION_UNKNOWN" description="There is no such invitation; it may have expired or been withdrawn">226</validValue>
-            <validValue name="PARTY_INVITATIONS_FULL" description="The party, the invited player or the cluster has too many open invitations">227</validValue>
-            <validValue name="PARTY_MEMBER_BUSY" description="A member of the party is in a game">228</validValue>
-            <validValue name="PARTY_NOT_READY" description="A member of the party is not ready">229</validValue>
-            <validValue name="PARTY_TOO_LARGE" description="The room has too few free seats for the party">230</validValue>
-            <validValue name="PARTY_CHANGED" description="The members of the party have changed">231</validValue>
-            <validValue name="NO_ROOM_FOUND" description="No open room matches the conditions and has seats for the party">232</validValue>
-            <validValue name="GUILD_UNKNOWN" description="There is no such guild">240</validValue>
-            <validValue name="GUILD_NAME_TAKEN" description="Another guild has this name, or had it within the last day">241</validValue>
-            <validValue name="GUILDS_FULL" description="The cluster has reached its limit of guilds or of their members">242</validValue>
-            <validValue name="GUILD_FULL" description="The guild has reached its limit of members">243</validValue>
-            <validValue name="GUILD_REQUIRED" description="The player is not a member of this guild">244</validValue>
-            <validValue name="GUILD_JOINED_ALREADY" description="The account is a member of a guild already">245</validValue>
-            <validValue name="GUILD_MEMBER_UNKNOWN" description="The account is not a member of the guild">246</validValue>
-            <validValue name="GUILD_PERMISSION_MISSING" description="The rank of the player does not have the permission">247</validValue>
-            <validValue name="GUILD_RANK_TOO_LOW" description="A member acts only on lower ranks, and grants only lower ranks">248</validValue>
-            <validValue name="GUILD_RANK_UNKNOWN" description="A guild has 2 to 8 ranks without a gap, and this rank is not among them">249</validValue>
-            <validValue name="GUILD_RANK_IN_USE" description="Only the lowest rank can be removed, and only while it has no members">250</validValue>
-            <validValue name="GUILD_OFFER_UNKNOWN" description="There is no such invitation or application; it may be withdrawn or expired">251</validValue>
-            <validValue name="GUILD_OFFER_PENDING" description="The invitation or application is open already">252</validValue>
-            <validValue name="GUILD_OFFERS_FULL" description="The guild, the account or the cluster has too many open invitations or applications">253</validValue>
-            <validValue name="GUILD_CLOSED" description="The guild takes members by invitation only">254</validValue>
-            <validValue name="GUILD_TEXT_MALFORMED" description="A description or a reason has at most 128 bytes of UTF-8, the name of a rank 1 to 16, and none has control characters">255</validValue>
-            <validValue name="FRIENDS_FULL" description="The player has reached its limit of friends">270</validValue>
-            <validValue name="FRIEND_REQUESTS_FULL" description="The player has reached its limit of open friend requests">271</validValue>
-            <validValue name="OTHER_FRIENDS_FULL" description="The other player has reached its limit of friends or of open friend requests">272</validValue>
-            <validValue name="FRIEND_REQUEST_UNKNOWN" description="There is no open friend request from this account">273</validValue>
-            <validValue name="FRIEND_IS_SELF" description="A player cannot befriend or block itself">274</validValue>
-            <validValue name="FRIEND_BLOCKED" description="The player has blocked this account; unblock it first">275</validValue>
-            <validValue name="BLOCKS_FULL" description="The limit of blocks is reached">276</validValue>
-            <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277</validValue>
-            <validValue name="BLOCKS_UNKNOWN" sinceVersion="6" description="The blocks of a player cannot be checked now; retry later">460</validValue>
-            <validValue name="CHAT_NOT_MEMBER" description="The player is not in the guild, party or instance of this channel">290</validValue>
-            <validValue name="CHAT_READ_ONLY" description="The player may read this channel, but not change it">291</validValue>
-            <validValue name="CHAT_CHANNELS_TOO_MANY" description="The limit of joined channels is reached">292</validValue>
-            <validValue name="CHAT_TEXT_TOO_LONG" description="The message has more than 500 bytes or 200 characters">293</validValue>
-            <validValue name="CHAT_TEXT_MALFORMED" description="The message is blank, has a control character, or is not UTF-8">294</validValue>
-            <validValue name="CHAT_TOO_FAST" description="Too many messages; wait before the next one">295</validValue>
-            <validValue name="CHAT_REPEATED" description="The same text was sent twice just before">296</validValue>
-            <validValue name="CHAT_STRANGERS_TOO_MANY" description="Too many private messages to accounts that are not friends; wait before the next one">297</validValue>
-            <validValue name="CHAT_MESSAGE_UNKNOWN" description="The channel has no message with this number">298</validValue>
-            <validValue name="LEADERBOARD_UNKNOWN" description="No leaderboard has this name">310</validValue>
-            <validValue name="LEADERBOARDS_FULL" description="The limit of leaderboards or of their seasons is reached">311</validValue>
-            <validValue name="LEADERBOARD_CONFLICT" description="The leaderboard exists with another operator or order">312</validValue>
-            <validValue name="LEADERBOARD_BUSY" description="A closed season of the leaderboard is being stored; retry later">313</validValue>
-            <validValue name="SCORES_FULL" description="The limit of entries of all leaderboards is reached">314</validValue>
-            <validValue name="SCORE_OUT_OF_RANGE" description="The value or the sum is beyond the range of scores">315</validValue>
-            <validValue name="SCORE_UNKNOWN" description="The account has no entry in the season">316</validValue>
-            <validValue name="SEASON_UNKNOWN" description="The leaderboard has no such season, or keeps it no longer">317</validValue>
-            <validValue name="SEASON_CLOSED" description="A closed season can only be read from the top">318</validValue>
-            <validValue name="SCORE_CURSOR_INVALID" description="The cursor is not from a page of this season">319</validValue>
-            <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
-            <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
-            <validValue name="GUILD_MEMBER_BANNED" sinceVersion="6" description="A banned member cannot lead the guild">440</validValue>
-            <validValue name="MUTES_FULL" description="The cluster has reached its limit of mutes">351</validValue>
-            <validValue name="MUTES_TOO_MANY" description="The account is muted in 16 channels already">352</validValue>
-            <validValue name="MUTE_ENDED" description="The end of the mute has passed">353</validValue>
-            <validValue name="REPORTS_FULL" description="Too many reports wait for the moderators">354</validValue>
-            <validValue name="REPORTS_TOO_MANY" description="The account has reported too many messages in this hour">355</validValue>
-            <validValue name="REPORT_UNKNOWN" description="There is no such report">356</validValue>
-            <validValue name="INSTANCE_UNAVAILABLE" description="The game node of the instance does not answer, or has just been replaced; retry later">370</validValue>
-            <validValue name="NO_OTHER_NODE" description="No other game node has the game and room for the instance">371</validValue>
-            <validValue name="STANDBY_SILENT" description="The other game node does not answer, or does not keep up">372</validValue>
-            <validValue name="STANDBY_DIVERGED" description="The game gave another result on the other node, so it is not deterministic or its snapshot is incomplete">373</validValue>
-            <validValue name="SNAPSHOT_MISSING" description="The game has no snapshot, or its snapshot or restore threw">374</validValue>
-            <validValue name="SNAPSHOT_TOO_LARGE" description="The snapshot of the game has more than 4 MiB">375</validValue>
-            <validValue name="GAME_VERSION_MISSING" description="The other game node has another version of the game's jar, or has loaded other data">376</validValue>
-            <validValue name="ALREADY_THERE" description="The instance or the player is there already">377</validValue>
-            <validValue name="OUTCOME_LOST" description="The write was applied or refused once, but its result was lost when the instance changed its node">378</validValue>
-            <validValue name="AREA_UNKNOWN" description="There is no such area">380</validValue>
-            <validValue name="AREA_FULL" description="All layers of the area are full, and no further layer can open">381</validValue>
-            <validValue name="AREAS_FULL" description="The cluster has the maximum number of areas">382</validValue>
-            <validValue name="TRANSFER_DECLINED" description="The game does not let the player go">383</validValue>
-            <validValue name="TRANSFERS_FULL" description="Too many players are being transferred; retry later">384</validValue>
-            <validValue name="CLIENT_OUTDATED" sinceVersion="6" description="The client cannot read this version of the game">480</validValue>
-            <validValue name="VERSION_UNKNOWN" sinceVersion="6" description="The cluster has no such version of the games, or the version has no such file">481</validValue>
-            <validValue name="VERSIONS_FULL" sinceVersion="6" description="Too many versions of the games are in use">482</validValue>
-            <validValue name="VERSION_NOT_LOADED" sinceVersion="6" description="A game node has not loaded the version">483</validValue>
-            <validValue name="CALL_DECLINED" sinceVersion="6" description="The service has refused the call; the detail is the code of its author">494</validValue>
-            <validValue name="CALL_FAILED" sinceVersion="6" description="The method of the service has thrown an exception, or has not ended in time">495</validValue>
-            <validValue name="METHOD_UNKNOWN" sinceVersion="6" description="No service has this method">496</validValue>
-            <validValue name="METHOD_FORBIDDEN" sinceVersion="6" description="Only the studio's backend may call this method">497</validValue>
-            <validValue name="ARGUMENTS_INVALID" sinceVersion="6" description="The arguments do not fit the method">498</validValue>
-            <validValue name="SERVICES_AWAY" sinceVersion="6" description="No game node runs the services; retry later">499</validValue>
-            <validValue name="DOCUMENT_UNREADABLE" sinceVersion="6" description="A document of the account does not fit its record">500</validValue>
-            <validValue name="DOCUMENT_IN_PLAY" sinceVersion="6" description="A game has loaded the collection that the call would change">501</validValue>
-            <validValue name="RECEIVER_UNKNOWN" sinceVersion="6" description="The other account does not exist, or was deleted">502</validValue>
-            <validValue name="RECEIVER_BANNED" sinceVersion="6" description="The other account is banned">503</validValue>
-            <validValue name="RECEIVER_FULL" sinceVersion="6" description="The other account cannot take the assets">504</validValue>
-            <validValue name="OFFER_UNKNOWN" sinceVersion="6" description="The offer does not exist any more, or is for another account">505</validValue>
-            <validValue name="KEY_CLAIMED" sinceVersion="6" description="Another call has claimed the key">506</validValue>
-            <validValue name="MAIL_SENT" sinceVersion="6" description="If an account has this address, a mail with a code is on its way">510</validValue>
-            <validValue name="MAIL_UNAVAILABLE" sinceVersion="6" description="This cluster sends no mail">511</validValue>
-            <validValue name="MAIL_CODE_WRONG" sinceVersion="6" description="The code is wrong, has been used, or has expired">512</validValue>
-            <validValue name="MAILS_TOO_MANY" sinceVersion="6" description="Too many mails were asked for; wait before the next one">513</validValue>
-            <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514</validValue>
-            <validValue name="OVERLOADED" sinceVersion="6" description="The server is at its limit; retry in five seconds">520</validValue>
+            <validValue name="NONE" description="Nothing was refused">0<?client class="final"?></validValue>
+            <validValue name="FRAME_MALFORMED" description="The frame is not one valid message of this schema, or one of its fields is out of range">1<?client class="final"?></validValue>
+            <validValue name="FRAME_TOO_LARGE" description="The frame is longer than the limit">2<?client class="final"?></validValue>
+            <validValue name="FRAME_TRUNCATED" description="The frame ends before the end of its message">3<?client class="final"?></validValue>
+            <validValue name="TEMPLATE_UNKNOWN" description="The template id is unknown, or its message is not accepted here">4<?client class="final"?></validValue>
+            <validValue name="SCHEMA_FOREIGN" description="The message belongs to another schema">5<?client class="final"?></validValue>
+            <validValue name="NOT_LOGGED_IN" description="Log in first">6<?client class="final"?></validValue>
+            <validValue name="ALREADY_LOGGED_IN" description="This connection is already logged in">7<?client class="final"?></validValue>
+            <validValue name="KEY_EXPIRED" description="The key has expired; log in again">8<?client class="final" marks="ends-key"?></validValue>
+            <validValue name="KEY_FORGED" description="The signature of the key is not valid">9<?client class="final" marks="ends-key"?></validValue>
+            <validValue name="NAME_EMPTY" description="A name needs at least one visible character">10<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_TOO_LONG" description="A name has at most 16 characters and 32 bytes of UTF-8">11<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_MALFORMED" description="A name must be valid UTF-8 text without control characters and invisible characters">12<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_TAKEN" description="Another player uses this name">13<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="USER_UNKNOWN" description="The user was disconnected for longer than the grace time; log in again">14<?client class="final" marks="ends-key"?></validValue>
+            <validValue name="USERS_FULL" description="The limit of users is reached">15<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_TOO_SHORT" description="A name has at least 2 characters">16<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_SYMBOL" description="A name contains only letters, digits, spaces and the characters - _ . '">17<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_MARKS" description="A name begins with a letter or digit, and has no repeated or stacked accents">18<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NAME_SCRIPTS" description="A name does not mix scripts that are not written together">19<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="GAME_TYPE_UNKNOWN" description="No game node runs this game">20<?client class="final"?></validValue>
+            <validValue name="GAME_NODES_FULL" description="Every game node that runs this game is full">21<?client class="final"?></validValue>
+            <validValue name="INSTANCES_FULL" description="The limit of instances is reached">22<?client class="final"?></validValue>
+            <validValue name="INSTANCE_UNKNOWN" description="There is no instance with this id">23<?client class="final"?></validValue>
+            <validValue name="INSTANCE_ENDED" description="The instance has ended">24<?client class="final" marks="lost-race"?></validValue>
+            <validValue name="INSTANCE_FULL" description="Every seat is taken">25<?client class="final" marks="lost-race"?></validValue>
+            <validValue name="ALREADY_SEATED" description="The user already has a seat; leave it first">26<?client class="final"?></validValue>
+            <validValue name="NOT_SEATED" description="The user has no seat in this instance">27<?client class="final"?></validValue>
+            <validValue name="SEAT_DECLINED" description="The game did not accept this player">28<?client class="final"?></validValue>
+            <validValue name="INSTANCE_NOT_STARTED" description="The game node could not start the instance">29<?client class="final"?></validValue>
+            <validValue name="GAME_NODE_LOST" description="The game node of the instance is down">30<?client class="final"?></validValue>
+            <validValue name="SEATS_OUT_OF_RANGE" description="The game does not support this number of seats">31<?client class="final"?></validValue>
+            <validValue name="NAME_RESERVED" description="The name is reserved, or looks like a reserved one">32<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="RATE_LIMITED" description="Too many messages of this kind; this one was dropped">40<?client class="temporary"?></validValue>
+            <validValue name="REQUEST_PENDING" description="An earlier request for a seat has no reply yet; wait for it">41<?client class="undecided"?></validValue>
+            <validValue name="REQUEST_STALE" description="A later request of this user has already been applied">42<?client class="final"?></validValue>
+            <validValue name="PAYLOAD_TOO_LARGE" description="The payload is longer than the limit">43<?client class="final"?></validValue>
+            <validValue name="INPUTS_TOO_MANY" description="Too many inputs are not acknowledged yet">44<?client class="final"?></validValue>
+            <validValue name="MASTER_UNAVAILABLE" description="The master did not reply in time; retry">45<?client class="temporary undecided" marks="replica"?></validValue>
+            <validValue name="LIMIT_OUT_OF_RANGE" description="A search returns from 1 to 100 results">46<?client class="final"?></validValue>
+            <validValue name="REQUESTS_TOO_MANY" description="Eight requests of this user have no reply yet; wait for one">47<?client class="undecided"?></validValue>
+            <validValue name="HEARTBEAT_MISSED" description="No message was received for three heartbeat intervals">50<?client class="final"?></validValue>
+            <validValue name="CONSUMER_TOO_SLOW" description="The player does not read its messages fast enough">51<?client class="final"?></validValue>
+            <validValue name="USER_MOVED" description="The user is now connected by another connection">52<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="NODE_STOPPING" description="This session node is stopping; connect to another one">53<?client class="final"?></validValue>
+            <validValue name="CONNECTIONS_FULL" description="The limit of connections is reached">54<?client class="final" marks="overload"?></validValue>
+            <validValue name="LOGGED_OUT" description="The user logged out">55<?client class="final" marks="ends-session ends-key ends-login"?></validValue>
+            <validValue name="LOGIN_TOO_LATE" description="The connection did not log in in time">56<?client class="final"?></validValue>
+            <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full">57<?client class="final"?></validValue>
+            <validValue name="NODE_UNKNOWN" description="The node is not registered; register again with a higher incarnation">60<?client class="final"?></validValue>
+            <validValue name="INCARNATION_STALE" description="A later incarnation of this node has registered">61<?client class="final"?></validValue>
+            <validValue name="NODES_FULL" description="The limit of nodes is reached">62<?client class="final"?></validValue>
+            <validValue name="LEASE_EXPIRED" description="The node sent nothing for longer than its lease">63<?client class="final"?></validValue>
+            <validValue name="OUTBOX_FULL" description="The node did not acknowledge its events before its outbox was full">64<?client class="final"?></validValue>
+            <validValue name="NODE_STOPPED" description="The node deregistered">65<?client class="final"?></validValue>
+            <validValue name="REGISTRATION_MALFORMED" description="A field of the registration is missing or out of range">66<?client class="final"?></validValue>
+            <validValue name="GAME_TYPES_FULL" description="The limit of 4,096 game types is reached">67<?client class="final"?></validValue>
+            <validValue name="ATTRIBUTES_DIFFER" description="Another node with this game declares different attributes or tags">68<?client class="final"?></validValue>
+            <validValue name="NODE_ID_IN_USE" description="Another process with the same node id is running">69<?client class="final"?></validValue>
+            <validValue name="QUERIES_FULL" description="The replica has too many pending queries; query another one">70<?client class="temporary" marks="replica"?></validValue>
+            <validValue name="POSITION_NOT_REACHED" description="The replica has not applied the requested position yet; query another one">71<?client class="temporary" marks="replica"?></validValue>
+            <validValue name="QUERY_MALFORMED" description="The query is incomplete, or has an unknown kind of record or comparison">72<?client class="final"?></validValue>
+            <validValue name="FIELD_UNKNOWN" description="The records have no such field, or its type does not suit the comparison or the order">73<?client class="final"?></validValue>
+            <validValue name="KEYWORD_MALFORMED" description="A value is not a valid keyword, or not one that the field can hold">74<?client class="final"?></validValue>
+            <validValue name="RANGE_IMPOSSIBLE" description="The low end of a range is above its high end">75<?client class="final"?></validValue>
+            <validValue name="TEXT_TOO_LONG" description="The text is longer than the field">76<?client class="final"?></validValue>
+            <validValue name="CONDITIONS_TOO_MANY" description="A query has at most 8 conditions">77<?client class="final"?></validValue>
+            <validValue name="CONTINUATION_FOREIGN" description="The continuation belongs to another query">78<?client class="final"?></validValue>
+            <validValue name="CONTINUATION_EXPIRED" description="The declared fields have changed since the previous page; restart the query">79<?client class="final"?></validValue>
+            <validValue name="QUERY_TOO_DEAR" description="The query would scan more than 100,000 records; add a condition on an indexed field, or change the order">80<?client class="final"?></validValue>
+            <validValue name="TABLE_UNKNOWN" description="The master has no table with this name">81<?client class="final"?></validValue>
+            <validValue name="ENTRIES_TOO_MANY" description="A group of the message has more entries than the schema allows">83<?client class="final"?></validValue>
+            <validValue name="SETTINGS_STALE" description="The settings of the cluster have changed since the sender read them">86<?client class="final"?></validValue>
+            <validValue name="OPERATION_RUNNING" description="Another operation of this kind is running">90<?client class="final"?></validValue>
+            <validValue name="OPERATION_TIMED_OUT" description="The operation did not end within its timeout">91<?client class="final"?></validValue>
+            <validValue name="OTHER_LEADER" description="Another master than the chosen one became the leader">92<?client class="final"?></validValue>
+            <validValue name="OPERATION_UNKNOWN" description="There is no operation with this id">93<?client class="final"?></validValue>
+            <validValue name="OPERATION_ENDED" description="The operation has already ended">94<?client class="final"?></validValue>
+            <validValue name="OTHER_EXECUTOR" description="Another process carries out the operation">95<?client class="final"?></validValue>
+            <validValue name="OPERATION_KEY_REUSED" description="An operation with this key and other contents exists">96<?client class="final"?></validValue>
+            <validValue name="OPERATIONS_FULL" description="The limit of 64 running operations is reached">97<?client class="final"?></validValue>
+            <validValue name="LAST_NODE" description="No other node that is up could take new players, or new instances of one of its games">98<?client class="final"?></validValue>
+            <validValue name="NODES_TOO_FULL" description="The other session nodes have no room for all players of the node">99<?client class="final"?></validValue>
+            <validValue name="BUILD_TOO_OLD" description="The build of a node does not support the feature level of the cluster; upgrade the node">100<?client class="final"?></validValue>
+            <validValue name="NODE_DRAINING" description="The game node of the instance is about to stop, so the instance accepts no more players">101<?client class="final"?></validValue>
+            <validValue name="QUEUE_UNKNOWN" description="There is no such queue">110<?client class="final"?></validValue>
+            <validValue name="QUEUE_FULL" description="The match node has no room for another ticket">111<?client class="final"?></validValue>
+            <validValue name="QUEUES_FULL" description="The cluster has the maximum number of queues">112<?client class="final"?></validValue>
+            <validValue name="QUEUE_CHANGED" description="The queue or its ranges were changed at the same time">113<?client class="final"?></validValue>
+            <validValue name="QUEUE_PAUSED" description="The queue makes no matches at present">114<?client class="final"?></validValue>
+            <validValue name="MATCH_NODES_FULL" description="No other match node can take the range">115<?client class="final"?></validValue>
+            <validValue name="TICKET_INVALID" description="The ticket does not fit the rules of its queue">116<?client class="final"?></validValue>
+            <validValue name="TICKET_OPEN" description="The user has another ticket, which must be cancelled first">117<?client class="final"?></validValue>
+            <validValue name="TICKET_STALE" description="The ticket has already ended">118<?client class="final"?></validValue>
+            <validValue name="TICKET_CANCELLED" description="The player has cancelled the ticket">119<?client class="final"?></validValue>
+            <validValue name="TICKET_TIMED_OUT" description="No match was found in time">120<?client class="final"?></validValue>
+            <validValue name="MATCH_DECLINED" description="The player has declined the match">121<?client class="final"?></validValue>
+            <validValue name="MATCH_NOT_ACCEPTED" description="The player did not accept the match in time">122<?client class="final"?></validValue>
+            <validValue name="BACKFILL_STALE" description="The players of the instance have changed">123<?client class="final"?></validValue>
+            <validValue name="INSTANCE_MATCHED" description="Only matchmaking fills the seats of this instance">124<?client class="final"?></validValue>
+            <validValue name="USER_DETACHED" description="The user has no connection">125<?client class="final"?></validValue>
+            <validValue name="STORE_AWAY" description="The store cannot be reached; retry later">130<?client class="final" marks="outage"?></validValue>
+            <validValue name="STORE_BEHIND" description="Too many writes wait for the store, so the game accepts no new players">131<?client class="final"?></validValue>
+            <validValue name="STORE_FOREIGN" description="The database of the world node is not the cluster's own">132<?client class="final"?></validValue>
+            <validValue name="STORE_REJECTED" description="The database has rejected the write, and would do so again">133<?client class="final"?></validValue>
+            <validValue name="NO_WORLD_NODE" description="No world node is up">134<?client class="temporary" marks="outage"?></validValue>
+            <validValue name="SAVE_PENDING" description="The player's previous game has not stored everything yet; retry">135<?client class="final"?></validValue>
+            <validValue name="SEAT_FENCED" description="The player has taken a later seat, whose game now owns the documents">136<?client class="final"?></validValue>
+            <validValue name="VERSION_CONFLICT" description="The document has another version than the expected one">137<?client class="final"?></validValue>
+            <validValue name="BALANCE_TOO_LOW" description="The balance would fall below zero">138<?client class="final"?></validValue>
+            <validValue name="BALANCE_TOO_HIGH" description="The balance would exceed its limit">139<?client class="final"?></validValue>
+            <validValue name="DOCUMENT_TOO_LARGE" description="The document is longer than its collection allows">140<?client class="final"?></validValue>
+            <validValue name="DOCUMENT_UNKNOWN" description="There is no such document">141<?client class="final"?></validValue>
+            <validValue name="COLLECTION_UNKNOWN" description="No game has declared this collection">142<?client class="final"?></validValue>
+            <validValue name="COLLECTION_READ_ONLY" description="Only games write this collection">143<?client class="final"?></validValue>
+            <validValue name="OWNER_FOREIGN" description="The documents belong to another account">144<?client class="final"?></validValue>
+            <validValue name="OWNER_FULL" description="The account has reached its limit of documents, bytes or balances">145<?client class="final"?></validValue>
+            <validValue name="OWNER_DELETED" description="The account was deleted">146<?client class="final" marks="ends-session ends-token ends-login"?></validValue>
+            <validValue name="WRITE_DIVERGED" description="A write with the same id and other contents was applied before">147<?client class="final"?></validValue>
+            <validValue name="WRITE_MALFORMED" description="A name, a kind or an amount of the write is not valid">148<?client class="final"?></validValue>
+            <validValue name="COLLECTIONS_FULL" description="The cluster has reached its limit of collections">149<?client class="final"?></validValue>
+            <validValue name="ASSET_NOT_TRADABLE" sinceVersion="6" description="Players cannot move this asset">430<?client class="final"?></validValue>
+            <validValue name="ASSETS_IN_PLAY" sinceVersion="6" description="The player's game uses its balances; leave the game first">431<?client class="final"?></validValue>
+            <validValue name="ASSETS_FULL" sinceVersion="6" description="The cluster has reached its limit of defined assets">432<?client class="final"?></validValue>
+            <validValue name="STORE_OLDER" sinceVersion="6" description="The store lacks the load or an earlier write of the seat, as after a restore">433<?client class="final"?></validValue>
+            <validValue name="ACCOUNT_REQUIRED" description="This needs an account, and the player is a visitor">160<?client class="final" marks="ends-session ends-key"?></validValue>
+            <validValue name="ACCOUNTS_AWAY" description="The database of accounts cannot be reached; retry later">161<?client class="final"?></validValue>
+            <validValue name="ACCOUNT_UNKNOWN" description="There is no such account">162<?client class="final" marks="ends-session ends-key ends-login"?></validValue>
+            <validValue name="ACCOUNT_BANNED" description="The account is banned">163<?client class="final" marks="ends-session ends-key"?></validValue>
+            <validValue name="CREDENTIAL_WRONG" description="The name, the e-mail address or the password is wrong">164<?client class="final"?></validValue>
+            <validValue name="CREDENTIAL_MALFORMED" description="The credential has the wrong form">165<?client class="final"?></validValue>
+            <validValue name="CREDENTIAL_TAKEN" description="The credential belongs to another account">166<?client class="final"?></validValue>
+            <validValue name="CREDENTIAL_LAST" description="The last credential of an account cannot be unlinked">167<?client class="final"?></validValue>
+            <validValue name="PASSWORD_WEAK" description="A password has 8 to 128 characters, and is not a common one">168<?client class="final"?></validValue>
+            <validValue name="TOKEN_EXPIRED" description="The token has expired or was revoked; log in with a credential">169<?client class="final" marks="ends-token"?></validValue>
+            <validValue name="TOKEN_FOREIGN" description="The token is from an unknown issuer, for another audience, or not signed by its issuer">170<?client class="final" marks="ends-token"?></validValue>
+            <validValue name="ISSUER_AWAY" description="The service that checks the token cannot be reached; retry later">171<?client class="final"?></validValue>
+            <validValue name="AUTH_BUSY" description="Too many logins are waiting; retry later">172<?client class="temporary"?></validValue>
+            <validValue name="GUESSES_TOO_MANY" description="Too many logins have failed; wait before the next one">173<?client class="final"?></validValue>
+            <validValue name="ACCOUNT_LOGGED_OUT" description="The account was logged out everywhere">174<?client class="final" marks="ends-session ends-key ends-login"?></validValue>
+            <validValue name="CREDENTIAL_PRESENT" description="The account has another e-mail address; unlink that one first">175<?client class="final"?></validValue>
+            <validValue name="CREDENTIALS_TOO_MANY" description="The account has reached its limit of credentials">176<?client class="final"?></validValue>
+            <validValue name="CREDENTIAL_REQUIRED" description="This change needs a credential that was shown just now; confirm one and try again">405<?client class="final"?></validValue>
+            <validValue name="CREDENTIAL_UNKNOWN" description="The account has no such credential">406<?client class="final"?></validValue>
+            <validValue name="RENAME_UNAVAILABLE" description="Accounts can be renamed once the upgrade of the cluster is finalized">407<?client class="final"?></validValue>
+            <validValue name="ACCOUNTS_TOO_MANY" description="Too many accounts were created from this network; wait before the next one">177<?client class="final"?></validValue>
+            <validValue name="PASSWORD_NONE" description="The account has no password">178<?client class="final"?></validValue>
+            <validValue name="CALLS_TOO_MANY" description="Too many calls of this player have no reply yet; wait for one">185<?client class="final" marks="outage"?></validValue>
+            <validValue name="CALL_TIMED_OUT" description="No world node has replied to the call">186<?client class="final" marks="outage"?></validValue>
+            <validValue name="GAME_FAILED" description="The game has failed">200<?client class="final"?></validValue>
+            <validValue name="INSTANCE_CLOSED" description="An operator has closed the instance">201<?client class="final"?></validValue>
+            <validValue name="KICKED" description="An operator has removed the player">202<?client class="final" marks="ends-session ends-key"?></validValue>
+            <validValue name="INSTANCE_LOCKED" description="The game accepts no more players">203<?client class="final" marks="lost-race"?></validValue>
+            <validValue name="CODE_UNKNOWN" description="No room or party has this code">204<?client class="final"?></validValue>
+            <validValue name="CODES_TOO_MANY" description="Too many codes were wrong; wait before the next one">205<?client class="final"?></validValue>
+            <validValue name="CREATE_FORBIDDEN" sinceVersion="6" description="Only queues and areas create instances of this game">420<?client class="final"?></validValue>
+            <validValue name="GAME_BLOCKED" sinceVersion="6" description="The game is in a step that has not ended">490<?client class="final"?></validValue>
+            <validValue name="PLAYER_STOPS_GAMES" sinceVersion="6" description="Inputs of the player have stopped several games; retry in ten minutes">491<?client class="final"?></validValue>
+            <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206<?client class="final"?></validValue>
+            <validValue name="SPECTATING" description="A spectator cannot send inputs">207<?client class="final"?></validValue>
+            <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208<?client class="final"?></validValue>
+            <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209<?client class="final" marks="ends-session"?></validValue>
+            <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210<?client class="final"?></validValue>
+            <validValue name="NOT_IN_PARTY" description="The player is in no party">220<?client class="final"?></validValue>
+            <validValue name="ALREADY_IN_PARTY" description="The player is in a party already">221<?client class="final"?></validValue>
+            <validValue name="NOT_PARTY_LEADER" description="Only the leader of the party may do this">222<?client class="final"?></validValue>
+            <validValue name="PARTY_FULL" description="The party has reached its limit of members">223<?client class="final"?></validValue>
+            <validValue name="PARTIES_FULL" description="The cluster has reached a limit for parties">224<?client class="final"?></validValue>
+            <validValue name="PARTY_MEMBER_UNKNOWN" description="This user is no other member of the party">225<?client class="final"?></validValue>
+            <validValue name="PARTY_INVITATION_UNKNOWN" description="There is no such invitation; it may have expired or been withdrawn">226<?client class="final"?></validValue>
+            <validValue name="PARTY_INVITATIONS_FULL" description="The party, the invited player or the cluster has too many open invitations">227<?client class="final"?></validValue>
+            <validValue name="PARTY_MEMBER_BUSY" description="A member of the party is in a game">228<?client class="final"?></validValue>
+            <validValue name="PARTY_NOT_READY" description="A member of the party is not ready">229<?client class="final"?></validValue>
+            <validValue name="PARTY_TOO_LARGE" description="The room has too few free seats for the party">230<?client class="final"?></validValue>
+            <validValue name="PARTY_CHANGED" description="The members of the party have changed">231<?client class="final"?></validValue>
+            <validValue name="NO_ROOM_FOUND" description="No open room matches the conditions and has seats for the party">232<?client class="final"?></validValue>
+            <validValue name="GUILD_UNKNOWN" description="There is no such guild">240<?client class="final"?></validValue>
+            <validValue name="GUILD_NAME_TAKEN" description="Another guild has this name, or had it within the last day">241<?client class="final"?></validValue>
+            <validValue name="GUILDS_FULL" description="The cluster has reached its limit of guilds or of their members">242<?client class="final"?></validValue>
+            <validValue name="GUILD_FULL" description="The guild has reached its limit of members">243<?client class="final"?></validValue>
+            <validValue name="GUILD_REQUIRED" description="The player is not a member of this guild">244<?client class="final"?></validValue>
+            <validValue name="GUILD_JOINED_ALREADY" description="The account is a member of a guild already">245<?client class="final"?></validValue>
+            <validValue name="GUILD_MEMBER_UNKNOWN" description="The account is not a member of the guild">246<?client class="final"?></validValue>
+            <validValue name="GUILD_PERMISSION_MISSING" description="The rank of the player does not have the permission">247<?client class="final"?></validValue>
+            <validValue name="GUILD_RANK_TOO_LOW" description="A member acts only on lower ranks, and grants only lower ranks">248<?client class="final"?></validValue>
+            <validValue name="GUILD_RANK_UNKNOWN" description="A guild has 2 to 8 ranks without a gap, and this rank is not among them">249<?client class="final"?></validValue>
+            <validValue name="GUILD_RANK_IN_USE" description="Only the lowest rank can be removed, and only while it has no members">250<?client class="final"?></validValue>
+            <validValue name="GUILD_OFFER_UNKNOWN" description="There is no such invitation or application; it may be withdrawn or expired">251<?client class="final"?></validValue>
+            <validValue name="GUILD_OFFER_PENDING" description="The invitation or application is open already">252<?client class="final"?></validValue>
+            <validValue name="GUILD_OFFERS_FULL" description="The guild, the account or the cluster has too many open invitations or applications">253<?client class="final"?></validValue>
+            <validValue name="GUILD_CLOSED" description="The guild takes members by invitation only">254<?client class="final"?></validValue>
+            <validValue name="GUILD_TEXT_MALFORMED" description="A description or a reason has at most 128 bytes of UTF-8, the name of a rank 1 to 16, and none has control characters">255<?client class="final"?></validValue>
+            <validValue name="FRIENDS_FULL" description="The player has reached its limit of friends">270<?client class="final"?></validValue>
+            <validValue name="FRIEND_REQUESTS_FULL" description="The player has reached its limit of open friend requests">271<?client class="final"?></validValue>
+            <validValue name="OTHER_FRIENDS_FULL" description="The other player has reached its limit of friends or of open friend requests">272<?client class="final"?></validValue>
+            <validValue name="FRIEND_REQUEST_UNKNOWN" description="There is no open friend request from this account">273<?client class="final"?></validValue>
+            <validValue name="FRIEND_IS_SELF" description="A player cannot befriend or block itself">274<?client class="final"?></validValue>
+            <validValue name="FRIEND_BLOCKED" description="The player has blocked this account; unblock it first">275<?client class="final"?></validValue>
+            <validValue name="BLOCKS_FULL" description="The limit of blocks is reached">276<?client class="final"?></validValue>
+            <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277<?client class="final"?></validValue>
+            <validValue name="BLOCKS_UNKNOWN" sinceVersion="6" description="The blocks of a player cannot be checked now; retry later">460<?client class="final"?></validValue>
+            <validValue name="CHAT_NOT_MEMBER" description="The player is not in the guild, party or instance of this channel">290<?client class="final"?></validValue>
+            <validValue name="CHAT_READ_ONLY" description="The player may read this channel, but not change it">291<?client class="final"?></validValue>
+            <validValue name="CHAT_CHANNELS_TOO_MANY" description="The limit of joined channels is reached">292<?client class="final"?></validValue>
+            <validValue name="CHAT_TEXT_TOO_LONG" description="The message has more than 500 bytes or 200 characters">293<?client class="final"?></validValue>
+            <validValue name="CHAT_TEXT_MALFORMED" description="The message is blank, has a control character, or is not UTF-8">294<?client class="final"?></validValue>
+            <validValue name="CHAT_TOO_FAST" description="Too many messages; wait before the next one">295<?client class="final"?></validValue>
+            <validValue name="CHAT_REPEATED" description="The same text was sent twice just before">296<?client class="final"?></validValue>
+            <validValue name="CHAT_STRANGERS_TOO_MANY" description="Too many private messages to accounts that are not friends; wait before the next one">297<?client class="final"?></validValue>
+            <validValue name="CHAT_MESSAGE_UNKNOWN" description="The channel has no message with this number">298<?client class="final"?></validValue>
+            <validValue name="LEADERBOARD_UNKNOWN" description="No leaderboard has this name">310<?client class="final"?></validValue>
+            <validValue name="LEADERBOARDS_FULL" description="The limit of leaderboards or of their seasons is reached">311<?client class="final"?></validValue>
+            <validValue name="LEADERBOARD_CONFLICT" description="The leaderboard exists with another operator or order">312<?client class="final"?></validValue>
+            <validValue name="LEADERBOARD_BUSY" description="A closed season of the leaderboard is being stored; retry later">313<?client class="final"?></validValue>
+            <validValue name="SCORES_FULL" description="The limit of entries of all leaderboards is reached">314<?client class="final"?></validValue>
+            <validValue name="SCORE_OUT_OF_RANGE" description="The value or the sum is beyond the range of scores">315<?client class="final"?></validValue>
+            <validValue name="SCORE_UNKNOWN" description="The account has no entry in the season">316<?client class="final"?></validValue>
+            <validValue name="SEASON_UNKNOWN" description="The leaderboard has no such season, or keeps it no longer">317<?client class="final"?></validValue>
+            <validValue name="SEASON_CLOSED" description="A closed season can only be read from the top">318<?client class="final"?></validValue>
+            <validValue name="SCORE_CURSOR_INVALID" description="The cursor is not from a page of this season">319<?client class="final"?></validValue>
+            <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330<?client class="final"?></validValue>
+            <validValue name="MUTED" description="A moderator has muted the player">350<?client class="final"?></validValue>
+            <validValue name="GUILD_MEMBER_BANNED" sinceVersion="6" description="A banned member cannot lead the guild">440<?client class="final"?></validValue>
+            <validValue name="MUTES_FULL" description="The cluster has reached its limit of mutes">351<?client class="final"?></validValue>
+            <validValue name="MUTES_TOO_MANY" description="The account is muted in 16 channels already">352<?client class="final"?></validValue>
+            <validValue name="MUTE_ENDED" description="The end of the mute has passed">353<?client class="final"?></validValue>
+            <validValue name="REPORTS_FULL" description="Too many reports wait for the moderators">354<?client class="final"?></validValue>
+            <validValue name="REPORTS_TOO_MANY" description="The account has reported too many messages in this hour">355<?client class="final"?></validValue>
+            <validValue name="REPORT_UNKNOWN" description="There is no such report">356<?client class="final"?></validValue>
+            <validValue name="INSTANCE_UNAVAILABLE" description="The game node of the instance does not answer, or has just been replaced; retry later">370<?client class="final"?></validValue>
+            <validValue name="NO_OTHER_NODE" description="No other game node has the game and room for the instance">371<?client class="final"?></validValue>
+            <validValue name="STANDBY_SILENT" description="The other game node does not answer, or does not keep up">372<?client class="final"?></validValue>
+            <validValue name="STANDBY_DIVERGED" description="The game gave another result on the other node, so it is not deterministic or its snapshot is incomplete">373<?client class="final"?></validValue>
+            <validValue name="SNAPSHOT_MISSING" description="The game has no snapshot, or its snapshot or restore threw">374<?client class="final"?></validValue>
+            <validValue name="SNAPSHOT_TOO_LARGE" description="The snapshot of the game has more than 4 MiB">375<?client class="final"?></validValue>
+            <validValue name="GAME_VERSION_MISSING" description="The other game node has another version of the game's jar, or has loaded other data">376<?client class="final"?></validValue>
+            <validValue name="ALREADY_THERE" description="The instance or the player is there already">377<?client class="final"?></validValue>
+            <validValue name="OUTCOME_LOST" description="The write was applied or refused once, but its result was lost when the instance changed its node">378<?client class="final"?></validValue>
+            <validValue name="AREA_UNKNOWN" description="There is no such area">380<?client class="final"?></validValue>
+            <validValue name="AREA_FULL" description="All layers of the area are full, and no further layer can open">381<?client class="final"?></validValue>
+            <validValue name="AREAS_FULL" description="The cluster has the maximum number of areas">382<?client class="final"?></validValue>
+            <validValue name="TRANSFER_DECLINED" description="The game does not let the player go">383<?client class="final"?></validValue>
+            <validValue name="TRANSFERS_FULL" description="Too many players are being transferred; retry later">384<?client class="final"?></validValue>
+            <validValue name="CLIENT_OUTDATED" sinceVersion="6" description="The client cannot read this version of the game">480<?client class="final"?></validValue>
+            <validValue name="VERSION_UNKNOWN" sinceVersion="6" description="The cluster has no such version of the games, or the version has no such file">481<?client class="final"?></validValue>
+            <validValue name="VERSIONS_FULL" sinceVersion="6" description="Too many versions of the games are in use">482<?client class="final"?></validValue>
+            <validValue name="VERSION_NOT_LOADED" sinceVersion="6" description="A game node has not loaded the version">483<?client class="final"?></validValue>
+            <validValue name="CALL_DECLINED" sinceVersion="6" description="The service has refused the call; the detail is the code of its author">494<?client class="final"?></validValue>
+            <validValue name="CALL_FAILED" sinceVersion="6" description="The method of the service has thrown an exception, or has not ended in time">495<?client class="final"?></validValue>
+            <validValue name="METHOD_UNKNOWN" sinceVersion="6" description="No service has this method">496<?client class="final"?></validValue>
+            <validValue name="METHOD_FORBIDDEN" sinceVersion="6" description="Only the studio's backend may call this method">497<?client class="final"?></validValue>
+            <validValue name="ARGUMENTS_INVALID" sinceVersion="6" description="The arguments do not fit the method">498<?client class="final"?></validValue>
+            <validValue name="SERVICES_AWAY" sinceVersion="6" description="No game node runs the services; retry later">499<?client class="final"?></validValue>
+            <validValue name="DOCUMENT_UNREADABLE" sinceVersion="6" description="A document of the account does not fit its record">500<?client class="final"?></validValue>
+            <validValue name="DOCUMENT_IN_PLAY" sinceVersion="6" description="A game has loaded the collection that the call would change">501<?client class="final"?></validValue>
+            <validValue name="RECEIVER_UNKNOWN" sinceVersion="6" description="The other account does not exist, or was deleted">502<?client class="final"?></validValue>
+            <validValue name="RECEIVER_BANNED" sinceVersion="6" description="The other account is banned">503<?client class="final"?></validValue>
+            <validValue name="RECEIVER_FULL" sinceVersion="6" description="The other account cannot take the assets">504<?client class="final"?></validValue>
+            <validValue name="OFFER_UNKNOWN" sinceVersion="6" description="The offer does not exist any more, or is for another account">505<?client class="final"?></validValue>
+            <validValue name="KEY_CLAIMED" sinceVersion="6" description="Another call has claimed the key">506<?client class="final"?></validValue>
+            <validValue name="MAIL_SENT" sinceVersion="6" description="If an account has this address, a mail with a code is on its way">510<?client class="final"?></validValue>
+            <validValue name="MAIL_UNAVAILABLE" sinceVersion="6" description="This cluster sends no mail">511<?client class="final"?></validValue>
+            <validValue name="MAIL_CODE_WRONG" sinceVersion="6" description="The code is wrong, has been used, or has expired">512<?client class="final"?></validValue>
+            <validValue name="MAILS_TOO_MANY" sinceVersion="6" description="Too many mails were asked for; wait before the next one">513<?client class="final"?></validValue>
+            <validValue name="EMAIL_NONE" sinceVersion="6" description="The account has no e-mail address to which mail can be sent">514<?client class="final"?></validValue>
+            <validValue name="OVERLOADED" sinceVersion="6" description="The server is at its limit; retry in five seconds">520<?client class="final" marks="overload"?></validValue>
         </enum>
         <enum name="VersionState" encodingType="uint8" description="The place of a version of the games in its life">
             <validValue name="JAR" description="A jar of game.jars, which was never deployed">0</validValue>
@@ -971,6 +973,7 @@
 
     <!-- Players and session nodes -->
     <sbe:message name="CheckIn" id="1" semanticType="player>session" description="Requests the list of session nodes. Allowed before a login">
+        <?client retry="none" reply="SessionNodes"?>
         <field name="sdkVersion" id="1" type="int32" description="The version of the client, for the operator's statistics"/>
     </sbe:message>
     <sbe:message name="SessionNodes" id="2" semanticType="session>player" description="The session nodes that are up. A client keeps the list, to connect to another node when it needs to">
@@ -986,10 +989,12 @@
         </group>
     </sbe:message>
     <sbe:message name="Login" id="3" semanticType="player>session" description="Logs a guest in with a name. The same clientId and name again are the same guest, so a lost reply does not block a name">
+        <?client retry="login" reply="Welcome"?>
         <field name="clientId" id="1" type="NumberSecret" description="A random number that the client draws once. It proves the identity of a guest: store it like a password"/>
         <data name="name" id="2" type="givenNameString" description="Cleaned by the session node: Unicode NFKC, single spaces. The game and other players see the cleaned name"/>
     </sbe:message>
     <sbe:message name="Resume" id="4" semanticType="player>session" description="Attaches a user again, on this or another session node">
+        <?client retry="login" reply="Welcome"?>
         <field name="eventSeq" id="1" type="int64" description="The last event that the player has received; later ones are sent again"/>
         <field name="isReturn" id="3" type="BooleanType" sinceVersion="6" description="TRUE if the client reconnects by itself. Refused with USER_MOVED if another client has logged in to the account since"/>
         <data name="key" id="2" type="varSecret" description="The key of the last Welcome"/>
@@ -1034,24 +1039,28 @@
         <data name="certificateHashes" id="4" type="varBytes" description="The SHA-256 of each certificate that WebTransport may show; empty if the node has no WebTransport"/>
     </sbe:message>
     <sbe:message name="PlayerNumbering" id="1031" semanticType="player>session" sinceVersion="6" description="Only after DatagramsOffered. The player's next message on the connection has this number. The earlier ones have arrived in datagrams">
+        <?client retry="none"?>
         <field name="nextSeq" id="1" type="int64"/>
     </sbe:message>
     <sbe:message name="SessionNumbering" id="1032" semanticType="session>player" sinceVersion="6" description="As PlayerNumbering, for the messages of the session node. The first one follows the first PlayerNumbering">
         <field name="nextSeq" id="1" type="int64"/>
         <field name="lastDatagram" id="2" type="int32" description="The last datagram so far. If nextSeq skips a message that you lack, drop the entries of the datagrams up to this number"/>
     </sbe:message>
-    <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat; the reply is Closing with LOGGED_OUT">
+    <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat. The reply has the code LOGGED_OUT">
+        <?client retry="repeat" reply="Closing"?>
         <field name="clientNs" id="1" type="int64" description="The player's clock"/>
         <field name="inputSeq" id="2" type="int64" sinceVersion="5" description="As in Leave"/>
     </sbe:message>
-    <sbe:message name="PlayerHeartbeat" id="9" semanticType="player>session" description="Keeps the connection alive; the reply is SessionHeartbeat">
+    <sbe:message name="PlayerHeartbeat" id="9" semanticType="player>session" description="Keeps the connection alive">
+        <?client retry="none" reply="SessionHeartbeat"?>
         <field name="clientNs" id="1" type="int64" description="The player's clock, returned in the reply"/>
     </sbe:message>
     <sbe:message name="SessionHeartbeat" id="10" semanticType="session>player" description="Keeps the connection alive">
         <field name="clientNs" id="1" type="int64" description="From the heartbeat to which this is the reply, or 0"/>
         <field name="serverMs" id="2" type="int64" sinceVersion="5" description="The epoch time of the session node"/>
     </sbe:message>
-    <sbe:message name="Create" id="11" semanticType="player>master" description="Starts an instance and takes a seat in it; the reply is SeatGranted or Refused">
+    <sbe:message name="Create" id="11" semanticType="player>master" description="Starts an instance and takes a seat in it">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
         <field name="requestSeq" id="1" type="int64" description="The number of the request, rising for each user; at most 8 requests may have no reply yet"/>
         <field name="gameType" id="2" type="GameType"/>
         <field name="seatsMax" id="3" type="uint8" description="0 for the default of the game"/>
@@ -1063,17 +1072,20 @@
         <data name="parameters" id="8" type="parameterBytes" sinceVersion="2" description="Opaque parameters of the new instance, passed to the game's init; at most 512 bytes"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="Opaque data of the joining player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="Join" id="12" semanticType="player>master" description="Takes a free seat; the reply is SeatGranted or Refused">
+    <sbe:message name="Join" id="12" semanticType="player>master" description="Takes a free seat">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
         <data name="joinData" id="3" type="joinBytes" sinceVersion="2" description="Opaque data of the joining player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="Leave" id="13" semanticType="player>master,session" description="Gives up the seat; the reply is SeatClosed or Refused">
+    <sbe:message name="Leave" id="13" semanticType="player>master,session" description="Gives up the seat">
+        <?client retry="request" reply="SeatClosed" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
         <field name="inputSeq" id="3" type="int64" sinceVersion="5" description="The last input that the player has sent, or 0. The game gets it before the seat closes"/>
     </sbe:message>
-    <sbe:message name="Find" id="14" semanticType="player>session" description="Searches for instances of a game with a free seat; the reply is Found or Refused">
+    <sbe:message name="Find" id="14" semanticType="player>session" description="Searches for instances of a game with a free seat">
+        <?client retry="query" reply="Found"?>
         <field name="queryId" id="1" type="int64"/>
         <field name="gameType" id="2" type="GameType"/>
         <field name="instancesMax" id="3" type="uint8" description="1 to 100, oldest instances first"/>
@@ -1093,7 +1105,8 @@
             <field name="seatsMax" id="6" type="uint8"/>
         </group>
     </sbe:message>
-    <sbe:message name="DescribeUser" id="16" semanticType="player>session" description="Requests the state of the player's own user; the reply is UserDescribed or Refused">
+    <sbe:message name="DescribeUser" id="16" semanticType="player>session" description="Requests the state of the player's own user">
+        <?client retry="query" reply="UserDescribed" plain="false"?>
         <field name="queryId" id="1" type="int64"/>
     </sbe:message>
     <sbe:message name="UserDescribed" id="17" semanticType="session>player" description="The state of the user in a replica, read at one log position">
@@ -1122,6 +1135,7 @@
         <data name="text" id="5" type="causeString" sinceVersion="5" description="From the game or the operator, or empty"/>
     </sbe:message>
     <sbe:message name="Input" id="21" semanticType="player>session" description="An input of a player. It is applied once and in order, even if connections are lost in between">
+        <?client retry="input"?>
         <field name="instanceId" id="1" type="int64"/>
         <field name="inputSeq" id="2" type="int64" description="The number of the input: from 1 for each player and instance, rising by one"/>
         <field name="ackedOutputSeq" id="3" type="int64" description="The player has received every output up to this number"/>
@@ -1137,6 +1151,7 @@
         <data name="payload" id="5" type="outputBytes"/>
     </sbe:message>
     <sbe:message name="OutputAck" id="23" semanticType="player>session" description="Acknowledges outputs and states when the player has no input to send">
+        <?client retry="none"?>
         <field name="instanceId" id="1" type="int64"/>
         <field name="outputSeq" id="2" type="int64"/>
         <field name="ackedStateSeq" id="3" type="int64" sinceVersion="2" description="As in Input"/>
@@ -1151,6 +1166,7 @@
         <field name="code" id="5" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
     </sbe:message>
     <sbe:message name="EventAck" id="25" semanticType="player>session" sinceVersion="2" description="The player has received every mailbox message up to this number. One acknowledgement may cover several messages; requests and Resume acknowledge too">
+        <?client retry="none"?>
         <field name="eventSeq" id="1" type="int64" description="The event number of a SeatGranted, SeatClosed, Refused or similar message"/>
     </sbe:message>
     <sbe:message name="State" id="26" semanticType="session>player" sinceVersion="2" description="The newest value under a key, which replaces the previous one. Players of an earlier version receive it as an Output">
@@ -2113,7 +2129,8 @@
     </sbe:message>
 
     <!-- Matchmaking: tickets of players -->
-    <sbe:message name="SubmitTicket" id="210" semanticType="player>session" sinceVersion="4" description="Enters queues. Repeat it after each Welcome, until SeatGranted or TicketEnded arrives">
+    <sbe:message name="SubmitTicket" id="210" semanticType="player>session" sinceVersion="4" description="Enters queues. The ticket is open until SeatGranted or TicketEnded arrives">
+        <?client retry="repeat" reply="TicketStatus"?>
         <field name="ticketId" id="1" type="int64" description="Chosen by the player, above 0. The same id again is the same ticket"/>
         <field name="eventSeq" id="2" type="int64" description="The last event that the player had received when it created the ticket"/>
         <field name="createdMs" id="3" type="int64" description="From TicketStatus, or 0"/>
@@ -2127,6 +2144,7 @@
         <data name="attributes" id="9" type="attributesMessage"/>
     </sbe:message>
     <sbe:message name="TicketAttributes" id="211" semanticType="player>match" sinceVersion="4" description="The attributes of one player. Only sent inside other messages">
+        <?client retry="none"?>
         <group name="attributes" id="1" dimensionType="shortGroup">
             <field name="kind" id="2" type="ValueKind"/>
             <group name="values" id="3" dimensionType="groupSizeEncoding">
@@ -2137,11 +2155,13 @@
         </group>
         <data name="joinData" id="7" type="joinBytes" sinceVersion="5" description="Opaque data of the player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="CancelTicket" id="212" semanticType="player>session" sinceVersion="4" description="Ends a ticket. TicketEnded follows, or SeatGranted if a match came first. Repeat it after each Welcome">
+    <sbe:message name="CancelTicket" id="212" semanticType="player>session" sinceVersion="4" description="Ends a ticket. If a match came first, SeatGranted arrives instead of the reply">
+        <?client retry="repeat" reply="TicketEnded"?>
         <field name="ticketId" id="1" type="int64"/>
         <field name="eventSeq" id="2" type="int64" description="As in SubmitTicket"/>
     </sbe:message>
     <sbe:message name="AnswerMatch" id="213" semanticType="player>session" sinceVersion="4" description="Accepts or declines a proposed match">
+        <?client retry="repeat" reply="TicketStatus"?>
         <field name="matchId" id="1" type="int64"/>
         <field name="isAccepted" id="2" type="BooleanType"/>
     </sbe:message>
@@ -2517,7 +2537,8 @@
     </sbe:message>
 
     <!-- Friends, blocks and presence -->
-    <sbe:message name="ChangeFriend" id="580" semanticType="player>world" sinceVersion="5" description="Changes the relation to another account. The reply is FriendsListed or CallRefused. There is no reply while the result is unknown">
+    <sbe:message name="ChangeFriend" id="580" semanticType="player>world" sinceVersion="5" description="Changes the relation to another account">
+        <?client retry="write" reply="FriendsListed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="writer" id="3" type="int64" description="As in WriteDocument"/>
@@ -2525,7 +2546,8 @@
         <field name="accountId" id="5" type="int64" description="The other account"/>
         <field name="action" id="6" type="FriendAction"/>
     </sbe:message>
-    <sbe:message name="ListFriends" id="581" semanticType="player>session" sinceVersion="5" description="A call that reads the relations of the player. The reply is FriendsListed or CallRefused. After a reply the connection receives each change of the list and of presence. Repeat it after each Welcome">
+    <sbe:message name="ListFriends" id="581" semanticType="player>session" sinceVersion="5" description="Reads the relations of the player. After a reply the connection receives each change of the list and of presence. Repeat it after each Welcome">
+        <?client retry="call" reply="FriendsListed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
     </sbe:message>
@@ -2542,7 +2564,8 @@
         <field name="gameType" id="3" type="GameType" description="The game in which the account has a seat, or zeros"/>
         <field name="state" id="4" type="PresenceState"/>
     </sbe:message>
-    <sbe:message name="SetStatus" id="584" semanticType="player>master" sinceVersion="5" description="Chooses how the player appears to others. The reply is StatusSet or Refused">
+    <sbe:message name="SetStatus" id="584" semanticType="player>master" sinceVersion="5" description="Chooses how the player appears to others">
+        <?client retry="request" reply="StatusSet"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="status" id="2" type="PresenceState" description="ONLINE, AWAY or INVISIBLE. AWAY ends with the logout, and INVISIBLE outlasts it"/>
     </sbe:message>
@@ -2809,7 +2832,8 @@
             <field name="rank" id="16" type="int32"/>
         </group>
     </sbe:message>
-    <sbe:message name="ListLeaderboards" id="662" semanticType="player>world" sinceVersion="5" description="Lists all leaderboards. The reply is LeaderboardsListed">
+    <sbe:message name="ListLeaderboards" id="662" semanticType="player>world" sinceVersion="5" description="Lists all leaderboards">
+        <?client retry="call" reply="LeaderboardsListed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
     </sbe:message>
@@ -2823,7 +2847,8 @@
             <field name="total" id="7" type="int32" description="The entries of the season"/>
         </group>
     </sbe:message>
-    <sbe:message name="ReadLeaderboard" id="664" semanticType="player>world" sinceVersion="5" description="Reads a page of a leaderboard. The reply is LeaderboardRead">
+    <sbe:message name="ReadLeaderboard" id="664" semanticType="player>world" sinceVersion="5" description="Reads a page of a leaderboard">
+        <?client retry="call" reply="LeaderboardRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="board" id="3" type="Keyword"/>
@@ -3106,7 +3131,8 @@
     </sbe:message>
 
     <!-- Accounts: logins -->
-    <sbe:message name="LoginAccount" id="330" semanticType="player>session" sinceVersion="5" description="Logs in to an account. The reply is AccountAccepted and Welcome, or CallRefused. Repeat it like a call">
+    <sbe:message name="LoginAccount" id="330" semanticType="player>session" sinceVersion="5" description="Logs in to an account">
+        <?client retry="login" reply="AccountAccepted Welcome"?>
         <field name="callId" id="1" type="int64" description="Chosen by the player, above 0"/>
         <field name="attempt" id="2" type="uint8" description="0 at first. The player repeats a call that has no reply after a second, with the next number"/>
         <field name="kind" id="3" type="CredentialKind"/>
@@ -3198,10 +3224,12 @@
 
     <!-- Accounts: calls. The reply to each is AccountDescribed or CallRefused -->
     <sbe:message name="DescribeAccount" id="350" semanticType="player>world" sinceVersion="5" description="Reads the player's own account">
+        <?client retry="call" reply="AccountDescribed"?>
         <field name="callId" id="1" type="int64" description="Chosen by the player, above 0"/>
         <field name="attempt" id="2" type="uint8" description="0 at first. The player repeats a call that has no reply after a second, with the next number"/>
     </sbe:message>
     <sbe:message name="LinkCredential" id="351" semanticType="player>session,world" sinceVersion="5" description="Adds a credential to the account">
+        <?client retry="call" reply="AccountDescribed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="kind" id="3" type="CredentialKind"/>
@@ -3209,25 +3237,30 @@
         <data name="secret" id="5" type="credentialSecret"/>
     </sbe:message>
     <sbe:message name="UnlinkCredential" id="352" semanticType="player>session,world" sinceVersion="5" description="Removes a credential from the account">
+        <?client retry="call" reply="AccountDescribed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="credentialId" id="3" type="int64" description="From AccountDescribed"/>
     </sbe:message>
     <sbe:message name="ChangePassword" id="353" semanticType="player>world" sinceVersion="5" description="Replaces the password, and logs the account out everywhere">
+        <?client retry="call" reply="AccountDescribed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <data name="oldPassword" id="3" type="credentialSecret"/>
         <data name="newPassword" id="4" type="credentialSecret"/>
     </sbe:message>
     <sbe:message name="LogOutEverywhere" id="354" semanticType="player>world" sinceVersion="5" description="Makes all tokens and keys of the account invalid. Closing with ACCOUNT_LOGGED_OUT may come instead of the reply">
+        <?client retry="call" reply="AccountDescribed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
     </sbe:message>
     <sbe:message name="DeleteAccount" id="355" semanticType="player>session,world" sinceVersion="5" description="Deletes the account with its documents, balances and ledger. Closing with OWNER_DELETED may come instead of the reply">
+        <?client retry="call" reply="AccountDescribed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
     </sbe:message>
-    <sbe:message name="ConfirmCredential" id="820" semanticType="player>world" sinceVersion="6" description="Shows a credential of the account again. The reply is CredentialConfirmed">
+    <sbe:message name="ConfirmCredential" id="820" semanticType="player>world" sinceVersion="6" description="Shows a credential of the account again">
+        <?client retry="call" reply="CredentialConfirmed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="kind" id="3" type="CredentialKind" description="Any kind but TOKEN"/>
@@ -3237,18 +3270,21 @@
     <sbe:message name="CredentialConfirmed" id="821" semanticType="world>player,session" sinceVersion="6" description="For five minutes this connection may link, unlink, rename and delete">
         <field name="callId" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="VerifyEmail" id="1020" semanticType="player>world" sinceVersion="6" description="Mails a code to the account's address, or shows that code. The reply is AccountDescribed">
+    <sbe:message name="VerifyEmail" id="1020" semanticType="player>world" sinceVersion="6" description="Mails a code to the account's address, or shows that code">
+        <?client retry="call" reply="AccountDescribed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="asksForCode" id="3" type="BooleanType"/>
         <data name="code" id="4" type="credentialSecret" description="Empty with asksForCode"/>
     </sbe:message>
-    <sbe:message name="RenameAccount" id="822" semanticType="player>session,world" sinceVersion="6" description="Gives the account another name. The reply is AccountDescribed">
+    <sbe:message name="RenameAccount" id="822" semanticType="player>session,world" sinceVersion="6" description="Gives the account another name">
+        <?client retry="call" reply="AccountDescribed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <data name="name" id="3" type="givenNameString"/>
     </sbe:message>
-    <sbe:message name="EndToken" id="826" semanticType="player>world" sinceVersion="6" description="Makes one token of the account invalid if master.strict is on. A client sends it just before Logout, if Welcome had a loginId. The reply is AccountDescribed">
+    <sbe:message name="EndToken" id="826" semanticType="player>world" sinceVersion="6" description="Makes one token of the account invalid if master.strict is on. A client sends it just before Logout, if Welcome had a loginId">
+        <?client retry="none" reply="AccountDescribed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <data name="token" id="3" type="credentialSecret"/>
@@ -3282,7 +3318,8 @@
     </sbe:message>
 
     <!-- The store: calls of players. Each may be answered with CallRefused -->
-    <sbe:message name="ReadDocument" id="370" semanticType="player>world" sinceVersion="5" description="Reads a part of an own document, or of a public document of another account. The reply is DocumentRead">
+    <sbe:message name="ReadDocument" id="370" semanticType="player>world" sinceVersion="5" description="Reads a part of an own document, or of a public document of another account">
+        <?client retry="call" reply="DocumentRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="owner" id="3" type="int64" description="The id of an account; 0 for the player's own"/>
@@ -3296,7 +3333,8 @@
         <field name="totalBytes" id="3" type="int32" description="The length of the whole document"/>
         <data name="part" id="4" type="documentPart"/>
     </sbe:message>
-    <sbe:message name="ListDocuments" id="372" semanticType="player>world" sinceVersion="5" description="Lists the player's own documents of a collection. The reply is DocumentsListed">
+    <sbe:message name="ListDocuments" id="372" semanticType="player>world" sinceVersion="5" description="Lists the player's own documents of a collection">
+        <?client retry="call" reply="DocumentsListed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="collection" id="3" type="Keyword"/>
@@ -3311,7 +3349,8 @@
             <data name="name" id="6" type="keyString"/>
         </group>
     </sbe:message>
-    <sbe:message name="ReadBalances" id="374" semanticType="player>world" sinceVersion="5" description="Reads the player's own currencies and items. The reply is BalancesRead">
+    <sbe:message name="ReadBalances" id="374" semanticType="player>world" sinceVersion="5" description="Reads the player's own currencies and items">
+        <?client retry="call" reply="BalancesRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="takesParts" id="70" type="BooleanType" sinceVersion="7" description="TRUE if the client follows hasMore. Otherwise balances that need several replies are refused with PAYLOAD_TOO_LARGE"/>
@@ -3400,7 +3439,8 @@
         <data name="asset" id="6" type="keyString"/>
         <data name="reason" id="7" type="keyString"/>
     </sbe:message>
-    <sbe:message name="WriteDocument" id="376" semanticType="player>world" sinceVersion="5" description="A part of an own document of a writable collection. Each attempt sends all parts in order, with the same callId. DocumentWritten follows the last part. There is no reply while the result is unknown">
+    <sbe:message name="WriteDocument" id="376" semanticType="player>world" sinceVersion="5" description="A part of an own document of a writable collection. Each attempt sends all parts in order, with the same callId. The reply follows the last part">
+        <?client retry="write" reply="DocumentWritten" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="writer" id="3" type="int64" description="A random number that the client draws at its start. With number the id of the write, which is applied once"/>
@@ -3412,7 +3452,8 @@
         <data name="name" id="9" type="keyString"/>
         <data name="part" id="10" type="documentPart"/>
     </sbe:message>
-    <sbe:message name="DeleteDocument" id="377" semanticType="player>world" sinceVersion="5" description="Deletes an own document of a writable collection. It is a write like WriteDocument, with the same reply">
+    <sbe:message name="DeleteDocument" id="377" semanticType="player>world" sinceVersion="5" description="Deletes an own document of a writable collection">
+        <?client retry="write" reply="DocumentWritten"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="writer" id="3" type="int64"/>
@@ -3509,7 +3550,8 @@
     </sbe:message>
 
     <!-- Rooms: instances as players find and enter them -->
-    <sbe:message name="CreateRoom" id="430" semanticType="player>master" sinceVersion="5" description="Create with the options of a room; the reply is SeatGranted or Refused">
+    <sbe:message name="CreateRoom" id="430" semanticType="player>master" sinceVersion="5" description="Create with the options of a room">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="gameType" id="2" type="GameType"/>
         <field name="seatsMax" id="3" type="uint8" description="0 for the default of the game"/>
@@ -3525,7 +3567,8 @@
         <data name="parameters" id="11" type="parameterBytes" description="As in Create"/>
         <data name="joinData" id="12" type="joinBytes" description="As in Create"/>
     </sbe:message>
-    <sbe:message name="JoinRoom" id="431" semanticType="player>master,session" sinceVersion="5" description="Join by a code, or as a spectator; the reply is SeatGranted or Refused">
+    <sbe:message name="JoinRoom" id="431" semanticType="player>master,session" sinceVersion="5" description="Join by a code, or as a spectator">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64" description="0 if the code names the room"/>
         <field name="code" id="3" type="Keyword" description="Six characters in lower case, or 0"/>
@@ -3533,7 +3576,8 @@
         <field name="isForParty" id="6" type="BooleanType" description="As in CreateRoom; not for spectators"/>
         <data name="joinData" id="5" type="joinBytes" description="As in Join"/>
     </sbe:message>
-    <sbe:message name="FindRooms" id="440" semanticType="player,session,world>replica" sinceVersion="5" description="Reads one page of the listed rooms of a game; the result is RoomsFound or Refused">
+    <sbe:message name="FindRooms" id="440" semanticType="player,session,world>replica" sinceVersion="5" description="Reads one page of the listed rooms of a game">
+        <?client retry="query" reply="RoomsFound" plain="false"?>
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64" description="This and the next two fields are 0; the session node sets them"/>
         <field name="userId" id="3" type="int64"/>
@@ -3576,7 +3620,8 @@
         </group>
         <data name="label" id="14" type="labelBytes"/>
     </sbe:message>
-    <sbe:message name="WatchRooms" id="443" semanticType="player>session" sinceVersion="5" description="Subscribes this connection to a list of rooms; RoomsChanged or Refused follows. Repeat it after each Welcome">
+    <sbe:message name="WatchRooms" id="443" semanticType="player>session" sinceVersion="5" description="Subscribes this connection to a list of rooms">
+        <?client retry="repeat" reply="RoomsChanged"?>
         <field name="queryId" id="1" type="int64" description="Identifies the watch. The same id again replaces the watch"/>
         <field name="gameType" id="2" type="GameType"/>
         <field name="roomsMax" id="3" type="uint8" description="1 to 100, oldest rooms first"/>
@@ -3589,7 +3634,8 @@
             <field name="test" id="9" type="ConditionTest"/>
         </group>
     </sbe:message>
-    <sbe:message name="UnwatchRooms" id="444" semanticType="player>session" sinceVersion="5" description="Ends a watch; there is no reply">
+    <sbe:message name="UnwatchRooms" id="444" semanticType="player>session" sinceVersion="5" description="Ends a watch">
+        <?client retry="none"?>
         <field name="queryId" id="1" type="int64"/>
     </sbe:message>
     <sbe:message name="RoomsChanged" id="445" semanticType="session>player" sinceVersion="5" description="Changes of a watched list. Several messages may form one update">
@@ -3698,42 +3744,50 @@
 
     <!-- Parties. Unless it asks for seats, the reply to a request is PartyRequestApplied or Refused -->
     <sbe:message name="CreateParty" id="500" semanticType="player>master" sinceVersion="5" description="Creates a party with the player as its leader">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="sizeMax" id="2" type="uint8" description="From 2 to the limit of the cluster; 0 for that limit"/>
         <field name="isOpen" id="3" type="BooleanType" description="TRUE if the party gets a code, with which any player may join"/>
         <field name="needsReady" id="4" type="BooleanType" description="TRUE if the leader gets seats and tickets only while all other members are ready"/>
     </sbe:message>
     <sbe:message name="InviteToParty" id="501" semanticType="player>master" sinceVersion="5" description="Invites a user for a minute. The first of the three fields that is not 0 or empty names the user">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int64"/>
         <data name="name" id="4" type="nameString"/>
     </sbe:message>
     <sbe:message name="AnswerPartyInvitation" id="502" semanticType="player>master" sinceVersion="5" description="Accepts or declines an invitation">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="partyId" id="2" type="int64"/>
         <field name="isAccepted" id="3" type="BooleanType"/>
     </sbe:message>
     <sbe:message name="JoinParty" id="503" semanticType="player>master,session" sinceVersion="5" description="Joins an open party">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="code" id="2" type="Keyword" description="Six characters in lower case"/>
     </sbe:message>
     <sbe:message name="ChangeParty" id="504" semanticType="player>master" sinceVersion="5" description="Changes the party of the player">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="userId" id="2" type="int64" description="For KICK, PROMOTE and WITHDRAW"/>
         <field name="action" id="3" type="PartyAction"/>
     </sbe:message>
     <sbe:message name="ShareWithParty" id="505" semanticType="player>master" sinceVersion="5" description="Replaces the data of the party">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <data name="shared" id="2" type="partyBytes"/>
     </sbe:message>
     <sbe:message name="SubmitPartyTicket" id="506" semanticType="player>master" sinceVersion="5" description="Ends the tickets of all members, and gives the party a ticket. The client of each member then submits its part: see PartyChanged">
+        <?client retry="request" reply="PartyRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <group name="queues" id="2" dimensionType="queueGroup" description="At least one">
             <field name="queue" id="3" type="Keyword"/>
         </group>
     </sbe:message>
-    <sbe:message name="JoinRoomByFilter" id="507" semanticType="player>master" sinceVersion="5" description="Seats the party in the oldest open room that matches and has seats for all members; the reply is SeatGranted or Refused">
+    <sbe:message name="JoinRoomByFilter" id="507" semanticType="player>master" sinceVersion="5" description="Seats the party in the oldest open room that matches and has seats for all members">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="gameType" id="2" type="GameType"/>
         <group name="conditions" id="3" dimensionType="conditionGroup" description="As in FindRooms">
@@ -3833,7 +3887,8 @@
     </sbe:message>
 
     <!-- Guilds -->
-    <sbe:message name="NameGuild" id="530" semanticType="player,session>session,master" sinceVersion="5" description="Founds a guild, or renames the guild of its leader. The session node checks and cleans the name as it does that of a player. The reply is GuildRequestApplied">
+    <sbe:message name="NameGuild" id="530" semanticType="player,session>session,master" sinceVersion="5" description="Founds a guild, or renames the guild of its leader. The session node checks and cleans the name as it does that of a player">
+        <?client retry="request" reply="GuildRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64" description="The guild to rename; 0 to found a guild"/>
         <field name="nameKeyHigh" id="3" type="int64" description="This and the next field are 0; the session node sets them"/>
@@ -3842,13 +3897,15 @@
         <data name="name" id="6" type="givenNameString"/>
         <data name="folded" id="7" type="nameString" description="Empty; the session node sets it to the first 32 bytes of the folded name"/>
     </sbe:message>
-    <sbe:message name="DescribeGuild" id="531" semanticType="player>master" sinceVersion="5" description="Changes the description and the admission of a guild. The reply is GuildRequestApplied">
+    <sbe:message name="DescribeGuild" id="531" semanticType="player>master" sinceVersion="5" description="Changes the description and the admission of a guild">
+        <?client retry="request" reply="GuildRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
         <field name="admission" id="3" type="GuildAdmission"/>
         <data name="description" id="4" type="guildString"/>
     </sbe:message>
-    <sbe:message name="DefineGuildRank" id="532" semanticType="player>master" sinceVersion="5" description="Changes a rank, or adds a rank below the lowest one. The reply is GuildRequestApplied">
+    <sbe:message name="DefineGuildRank" id="532" semanticType="player>master" sinceVersion="5" description="Changes a rank, or adds a rank below the lowest one">
+        <?client retry="request" reply="GuildRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
         <field name="rank" id="4" type="uint8" description="0 is the rank of the leader, and higher numbers are lower ranks"/>
@@ -3857,7 +3914,8 @@
         </group>
         <data name="name" id="5" type="guildString" description="1 to 16 bytes"/>
     </sbe:message>
-    <sbe:message name="ChangeGuild" id="533" semanticType="player,session>session,master" sinceVersion="5" description="Requests an action from REMOVE_RANK to DISBAND, except JOIN. The session node replaces an invited account that does not exist by 0. The reply is GuildRequestApplied">
+    <sbe:message name="ChangeGuild" id="533" semanticType="player,session>session,master" sinceVersion="5" description="Requests an action from REMOVE_RANK to DISBAND, except JOIN. The session node replaces an invited account that does not exist by 0">
+        <?client retry="request" reply="GuildRequestApplied"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int64" description="The other account, if the action has one"/>
@@ -3865,7 +3923,8 @@
         <field name="rank" id="5" type="uint8" description="For SET_RANK and REMOVE_RANK"/>
         <data name="reason" id="6" type="guildString" description="For the audit trail; may be empty"/>
     </sbe:message>
-    <sbe:message name="TransferGuildAsset" id="534" semanticType="player>master" sinceVersion="5" description="Moves an asset between the player and its guild. The reply is GuildRequestApplied, and GuildTransferEnded follows">
+    <sbe:message name="TransferGuildAsset" id="534" semanticType="player>master" sinceVersion="5" description="Moves an asset between the player and its guild. GuildTransferEnded follows the reply">
+        <?client retry="request" reply="GuildRequestApplied" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
         <field name="amount" id="3" type="int64" description="Positive"/>
@@ -3930,7 +3989,8 @@
         <field name="permissions" id="2" type="uint16"/>
         <field name="rank" id="3" type="uint8"/>
     </sbe:message>
-    <sbe:message name="FindGuilds" id="543" semanticType="player,world>replica" sinceVersion="5" description="Reads a page of the guilds whose names begin with a text, roughly in the order of their names. The result is GuildsFound">
+    <sbe:message name="FindGuilds" id="543" semanticType="player,world>replica" sinceVersion="5" description="Reads a page of the guilds whose names begin with a text, roughly in the order of their names">
+        <?client retry="query" reply="GuildsFound"?>
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64" description="This and the next two fields are 0; the sending node sets them"/>
         <field name="userId" id="3" type="int64"/>
@@ -3955,7 +4015,8 @@
             <data name="description" id="12" type="guildString"/>
         </group>
     </sbe:message>
-    <sbe:message name="FindGuildRoster" id="545" semanticType="player,world>replica" sinceVersion="5" description="Reads a guild with its ranks and a page of its members, the oldest member first. The result is GuildRosterFound">
+    <sbe:message name="FindGuildRoster" id="545" semanticType="player,world>replica" sinceVersion="5" description="Reads a guild with its ranks and a page of its members, the oldest member first">
+        <?client retry="query" reply="GuildRosterFound"?>
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64" description="This and the next two fields are 0; the sending node sets them"/>
         <field name="userId" id="3" type="int64"/>
@@ -3989,7 +4050,8 @@
         <data name="name" id="19" type="nameString"/>
         <data name="description" id="20" type="guildString"/>
     </sbe:message>
-    <sbe:message name="FindGuildOffers" id="547" semanticType="player>replica" sinceVersion="5" description="Reads the open invitations or applications of the player or of its guild. The result is GuildOffersFound">
+    <sbe:message name="FindGuildOffers" id="547" semanticType="player>replica" sinceVersion="5" description="Reads the open invitations or applications of the player or of its guild">
+        <?client retry="query" reply="GuildOffersFound"?>
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64" description="This and the next two fields are 0; the sending node sets them"/>
         <field name="userId" id="3" type="int64"/>
@@ -4007,24 +4069,28 @@
             <field name="expiresMs" id="7" type="int64" description="Epoch time"/>
         </group>
     </sbe:message>
-    <sbe:message name="ReadGuildDocument" id="549" semanticType="player>world" sinceVersion="5" description="Reads a document of the guild. The reply is DocumentRead, with the whole document">
+    <sbe:message name="ReadGuildDocument" id="549" semanticType="player>world" sinceVersion="5" description="Reads a document of the guild. The reply has the whole document">
+        <?client retry="call" reply="DocumentRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="guildId" id="3" type="int64" description="The guild of the player"/>
         <data name="name" id="4" type="keyString"/>
     </sbe:message>
-    <sbe:message name="ListGuildDocuments" id="550" semanticType="player>world" sinceVersion="5" description="Lists the documents of the guild. The reply is DocumentsListed">
+    <sbe:message name="ListGuildDocuments" id="550" semanticType="player>world" sinceVersion="5" description="Lists the documents of the guild">
+        <?client retry="call" reply="DocumentsListed"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="guildId" id="3" type="int64" description="The guild of the player"/>
         <data name="afterName" id="4" type="keyString" description="As in ListDocuments"/>
     </sbe:message>
-    <sbe:message name="ReadGuildBalances" id="551" semanticType="player>world" sinceVersion="5" description="Reads the assets of the guild. The reply is BalancesRead">
+    <sbe:message name="ReadGuildBalances" id="551" semanticType="player>world" sinceVersion="5" description="Reads the assets of the guild">
+        <?client retry="call" reply="BalancesRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="guildId" id="3" type="int64" description="The guild of the player"/>
     </sbe:message>
-    <sbe:message name="WriteGuildDocument" id="552" semanticType="player>world" sinceVersion="5" description="Stores or deletes a document of the guild, once, as WriteDocument does. The reply is DocumentWritten">
+    <sbe:message name="WriteGuildDocument" id="552" semanticType="player>world" sinceVersion="5" description="Stores or deletes a document of the guild">
+        <?client retry="write" reply="DocumentWritten"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="guildId" id="3" type="int64" description="The guild of the player"/>
@@ -4035,7 +4101,8 @@
         <data name="name" id="8" type="keyString"/>
         <data name="contents" id="9" type="guildDocumentBytes"/>
     </sbe:message>
-    <sbe:message name="ReadGuildAudit" id="553" semanticType="player>world" sinceVersion="5" description="Reads a page of the audit trail. The reply is GuildAuditRead">
+    <sbe:message name="ReadGuildAudit" id="553" semanticType="player>world" sinceVersion="5" description="Reads a page of the audit trail">
+        <?client retry="call" reply="GuildAuditRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="guildId" id="3" type="int64" description="The guild of the player"/>
@@ -4117,14 +4184,16 @@
     </sbe:message>
 
     <!-- Chat. The messages of players are calls, which the session node checks before it passes them on -->
-    <sbe:message name="FollowChat" id="610" semanticType="player>session" sinceVersion="5" description="Lets this connection receive a channel. After the reply ChatFollowed, ReadChat finds the earlier entries">
+    <sbe:message name="FollowChat" id="610" semanticType="player>session" sinceVersion="5" description="Lets this connection receive a channel. After the reply, ReadChat finds the earlier entries">
+        <?client retry="call" reply="ChatFollowed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="key" id="3" type="int64" description="The id of the guild, party or instance; in a send to INBOX the recipient; otherwise 0"/>
         <field name="kind" id="4" type="ChatKind"/>
         <data name="name" id="5" type="givenNameString" description="Of a named channel; otherwise empty"/>
     </sbe:message>
-    <sbe:message name="UnfollowChat" id="611" semanticType="player>session" sinceVersion="5" description="Ends a FollowChat. The reply is ChatFollowed">
+    <sbe:message name="UnfollowChat" id="611" semanticType="player>session" sinceVersion="5" description="Ends a FollowChat">
+        <?client retry="call" reply="ChatFollowed" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="channelId" id="3" type="int64"/>
@@ -4133,7 +4202,8 @@
         <field name="callId" id="1" type="int64"/>
         <field name="channelId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="SendChat" id="613" semanticType="player>session" sinceVersion="5" description="Stores a message once. The reply is ChatStored">
+    <sbe:message name="SendChat" id="613" semanticType="player>session" sinceVersion="5" description="Stores a message once">
+        <?client retry="call" reply="ChatStored" unknownAfter="STORE_AWAY" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="messageId" id="3" type="int64" description="Random for the first message of a client. A repeat has the same id"/>
@@ -4142,7 +4212,8 @@
         <data name="name" id="6" type="givenNameString" description="Of a named channel; otherwise empty"/>
         <data name="text" id="7" type="sentChatText"/>
     </sbe:message>
-    <sbe:message name="ReadChat" id="614" semanticType="player>session" sinceVersion="5" description="Reads the entries above or below a number, without those of blocked senders. The reply is ChatRead">
+    <sbe:message name="ReadChat" id="614" semanticType="player>session" sinceVersion="5" description="Reads the entries above or below a number, without those of blocked senders">
+        <?client retry="call" reply="ChatRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="key" id="3" type="int64" description="The id of the guild, party or instance; in a send to INBOX the recipient; otherwise 0"/>
@@ -4152,7 +4223,8 @@
         <field name="messagesMax" id="7" type="uint8" description="Is lowered to 50"/>
         <data name="name" id="8" type="givenNameString" description="Of a named channel; otherwise empty"/>
     </sbe:message>
-    <sbe:message name="MarkChatRead" id="615" semanticType="player>session" sinceVersion="5" description="Raises the read mark of the inbox or the notifications. The reply is ChatStored">
+    <sbe:message name="MarkChatRead" id="615" semanticType="player>session" sinceVersion="5" description="Raises the read mark of the inbox or the notifications">
+        <?client retry="call" reply="ChatStored"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="number" id="3" type="int64"/>
@@ -4320,7 +4392,8 @@
         <field name="reason" id="6" type="OperationReason"/>
         <field name="channelName" id="7" type="PlayerName"/>
     </sbe:message>
-    <sbe:message name="ReportMessage" id="726" semanticType="player>world" sinceVersion="5" description="Reports a chat message to the moderators. The reply is MessageReported">
+    <sbe:message name="ReportMessage" id="726" semanticType="player>world" sinceVersion="5" description="Reports a chat message to the moderators">
+        <?client retry="call" reply="MessageReported"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="channelId" id="3" type="int64"/>
@@ -4333,14 +4406,16 @@
     </sbe:message>
 
     <!-- Public profiles of accounts. Each call may be answered with CallRefused -->
-    <sbe:message name="ReadProfiles" id="710" semanticType="player>world" sinceVersion="5" description="Reads the public profiles of accounts. The reply is ProfilesRead">
+    <sbe:message name="ReadProfiles" id="710" semanticType="player>world" sinceVersion="5" description="Reads the public profiles of accounts">
+        <?client retry="call" reply="ProfilesRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <group name="accounts" id="3" dimensionType="seatGroup">
             <field name="accountId" id="4" type="int64"/>
         </group>
     </sbe:message>
-    <sbe:message name="FindProfile" id="711" semanticType="player>world" sinceVersion="5" description="Reads the public profile of the account with a name, in any case. The reply is ProfilesRead">
+    <sbe:message name="FindProfile" id="711" semanticType="player>world" sinceVersion="5" description="Reads the public profile of the account with a name, in any case">
+        <?client retry="call" reply="ProfilesRead"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <data name="name" id="3" type="nameString"/>
@@ -4564,7 +4639,8 @@
     <sbe:message name="AreaDefined" id="781" semanticType="master>master" sinceVersion="5" description="Sent to the egress of the cluster: the leader has applied or refused DefineArea">
         <field name="code" id="1" type="RefusalCode"/>
     </sbe:message>
-    <sbe:message name="Travel" id="782" semanticType="player>master" sinceVersion="5" description="Requests a seat in an area or an instance. A player that has a seat is transferred. The reply is SeatGranted or Refused">
+    <sbe:message name="Travel" id="782" semanticType="player>master" sinceVersion="5" description="Requests a seat in an area or an instance. A player that has a seat is transferred">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="area" id="2" type="Keyword" description="0 for the instance"/>
         <field name="instanceId" id="3" type="int64"/>
@@ -4741,7 +4817,8 @@
         <field name="clientTypes" id="1" type="int64"/>
         <field name="gameTypes" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="AnnounceTypes" id="977" semanticType="player>master" sinceVersion="6" description="Names the types that the client has of a game. From now on the user gets only seats that fit. The master keeps the last four games. The reply is TypesAnnounced">
+    <sbe:message name="AnnounceTypes" id="977" semanticType="player>master" sinceVersion="6" description="Names the types that the client has of a game. From now on the user gets only seats that fit. The master keeps the last four games">
+        <?client retry="request" reply="TypesAnnounced" plain="false"?>
         <field name="requestSeq" id="1" type="int64"/>
         <field name="types" id="2" type="int64" description="The low 40 bits of the 64-bit FNV-1a of the shape in UTF-8; 0 for none. The shape may be any that the client can read"/>
         <field name="gameType" id="3" type="GameType"/>
@@ -4753,7 +4830,8 @@
         <field name="seatVersion" id="4" type="Keyword" description="The version of the user's instance if that is of this game, or 0"/>
         <field name="isFitting" id="5" type="BooleanType" description="FALSE unless the master knows that the types fit new instances. The client may then compare them with the file types/GAME of the version, and announce that shape"/>
     </sbe:message>
-    <sbe:message name="ReadVersionFile" id="979" semanticType="player>session" sinceVersion="6" description="Reads a part of a public file of a version; the result is VersionFileRead or Refused. With MASTER_UNAVAILABLE the node is still fetching the file; retry">
+    <sbe:message name="ReadVersionFile" id="979" semanticType="player>session" sinceVersion="6" description="Reads a part of a public file of a version. With MASTER_UNAVAILABLE the node is still fetching the file">
+        <?client retry="query" reply="VersionFileRead"?>
         <field name="queryId" id="1" type="int64"/>
         <field name="version" id="2" type="Keyword"/>
         <field name="partOffset" id="3" type="int32"/>
@@ -4819,7 +4897,8 @@
     <sbe:message name="FitRecord" id="986" semanticType="master>master" sinceVersion="6" description="A recent ReportFit">
         <field name="pair" id="1" type="int64" description="A hash of both types"/>
     </sbe:message>
-    <sbe:message name="CallService" id="1000" semanticType="player>world" sinceVersion="6" description="Calls a method of a service. The reply is ServiceReplied. A repeat gets the first reply. After STORE_AWAY to a later attempt the call may or may not have been applied">
+    <sbe:message name="CallService" id="1000" semanticType="player>world" sinceVersion="6" description="Calls a method of a service. A repeat gets the first reply">
+        <?client retry="write" reply="ServiceReplied" unknownAfter="STORE_AWAY" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="writer" id="3" type="int64" description="As in WriteDocument"/>
@@ -4835,7 +4914,8 @@
         <field name="nextStart" id="70" type="int32" sinceVersion="7" description="If above 0, the result continues: repeat the call with this start and a new callId"/>
         <data name="result" id="2" type="valueString"/>
     </sbe:message>
-    <sbe:message name="ReadNotices" id="1002" semanticType="player>world" sinceVersion="6" description="Marks notices as handled, and reads the next ones. BalancesChanged announces new notices. The reply is NoticesRead">
+    <sbe:message name="ReadNotices" id="1002" semanticType="player>world" sinceVersion="6" description="Marks notices as handled, and reads the next ones. BalancesChanged announces new notices">
+        <?client retry="call" reply="NoticesRead" plain="false"?>
         <field name="callId" id="1" type="int64"/>
         <field name="attempt" id="2" type="uint8"/>
         <field name="handled" id="3" type="int64" description="The number of the last notice that the player has handled, or 0"/>

@@ -10,6 +10,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.frame.MusterFrames;
+import io.muster.codecs.player.RefusalClass;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -202,6 +203,7 @@ final class PendingOperations implements FacetChannel, CallChannel
     {
         requests.dropUpTo(requestSeq);
         player.facets().guild.giveUpTo(requestSeq, RefusalCode.CALL_TIMED_OUT);
+        player.facets().plain.awaited.giveUpTo(requestSeq, RefusalCode.CALL_TIMED_OUT);
     }
 
     /**
@@ -214,31 +216,18 @@ final class PendingOperations implements FacetChannel, CallChannel
         {
             return;
         }
-        final boolean isUndecided = eventSeq == 0 && isRetryable(code);
+        final boolean isUndecided = eventSeq == 0 && RefusalClass.UNDECIDED.has(code);
         if (isUndecided && requests.resendAt(requestSeq, client.nowNs() + RETRY_NS))
         {
             return;
         }
         final long firstSeq = requests.firstSeqOf(requestSeq);
-        if (!(isLostRace(code) && requests.repeat(requestSeq)) && requests.onReply(requestSeq) &&
+        if (!(RefusalClass.LOST_RACE.has(code) && requests.repeat(requestSeq)) && requests.onReply(requestSeq) &&
+            !player.facets().plain.awaited.onRefused(requestSeq, code) &&
             !player.facets().guild.onRefused(requestSeq, code) && !player.facets().versions.onRefused(requestSeq, code))
         {
             listener.onRequestRefused(player, firstSeq, code, sentence);
         }
-    }
-
-    private static boolean isLostRace(final RefusalCode code)
-    {
-        return code == RefusalCode.INSTANCE_LOCKED ||
-            code == RefusalCode.INSTANCE_ENDED ||
-            code == RefusalCode.INSTANCE_FULL;
-    }
-
-    private static boolean isRetryable(final RefusalCode code)
-    {
-        return code == RefusalCode.MASTER_UNAVAILABLE ||
-            code == RefusalCode.REQUEST_PENDING ||
-            code == RefusalCode.REQUESTS_TOO_MANY;
     }
 
     void onQueryRefused(final long queryId, final RefusalCode code, final String sentence)

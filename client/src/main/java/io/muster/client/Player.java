@@ -27,11 +27,13 @@ import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.player.PlainRequest;
 import io.muster.codecs.seat.RoomLimits;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A player that logs in, stays logged in across failures, joins instances and plays. Created by {@link Client#player}.
@@ -202,6 +204,17 @@ public final class Player
     public long describe()
     {
         return sendNow(pending.query(queries.message(), queries.describeUser()));
+    }
+
+    /**
+     * Sends a plain message of docs/reference/protocol.md by its retry rule. The future completes in
+     * {@link Client#poll}, or fails with a {@code CallRefusedException}: NOT_LOGGED_IN before the first welcome.
+     *
+     * @throws IllegalArgumentException for a value beyond its limit.
+     */
+    public <R> CompletableFuture<R> request(final PlainRequest<R> request)
+    {
+        return facets.plain.start(request);
     }
 
     /** Returns the rooms as this player finds and enters them. */

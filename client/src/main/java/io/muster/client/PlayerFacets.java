@@ -36,6 +36,7 @@ final class PlayerFacets
     final PlayerAreas areas;
     final VersionSession versions;
     final ServiceSession services;
+    final PlainRequests plain;
 
     private final Facet[] inOrder;
 
@@ -56,6 +57,7 @@ final class PlayerFacets
         areas = new PlayerAreas(channel);
         versions = new VersionSession(channel, calls);
         services = new ServiceSession(calls, writer);
+        plain = new PlainRequests(channel, calls, session.account(), ~writer);
         inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat, store.watch(), versions, services };
     }
 
@@ -92,6 +94,7 @@ final class PlayerFacets
 
     void onUserGone(final RefusalCode code)
     {
+        plain.awaited.giveUpTo(Long.MAX_VALUE, code);
         for (final Facet facet : inOrder)
         {
             facet.onUserGone(code);

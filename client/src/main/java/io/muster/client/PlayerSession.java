@@ -13,6 +13,7 @@ import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.DatagramsOfferedDecoder;
 import io.muster.codecs.NameChangedDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.player.RefusalClass;
 import io.muster.codecs.seat.Causes;
 import org.agrona.DirectBuffer;
 
@@ -272,6 +273,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         forgetAccountIfLeaving();
         player.facets().calls.onClosed(codeOfCalls);
         player.facets().versions.onClosed(codeOfCalls);
+        player.facets().plain.awaited.giveUpTo(Long.MAX_VALUE, codeOfCalls);
     }
 
     void flush()
@@ -520,7 +522,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         {
             onLost(RefusalCode.NONE, sentence);
         }
-        else if (isFinal(code))
+        else if (RefusalClass.ENDS_SESSION.has(code) && code != RefusalCode.TLS_MISMATCH) // onLost decides about TLS.
         {
             end(code, sentence);
         }
@@ -722,20 +724,6 @@ final class PlayerSession implements ConnectionListener, AccountChannel
 
     private static boolean isAboutKey(final RefusalCode code)
     {
-        return code == RefusalCode.KEY_EXPIRED ||
-            code == RefusalCode.KEY_FORGED ||
-            code == RefusalCode.USER_UNKNOWN;
-    }
-
-    /** True if a retry would have the same result, or would disconnect another client of the same user. */
-    private static boolean isFinal(final RefusalCode code)
-    {
-        return switch (code)
-        {
-            case LOGGED_OUT, KICKED, USER_MOVED, USERS_FULL, NAME_EMPTY, NAME_TOO_SHORT, NAME_TOO_LONG, NAME_MALFORMED,
-                NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_RESERVED, NAME_TAKEN, ACCOUNT_BANNED, ACCOUNT_LOGGED_OUT,
-                OWNER_DELETED -> true;
-            default -> false;
-        };
+        return RefusalClass.ENDS_KEY.has(code) && !RefusalClass.ENDS_SESSION.has(code);
     }
 }

@@ -2,77 +2,29 @@ package io.muster.client;
 
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.wire.FrameListener;
-import io.muster.codecs.AccountAcceptedDecoder;
-import io.muster.codecs.AccountDescribedDecoder;
-import io.muster.codecs.AttachedDecoder;
-import io.muster.codecs.BalancesChangedDecoder;
-import io.muster.codecs.BalancesReadDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CallRefusedDecoder;
-import io.muster.codecs.ChatAdvancedDecoder;
-import io.muster.codecs.ChatEndedDecoder;
-import io.muster.codecs.ChatFollowedDecoder;
-import io.muster.codecs.ChatPostedDecoder;
-import io.muster.codecs.ChatReadDecoder;
-import io.muster.codecs.ChatStoredDecoder;
 import io.muster.codecs.ClosingDecoder;
-import io.muster.codecs.CredentialConfirmedDecoder;
-import io.muster.codecs.DatagramsOfferedDecoder;
-import io.muster.codecs.DocumentReadDecoder;
-import io.muster.codecs.DocumentWrittenDecoder;
-import io.muster.codecs.DocumentsListedDecoder;
 import io.muster.codecs.FoundDecoder;
-import io.muster.codecs.FriendsListedDecoder;
-import io.muster.codecs.GuildAuditReadDecoder;
-import io.muster.codecs.GuildChangedDecoder;
-import io.muster.codecs.GuildMembershipDecoder;
-import io.muster.codecs.GuildOfferChangedDecoder;
-import io.muster.codecs.GuildOffersFoundDecoder;
-import io.muster.codecs.GuildRequestAppliedDecoder;
-import io.muster.codecs.GuildRosterFoundDecoder;
-import io.muster.codecs.GuildStatesChangedDecoder;
-import io.muster.codecs.GuildTransferEndedDecoder;
-import io.muster.codecs.GuildsFoundDecoder;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.LeaderboardReadDecoder;
-import io.muster.codecs.LeaderboardsListedDecoder;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageReportedDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
-import io.muster.codecs.NameChangedDecoder;
-import io.muster.codecs.NearerNodeDecoder;
-import io.muster.codecs.NoticesReadDecoder;
 import io.muster.codecs.OutagesDecoder;
-import io.muster.codecs.OutputDecoder;
-import io.muster.codecs.PartyChangedDecoder;
-import io.muster.codecs.PartyInvitationsChangedDecoder;
-import io.muster.codecs.PartyMembersNamedDecoder;
-import io.muster.codecs.PartyRequestAppliedDecoder;
-import io.muster.codecs.PresenceChangedDecoder;
-import io.muster.codecs.ProfilesReadDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResyncDecoder;
-import io.muster.codecs.RoomsChangedDecoder;
-import io.muster.codecs.RoomsFoundDecoder;
-import io.muster.codecs.SeatClosedDecoder;
-import io.muster.codecs.SeatGrantedDecoder;
-import io.muster.codecs.ServiceRepliedDecoder;
-import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
-import io.muster.codecs.StateDecoder;
-import io.muster.codecs.StatusSetDecoder;
 import io.muster.codecs.TicketEndedDecoder;
-import io.muster.codecs.TicketRestoredDecoder;
-import io.muster.codecs.TicketStatusDecoder;
-import io.muster.codecs.TypesAnnouncedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
-import io.muster.codecs.VersionFileReadDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.player.PlayerDispatcher;
+import io.muster.codecs.player.RetryRule;
 import org.agrona.DirectBuffer;
 
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -85,51 +37,7 @@ final class SessionAdapter
 {
     private static final Flow RECEIVED = Flow.of("session,master,replica,world>player");
 
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final GuildRequestAppliedDecoder guildRequestApplied = new GuildRequestAppliedDecoder();
-    private final GuildTransferEndedDecoder guildTransferEnded = new GuildTransferEndedDecoder();
-    private final GuildOfferChangedDecoder guildOfferChanged = new GuildOfferChangedDecoder();
-    private final GuildMembershipDecoder guildMembership = new GuildMembershipDecoder();
-    private final GuildChangedDecoder guildChanged = new GuildChangedDecoder();
-    private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
-    private final SessionNodesDecoder sessionNodes = new SessionNodesDecoder();
-    private final MoveToNodeDecoder moveToNode = new MoveToNodeDecoder();
-    private final NearerNodeDecoder nearerNode = new NearerNodeDecoder();
-    private final WelcomeDecoder welcome = new WelcomeDecoder();
-    private final RefusedDecoder refused = new RefusedDecoder();
-    private final ClosingDecoder closing = new ClosingDecoder();
-    private final SessionHeartbeatDecoder heartbeat = new SessionHeartbeatDecoder();
-    private final FoundDecoder found = new FoundDecoder();
-    private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
-    private final SeatGrantedDecoder seatGranted = new SeatGrantedDecoder();
-    private final SeatClosedDecoder seatClosed = new SeatClosedDecoder();
-    private final OutputDecoder output = new OutputDecoder();
-    private final StateDecoder state = new StateDecoder();
-    private final AttachedDecoder attached = new AttachedDecoder();
-    private final OutagesDecoder outages = new OutagesDecoder();
-    private final ResyncDecoder resync = new ResyncDecoder();
-    private final TicketStatusDecoder ticketStatus = new TicketStatusDecoder();
-    private final TicketRestoredDecoder ticketRestored = new TicketRestoredDecoder();
-    private final PartyRequestAppliedDecoder partyRequestApplied = new PartyRequestAppliedDecoder();
-    private final PartyChangedDecoder partyChanged = new PartyChangedDecoder();
-    private final PartyMembersNamedDecoder partyMembersNamed = new PartyMembersNamedDecoder();
-    private final PartyInvitationsChangedDecoder partyInvitationsChanged =
-        new PartyInvitationsChangedDecoder();
-    private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
-    private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
-    private final FriendsListedDecoder friendsListed = new FriendsListedDecoder();
-    private final PresenceChangedDecoder presenceChanged = new PresenceChangedDecoder();
-    private final StatusSetDecoder statusSet = new StatusSetDecoder();
-    private final ChatPostedDecoder chatPosted = new ChatPostedDecoder();
-    private final ChatAdvancedDecoder chatAdvanced = new ChatAdvancedDecoder();
-    private final ChatEndedDecoder chatEnded = new ChatEndedDecoder();
-    private final RoomsFoundDecoder roomsFound = new RoomsFoundDecoder();
-    private final RoomsChangedDecoder roomsChanged = new RoomsChangedDecoder();
-    private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
-    private final NameChangedDecoder nameChanged = new NameChangedDecoder();
-    private final TypesAnnouncedDecoder typesAnnounced = new TypesAnnouncedDecoder();
-    private final CallRefusedDecoder callRefused = new CallRefusedDecoder();
-
+    private final PlayerDispatcher handlers = new PlayerDispatcher();
     private final Player player;
     private final PlayerSession session;
     private final Client client;
@@ -140,6 +48,56 @@ final class SessionAdapter
         this.player = player;
         this.session = session;
         this.client = client;
+        addHandlers();
+    }
+
+    /** A reply that only completes a future needs no handler. The facets do not exist yet, so lambdas look them up. */
+    private void addHandlers()
+    {
+        handlers.onSessionNodes(this::on);
+        handlers.onWelcome(this::on);
+        handlers.onRefused(this::on);
+        handlers.onClosing(this::on);
+        handlers.onSessionHeartbeat((it) -> session.onHeartbeat(it.clientNs()));
+        handlers.onFound(this::on);
+        handlers.onUserDescribed(this::on);
+        handlers.onSeatGranted((it) -> player.seatEvents().on(it));
+        handlers.onSeatClosed((it) -> player.seatEvents().on(it));
+        handlers.onOutput(player::onOutput);
+        handlers.onState(player::onState);
+        handlers.onOutages(this::on);
+        handlers.onResync(this::on);
+        handlers.onNearerNode((it) -> session.onNearerNode(it.nodeId()));
+        handlers.onDatagramsOffered(session::on);
+        handlers.onMoveToNode(this::on);
+        handlers.onAttached(player::onAttached);
+        handlers.onTicketStatus((it) -> player.facets().tickets.on(it));
+        handlers.onTicketRestored((it) -> player.facets().tickets.on(it));
+        handlers.onPartyRequestApplied((it) -> player.facets().party.on(it));
+        handlers.onPartyChanged((it) -> player.facets().party.on(it));
+        handlers.onPartyMembersNamed((it) -> player.facets().party.on(it));
+        handlers.onPartyInvitationsChanged((it) -> player.facets().party.on(it));
+        handlers.onMatchFound(this::on);
+        handlers.onTicketEnded(this::on);
+        handlers.onTypesAnnounced((it) -> player.facets().versions.on(it));
+        handlers.onChatPosted((it) -> player.facets().chat.on(it));
+        handlers.onChatAdvanced((it) -> player.facets().chat.on(it));
+        handlers.onChatEnded((it) -> player.facets().chat.on(it));
+        handlers.onGuildRequestApplied((it) -> player.facets().guild.on(it));
+        handlers.onGuildTransferEnded((it) -> player.facets().guild.on(it));
+        handlers.onGuildOfferChanged((it) -> player.facets().guild.on(it));
+        handlers.onGuildMembership((it) -> player.facets().guild.on(it));
+        handlers.onGuildChanged((it) -> player.facets().guild.on(it));
+        handlers.onBalancesChanged((it) -> player.facets().onAccountChanged());
+        handlers.onGuildStatesChanged((it) -> player.facets().guild.on(it));
+        handlers.onRoomsFound((it) -> player.facets().rooms.on(it));
+        handlers.onRoomsChanged((it) -> player.facets().rooms.on(it));
+        handlers.onFriendsListed((it) -> player.facets().friends.on(it));
+        handlers.onPresenceChanged((it) -> player.facets().friends.on(it));
+        handlers.onStatusSet((it) -> player.facets().friends.on(it));
+        handlers.onNameChanged(session::on);
+        handlers.onAccountAccepted(session::on);
+        handlers.onCallRefused(this::on);
     }
 
     void frameListener(final FrameListener tap)
@@ -156,105 +114,32 @@ final class SessionAdapter
                 code);
             return;
         }
-        header.wrap(frame, 0);
+        final int templateId = FrameSchema.templateId(frame, 0);
         if (frameListener != null)
         {
-            frameListener.onReceived(header.templateId(), frame, client.nowNs());
+            frameListener.onReceived(templateId, frame, client.nowNs());
         }
-        dispatch(header.templateId(), frame);
+        dispatch(templateId, frame);
     }
 
     private void dispatch(final int templateId, final DirectBuffer frame)
     {
         session.onFrameReceived();
-        switch (templateId)
+        final boolean isHandled = handlers.dispatch(templateId, frame);
+        final RetryRule rule = PlayerDispatcher.ruleOfReply(templateId);
+        if (rule == RetryRule.REQUEST)
         {
-            case SessionNodesDecoder.TEMPLATE_ID -> on(sessionNodes.wrapAndApplyHeader(frame, 0, header));
-            case WelcomeDecoder.TEMPLATE_ID -> on(welcome.wrapAndApplyHeader(frame, 0, header));
-            case RefusedDecoder.TEMPLATE_ID -> on(refused.wrapAndApplyHeader(frame, 0, header));
-            case ClosingDecoder.TEMPLATE_ID -> on(closing.wrapAndApplyHeader(frame, 0, header));
-            case SessionHeartbeatDecoder.TEMPLATE_ID ->
-                session.onHeartbeat(heartbeat.wrapAndApplyHeader(frame, 0, header).clientNs());
-            case FoundDecoder.TEMPLATE_ID -> on(found.wrapAndApplyHeader(frame, 0, header));
-            case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
-            case SeatGrantedDecoder.TEMPLATE_ID ->
-                player.seatEvents().on(seatGranted.wrapAndApplyHeader(frame, 0, header));
-            case SeatClosedDecoder.TEMPLATE_ID ->
-                player.seatEvents().on(seatClosed.wrapAndApplyHeader(frame, 0, header));
-            case OutputDecoder.TEMPLATE_ID -> player.onOutput(output.wrapAndApplyHeader(frame, 0, header));
-            case StateDecoder.TEMPLATE_ID -> player.onState(state.wrapAndApplyHeader(frame, 0, header));
-            case OutagesDecoder.TEMPLATE_ID -> on(outages.wrapAndApplyHeader(frame, 0, header));
-            case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
-            case NearerNodeDecoder.TEMPLATE_ID ->
-                session.onNearerNode(nearerNode.wrapAndApplyHeader(frame, 0, header).nodeId());
-            case DatagramsOfferedDecoder.TEMPLATE_ID ->
-                session.on(new DatagramsOfferedDecoder().wrapAndApplyHeader(frame, 0, header));
-            case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
-            case AttachedDecoder.TEMPLATE_ID -> player.onAttached(attached.wrapAndApplyHeader(frame, 0, header));
-            case TicketStatusDecoder.TEMPLATE_ID ->
-                player.facets().tickets.on(ticketStatus.wrapAndApplyHeader(frame, 0, header));
-            case TicketRestoredDecoder.TEMPLATE_ID ->
-                player.facets().tickets.on(ticketRestored.wrapAndApplyHeader(frame, 0, header));
-            case PartyRequestAppliedDecoder.TEMPLATE_ID ->
-                player.facets().party.on(partyRequestApplied.wrapAndApplyHeader(frame, 0, header));
-            case PartyChangedDecoder.TEMPLATE_ID ->
-                player.facets().party.on(partyChanged.wrapAndApplyHeader(frame, 0, header));
-            case PartyMembersNamedDecoder.TEMPLATE_ID ->
-                player.facets().party.on(partyMembersNamed.wrapAndApplyHeader(frame, 0, header));
-            case PartyInvitationsChangedDecoder.TEMPLATE_ID ->
-                player.facets().party.on(partyInvitationsChanged.wrapAndApplyHeader(frame, 0, header));
-            case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
-            case TicketEndedDecoder.TEMPLATE_ID -> on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
-            case TypesAnnouncedDecoder.TEMPLATE_ID ->
-                player.facets().versions.on(typesAnnounced.wrapAndApplyHeader(frame, 0, header));
-            case ChatPostedDecoder.TEMPLATE_ID ->
-                player.facets().chat.on(chatPosted.wrapAndApplyHeader(frame, 0, header));
-            case ChatAdvancedDecoder.TEMPLATE_ID ->
-                player.facets().chat.on(chatAdvanced.wrapAndApplyHeader(frame, 0, header));
-            case ChatEndedDecoder.TEMPLATE_ID ->
-                player.facets().chat.on(chatEnded.wrapAndApplyHeader(frame, 0, header));
-            case ChatFollowedDecoder.TEMPLATE_ID, ChatStoredDecoder.TEMPLATE_ID, ChatReadDecoder.TEMPLATE_ID ->
-                player.facets().calls.onReply(templateId, frame);
-            case GuildRequestAppliedDecoder.TEMPLATE_ID ->
-                player.facets().guild.on(guildRequestApplied.wrapAndApplyHeader(frame, 0, header));
-            case GuildTransferEndedDecoder.TEMPLATE_ID ->
-                player.facets().guild.on(guildTransferEnded.wrapAndApplyHeader(frame, 0, header));
-            case GuildOfferChangedDecoder.TEMPLATE_ID ->
-                player.facets().guild.on(guildOfferChanged.wrapAndApplyHeader(frame, 0, header));
-            case GuildMembershipDecoder.TEMPLATE_ID ->
-                player.facets().guild.on(guildMembership.wrapAndApplyHeader(frame, 0, header));
-            case GuildChangedDecoder.TEMPLATE_ID ->
-                player.facets().guild.on(guildChanged.wrapAndApplyHeader(frame, 0, header));
-            case BalancesChangedDecoder.TEMPLATE_ID -> player.facets().onAccountChanged();
-            case GuildStatesChangedDecoder.TEMPLATE_ID ->
-                player.facets().guild.on(guildStatesChanged.wrapAndApplyHeader(frame, 0, header));
-            case GuildsFoundDecoder.TEMPLATE_ID, GuildRosterFoundDecoder.TEMPLATE_ID,
-                GuildOffersFoundDecoder.TEMPLATE_ID, GuildAuditReadDecoder.TEMPLATE_ID ->
-                player.facets().calls.onReply(templateId, frame);
-            case RoomsFoundDecoder.TEMPLATE_ID ->
-                player.facets().rooms.on(roomsFound.wrapAndApplyHeader(frame, 0, header));
-            case RoomsChangedDecoder.TEMPLATE_ID ->
-                player.facets().rooms.on(roomsChanged.wrapAndApplyHeader(frame, 0, header));
-            case FriendsListedDecoder.TEMPLATE_ID ->
-                player.facets().friends.on(friendsListed.wrapAndApplyHeader(frame, 0, header));
-            case PresenceChangedDecoder.TEMPLATE_ID ->
-                player.facets().friends.on(presenceChanged.wrapAndApplyHeader(frame, 0, header));
-            case StatusSetDecoder.TEMPLATE_ID ->
-                player.facets().friends.on(statusSet.wrapAndApplyHeader(frame, 0, header));
-            case NameChangedDecoder.TEMPLATE_ID -> session.on(nameChanged.wrapAndApplyHeader(frame, 0, header));
-            case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
-            case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
-            case LeaderboardsListedDecoder.TEMPLATE_ID, LeaderboardReadDecoder.TEMPLATE_ID,
-                MessageReportedDecoder.TEMPLATE_ID, CredentialConfirmedDecoder.TEMPLATE_ID,
-                AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
-                DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
-                DocumentWrittenDecoder.TEMPLATE_ID, VersionFileReadDecoder.TEMPLATE_ID,
-                ServiceRepliedDecoder.TEMPLATE_ID, NoticesReadDecoder.TEMPLATE_ID ->
-                player.facets().calls.onReply(templateId, frame);
-            default ->
+            // Each reply of the master begins with requestSeq and eventSeq. A handler has accepted the reply itself.
+            final long requestSeq = frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+            if (isHandled || player.pending().acceptReply(
+                frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES, ByteOrder.LITTLE_ENDIAN), requestSeq))
             {
-                // Not used by this SDK.
+                player.facets().plain.awaited.onReply(requestSeq, frame);
             }
+        }
+        else if (rule != null)
+        {
+            player.facets().calls.onReply(templateId, frame);
         }
     }
 

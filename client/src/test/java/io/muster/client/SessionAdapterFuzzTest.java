@@ -23,7 +23,6 @@ import io.muster.codecs.DocumentsListedEncoder;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsListedEncoder;
-import io.muster.codecs.GuildAuditReadEncoder;
 import io.muster.codecs.GuildChangedEncoder;
 import io.muster.codecs.GuildOfferChangedEncoder;
 import io.muster.codecs.GuildOffersFoundEncoder;
@@ -282,8 +281,7 @@ class SessionAdapterFuzzTest implements PlayerListener
             case GuildChangedEncoder.TEMPLATE_ID ->
                 new GuildChangedEncoder().wrapAndApplyHeader(buffer, 0, header).text("Owls").limit();
             case GuildStatesChangedEncoder.TEMPLATE_ID, GuildsFoundEncoder.TEMPLATE_ID,
-                GuildRosterFoundEncoder.TEMPLATE_ID, GuildOffersFoundEncoder.TEMPLATE_ID,
-                GuildAuditReadEncoder.TEMPLATE_ID -> encodeGuildList(templateId);
+                GuildRosterFoundEncoder.TEMPLATE_ID, GuildOffersFoundEncoder.TEMPLATE_ID -> encodeGuildList(templateId);
             default -> encodeBlock(templateId, seq);
         };
     }
@@ -332,16 +330,10 @@ class SessionAdapterFuzzTest implements PlayerListener
                 message.name("Owls").description("");
                 yield message.limit();
             }
-            case GuildOffersFoundEncoder.TEMPLATE_ID ->
+            default ->
             {
                 final GuildOffersFoundEncoder message = new GuildOffersFoundEncoder();
                 message.wrapAndApplyHeader(buffer, 0, header).offersCount(1).next().accountId(7);
-                yield message.limit();
-            }
-            default ->
-            {
-                final GuildAuditReadEncoder message = new GuildAuditReadEncoder();
-                message.wrapAndApplyHeader(buffer, 0, header).entriesCount(0);
                 yield message.limit();
             }
         };
@@ -450,13 +442,23 @@ class SessionAdapterFuzzTest implements PlayerListener
         return message.limit();
     }
 
-    /** Encodes a message without groups and data. Most of them begin with a sequence number. */
+    /** Encodes a message whose groups and data are empty. Most of them begin with a sequence number. */
     private int encodeBlock(final int templateId, final long seq)
     {
         final int blockLength = FRAMES.blockLength(templateId, MessageHeaderEncoder.SCHEMA_VERSION);
         header.wrap(buffer, 0).blockLength(blockLength).templateId(templateId)
             .schemaId(MessageHeaderEncoder.SCHEMA_ID).version(MessageHeaderEncoder.SCHEMA_VERSION);
         buffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, seq, ByteOrder.LITTLE_ENDIAN);
-        return MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        int length = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        while (!FRAMES.isWhole(buffer, 0, length))
+        {
+            length += Short.BYTES;
+            // Even an empty group must name the length of its entries, which is found by trial.
+            for (short bytes = 1; FRAMES.check(RECEIVED, buffer, 0, length) == RefusalCode.FRAME_MALFORMED; bytes++)
+            {
+                buffer.putShort(length - 2 * Short.BYTES, bytes, ByteOrder.LITTLE_ENDIAN);
+            }
+        }
+        return length;
     }
 }

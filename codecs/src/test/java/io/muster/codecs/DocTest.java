@@ -1,11 +1,13 @@
 package io.muster.codecs;
 
+import io.muster.codecs.generator.ClientRules;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,7 +20,7 @@ class DocTest
     private static final String REWRITE = "./mvnw -q -pl codecs test -Dtest=DocTest -Dprotocol.rewrite=true";
 
     @Test
-    void shouldMatchTheProtocolPageWithTheSchemas() throws IOException
+    void shouldMatchTheProtocolPageWithTheSchemas() throws Exception
     {
         expectPage("docs/reference/protocol.md", ProtocolPage.of(Files.readString(PRELUDE)));
         expectPage("docs/internals/node-protocol.md", ProtocolPage.ofNodes());
@@ -36,11 +38,20 @@ class DocTest
     }
 
     @Test
-    void shouldPrintNoMissingValueAsNull() throws IOException
+    void shouldPrintNoMissingValueAsNull() throws Exception
     {
         final String page = ProtocolPage.of(Files.readString(PRELUDE)) + ProtocolPage.ofNodes();
 
         assertEquals(List.of(), page.lines().filter((line) -> line.matches(".*\\bnull\\b.*")).toList());
+    }
+
+    @Test
+    void shouldExplainEachRuleClassAndMark() throws IOException
+    {
+        assertEquals(
+            Stream.of(ClientRules.RETRIES, ClientRules.CLASSES, ClientRules.MARKS).flatMap(List::stream).toList(),
+            Files.readAllLines(PRELUDE.resolveSibling("protocol-rules.md")).stream()
+            .filter((line) -> line.startsWith("| `")).map((line) -> line.split("`")[1]).toList());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.muster.codecs;
 
+import io.muster.codecs.generator.ClientRules;
 import org.agrona.BitUtil;
 import org.agrona.ExpandableArrayBuffer;
 import uk.co.real_logic.sbe.xml.CompositeType;
@@ -10,6 +11,7 @@ import uk.co.real_logic.sbe.xml.Message;
 import uk.co.real_logic.sbe.xml.Type;
 
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,28 +59,34 @@ final class ProtocolPage
 
     private final StringBuilder page = new StringBuilder();
     private final SchemaFile muster = SchemaFile.of("muster");
+    private final ClientRules rules;
     private final boolean isForPlayers;
     /** The types that only nodes use. */
     private final Set<String> nodeTypes = typesOf(false);
 
-    private ProtocolPage(final boolean isForPlayers)
+    private ProtocolPage(final boolean isForPlayers) throws Exception
     {
+        rules = ClientRules.read(SchemaFile.ROOT.resolve("codecs/src/main/sbe/muster.xml"));
         this.isForPlayers = isForPlayers;
         nodeTypes.removeAll(typesOf(true));
     }
 
     /** Returns the page of players. */
-    static String of(final String prelude)
+    static String of(final String prelude) throws Exception
     {
         final ProtocolPage page = new ProtocolPage(true);
         final SchemaFile samples = SchemaFile.of("samples");
         page.add(prelude.replace("{login-frame}", exampleFrame()).strip()).add("");
+        final String explained =
+            Files.readString(SchemaFile.ROOT.resolve("codecs/src/test/resources/protocol-rules.md"));
+        page.add(Pattern.compile("\\{([a-z-]+)}").matcher(explained)
+            .replaceAll((name) -> "`" + String.join("`, `", page.rules.codesByClass().get(name.group(1))) + "`"));
         page.contract(page.muster, page.messagesOf(true), "The messages");
         page.contract(samples, samples.messages(), "The payloads of the sample games");
         return page.page.toString().strip() + '\n';
     }
 
-    static String ofNodes()
+    static String ofNodes() throws Exception
     {
         final ProtocolPage page = new ProtocolPage(false);
         page.add(NODES_PRELUDE).contract(page.muster, page.messagesOf(false), "The messages");
@@ -170,9 +178,22 @@ final class ProtocolPage
         add("#### " + message.name()).add("");
         add(wrapped("Template " + message.id() + ", " + message.semanticType().replace(">", " > ") +
             ", a block of " + bytes(message.blockLength()) + ". " + sentence(message.description()), "")).add("");
+        if (muster.schema().getMessage(message.id()) == message && rules.messages().containsKey(message.name()))
+        {
+            add(wrapped(textOf(rules.messages().get(message.name())), "")).add("");
+        }
         add("| field | type | offset | bytes | meaning |").add("|---|---|---:|---:|---|");
         message.fields().forEach((field) -> field(field, "", ""));
         add("");
+    }
+
+    private static String textOf(final ClientRules.Rule rule)
+    {
+        final String replies = rule.replies().stream().map((it) -> "[" + it + "](#" + it.toLowerCase(Locale.ROOT) + ")")
+            .collect(Collectors.joining(", then "));
+        return "[Rule](#retry-rules): `" + rule.retry() + (rule.isPlain() ? "`, plain. " : "`. ") +
+            (replies.isEmpty() ? "No reply." : "Reply: " + replies + ".") +
+            (rule.unknownAfter() == null ? "" : " After `" + rule.unknownAfter() + "` the outcome is unknown.");
     }
 
     /**

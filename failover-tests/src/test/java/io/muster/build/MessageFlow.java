@@ -64,6 +64,8 @@ final class MessageFlow
     private static final Pattern USE = Pattern.compile(
         "^ +io\\.muster\\.(\\w+)\\.(\\S+) +-> (io\\.muster\\.codecs\\.(?:\\w+\\.)*\\w+(?:En|De)coder)\\b.*");
 
+    private static final String SDK_MESSAGES = "target/generated-sources/sbe/io/muster/codecs/player/Messages.java";
+    private static final Pattern CODEC = Pattern.compile("(\\w+(?:En|De)coder)\\.TEMPLATE_ID");
     private static final Pattern IMPORT = Pattern.compile("import (io\\.muster\\.codecs\\.[\\w.]+(?:En|De)coder);");
 
     /** Modules that may use a codec class. */
@@ -76,6 +78,10 @@ final class MessageFlow
         final Path schemas = tree.module("codecs").resolve("src/main/sbe");
         readSchema(schemas.resolve("muster.xml"));
         readSchema(schemas.resolve("samples.xml"));
+        // The requests and replies of the Java SDK are generated in the codecs.
+        CODEC.matcher(SourceTree.text(tree.module("codecs").resolve(SDK_MESSAGES))).results()
+            .map((match) -> new CodecUse("client", "Messages", "io.muster.codecs." + match.group(1)))
+            .forEach(uses::add);
         Stream.concat(usesInClasses(tree), usesInSources(tree))
             .filter((use) -> !EXEMPT.contains(use.module) && owners.containsKey(use.codec))
             .filter((use) -> !use.className.contains(PROBE) && !use.className.contains(CONVERTER))

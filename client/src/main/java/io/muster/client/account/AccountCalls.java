@@ -2,25 +2,21 @@ package io.muster.client.account;
 
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
-import io.muster.codecs.AccountDescribedDecoder;
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.ChangePasswordEncoder;
-import io.muster.codecs.ConfirmCredentialEncoder;
-import io.muster.codecs.CredentialConfirmedDecoder;
-import io.muster.codecs.DeleteAccountEncoder;
-import io.muster.codecs.DescribeAccountEncoder;
-import io.muster.codecs.LinkCredentialEncoder;
-import io.muster.codecs.LogOutEverywhereEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.RenameAccountEncoder;
-import io.muster.codecs.UnlinkCredentialEncoder;
-import io.muster.codecs.VerifyEmailEncoder;
-import org.agrona.DirectBuffer;
+import io.muster.codecs.player.Messages.AccountDescribed;
+import io.muster.codecs.player.Messages.ChangePassword;
+import io.muster.codecs.player.Messages.ConfirmCredential;
+import io.muster.codecs.player.Messages.DeleteAccount;
+import io.muster.codecs.player.Messages.DescribeAccount;
+import io.muster.codecs.player.Messages.LinkCredential;
+import io.muster.codecs.player.Messages.LogOutEverywhere;
+import io.muster.codecs.player.Messages.RenameAccount;
+import io.muster.codecs.player.Messages.UnlinkCredential;
+import io.muster.codecs.player.Messages.VerifyEmail;
+import io.muster.codecs.player.PlayerRequest;
 
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,52 +85,38 @@ public final class AccountCalls implements PlayerAccount
     @Override
     public CompletableFuture<AccountDescription> describe()
     {
-        return call((buffer, header) -> new DescribeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).limit());
+        return call(new DescribeAccount());
     }
 
     @Override
     public CompletableFuture<Void> confirm(final Credential credential)
     {
-        final byte[] secret = credential.drawSecret();
-        return calls.call(CredentialConfirmedDecoder.TEMPLATE_ID, (buffer, header) -> new ConfirmCredentialEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).kind(credential.kind)
-            .putSubject(credential.subject, 0, credential.subject.length)
-            .putSecret(secret, 0, secret.length).limit()).thenApply((reply) -> null);
+        return calls.start(new ConfirmCredential().kind(credential.kind).subject(textOf(credential.subject))
+            .secret(credential.drawSecret())).thenApply((reply) -> null);
     }
 
     @Override
     public CompletableFuture<Void> sendVerification()
     {
-        return verify(BooleanType.TRUE, new byte[0]);
+        return calls.start(new VerifyEmail().asksForCode(true)).thenApply((account) -> null);
     }
 
     @Override
     public CompletableFuture<Void> verifyEmail(final String code)
     {
-        return verify(BooleanType.FALSE, Credential.passwordBytes(code));
-    }
-
-    private CompletableFuture<Void> verify(final BooleanType asksForCode, final byte[] code)
-    {
-        return call((buffer, header) -> new VerifyEmailEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .asksForCode(asksForCode).putCode(code, 0, code.length).limit()).thenApply((account) -> null);
+        return calls.start(new VerifyEmail().code(Credential.passwordBytes(code))).thenApply((account) -> null);
     }
 
     @Override
     public CompletableFuture<Boolean> isEmailVerified()
     {
-        return calls.call(AccountDescribedDecoder.TEMPLATE_ID,
-            (buffer, header) -> new DescribeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).limit())
-            .thenApply((frame) -> new AccountDescribedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())
-            .isEmailVerified() == BooleanType.TRUE);
+        return calls.start(new DescribeAccount()).thenApply(AccountDescribed::isEmailVerified);
     }
 
     @Override
     public CompletableFuture<AccountDescription> rename(final String name)
     {
-        final byte[] bytes = Credential.nameBytes(name);
-        return renamingCall((buffer, header) ->
-            new RenameAccountEncoder().wrapAndApplyHeader(buffer, 0, header).putName(bytes, 0, bytes.length).limit());
+        return renamingCall(new RenameAccount().name(textOf(Credential.nameBytes(name))));
     }
 
     @Override
@@ -142,48 +124,41 @@ public final class AccountCalls implements PlayerAccount
     {
         final boolean isRenaming =
             credential.name.length > 0 && !Arrays.equals(credential.name, Credential.nameBytes(name()));
-        final byte[] subject = isRenaming ? credential.name : credential.subject;
-        final byte[] secret = credential.drawSecret();
-        return renamingCall((buffer, header) -> new LinkCredentialEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .kind(credential.kind).putSubject(subject, 0, subject.length)
-            .putSecret(secret, 0, secret.length).limit());
+        final String subject = textOf(isRenaming ? credential.name : credential.subject);
+        return renamingCall(
+            new LinkCredential().kind(credential.kind).subject(subject).secret(credential.drawSecret()));
     }
 
     @Override
     public CompletableFuture<AccountDescription> unlink(final long credentialId)
     {
-        return call((buffer, header) ->
-            new UnlinkCredentialEncoder().wrapAndApplyHeader(buffer, 0, header).credentialId(credentialId).limit());
+        return call(new UnlinkCredential().credentialId(credentialId));
     }
 
     @Override
     public CompletableFuture<Void> changePassword(final String oldPassword, final String newPassword)
     {
-        final byte[] before = Credential.passwordBytes(oldPassword);
-        final byte[] after = Credential.passwordBytes(newPassword);
-        return closingCall(RefusalCode.ACCOUNT_LOGGED_OUT, (buffer, header) ->
-            new ChangePasswordEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .putOldPassword(before, 0, before.length).putNewPassword(after, 0, after.length).limit());
+        return closingCall(RefusalCode.ACCOUNT_LOGGED_OUT, new ChangePassword()
+            .oldPassword(Credential.passwordBytes(oldPassword)).newPassword(Credential.passwordBytes(newPassword)));
     }
 
     @Override
     public CompletableFuture<Void> logOutEverywhere()
     {
-        return closingCall(RefusalCode.ACCOUNT_LOGGED_OUT, (buffer, header) ->
-            new LogOutEverywhereEncoder().wrapAndApplyHeader(buffer, 0, header).limit());
+        return closingCall(RefusalCode.ACCOUNT_LOGGED_OUT, new LogOutEverywhere());
     }
 
     @Override
     public CompletableFuture<Void> delete()
     {
-        return closingCall(RefusalCode.OWNER_DELETED, (buffer, header) ->
-            new DeleteAccountEncoder().wrapAndApplyHeader(buffer, 0, header).limit());
+        return closingCall(RefusalCode.OWNER_DELETED, new DeleteAccount());
     }
 
     /** Starts a call whose effect closes the player with a code. That may happen before the reply arrives. */
-    private CompletableFuture<Void> closingCall(final RefusalCode closingCode, final PendingCalls.Encoding message)
+    private CompletableFuture<Void> closingCall(
+        final RefusalCode closingCode, final PlayerRequest<AccountDescribed> message)
     {
-        return calls.call(AccountDescribedDecoder.TEMPLATE_ID, message).handle((reply, failure) ->
+        return calls.start(message).handle((reply, failure) ->
         {
             if (failure instanceof CallRefusedException refusal &&
                 !(refusal.code() == closingCode && refusal.isOutcomeUnknown()))
@@ -195,7 +170,7 @@ public final class AccountCalls implements PlayerAccount
     }
 
     /** The notice of the master may arrive after the reply. */
-    private CompletableFuture<AccountDescription> renamingCall(final PendingCalls.Encoding message)
+    private CompletableFuture<AccountDescription> renamingCall(final PlayerRequest<AccountDescribed> message)
     {
         return call(message).thenApply((account) ->
         {
@@ -204,18 +179,15 @@ public final class AccountCalls implements PlayerAccount
         });
     }
 
-    private CompletableFuture<AccountDescription> call(final PendingCalls.Encoding message)
+    private CompletableFuture<AccountDescription> call(final PlayerRequest<AccountDescribed> message)
     {
-        return calls.call(AccountDescribedDecoder.TEMPLATE_ID, message).thenApply(AccountCalls::descriptionOf);
+        return calls.start(message).thenApply((reply) -> new AccountDescription(
+            reply.accountId(), reply.name(), reply.createdMs(), reply.credentials().stream()
+            .map((it) -> new AccountDescription.LinkedCredential(it.credentialId(), it.kind(), it.label())).toList()));
     }
 
-    private static AccountDescription descriptionOf(final DirectBuffer frame)
+    private static String textOf(final byte[] utf8)
     {
-        final AccountDescribedDecoder reply =
-            new AccountDescribedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
-        final List<AccountDescription.LinkedCredential> credentials = new ArrayList<>();
-        reply.credentials().forEach((it) ->
-            credentials.add(new AccountDescription.LinkedCredential(it.credentialId(), it.kind(), it.label())));
-        return new AccountDescription(reply.accountId(), reply.name(), reply.createdMs(), List.copyOf(credentials));
+        return new String(utf8, StandardCharsets.UTF_8);
     }
 }

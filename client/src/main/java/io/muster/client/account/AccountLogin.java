@@ -7,6 +7,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.player.RefusalClass;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -184,12 +185,7 @@ public final class AccountLogin
     /** Stops the login. A password is forgotten in each case, and a token if it cannot work again. */
     public void onClosed(final CallRefusedException reason)
     {
-        final boolean isTokenVoid = switch (reason.code())
-        {
-            case LOGGED_OUT, ACCOUNT_LOGGED_OUT, OWNER_DELETED, ACCOUNT_UNKNOWN, TOKEN_EXPIRED, TOKEN_FOREIGN -> true;
-            default -> false;
-        };
-        if (isTokenVoid || token() == null)
+        if (RefusalClass.ENDS_TOKEN.has(reason.code()) || RefusalClass.ENDS_LOGIN.has(reason.code()) || token() == null)
         {
             forget();
         }

@@ -3,9 +3,7 @@ package io.muster.client.area;
 import io.muster.client.facet.FacetChannel;
 import io.muster.codecs.JoinBytesEncoder;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.TravelEncoder;
-import org.agrona.ExpandableArrayBuffer;
+import io.muster.codecs.player.Messages.Travel;
 
 /**
  * Enters areas, and travels between instances.
@@ -21,7 +19,6 @@ import org.agrona.ExpandableArrayBuffer;
  */
 public final class PlayerAreas
 {
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
     private final FacetChannel channel;
 
     /** Applications get the object from {@code player.areas()}. */
@@ -60,7 +57,6 @@ public final class PlayerAreas
             throw new IllegalArgumentException("data of a player who joins has at most 256 bytes");
         }
 
-        return channel.request(buffer, new TravelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-            .area(area).instanceId(instanceId).putJoinData(joinData, 0, joinData.length).limit());
+        return channel.request(new Travel().area(Keyword.text(area)).instanceId(instanceId).joinData(joinData));
     }
 }

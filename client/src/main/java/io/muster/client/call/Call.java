@@ -24,6 +24,9 @@ final class Call
     long id;
     Function<DirectBuffer, PendingCalls.Encoding> onPart = (frame) -> null;
 
+    /** True if a replica's refusal is temporary. The calls of released facets pass it to the application. */
+    boolean outlastsReplicas;
+
     private List<UnsafeBuffer> messages;
     private int nextMessage;
     private boolean isContinued;
@@ -38,6 +41,7 @@ final class Call
         this.reply = reply;
         this.id = id;
         this.replyTemplateId = replyTemplateId;
+        outlastsReplicas = id > PendingCalls.QUERY_ID_BASE;
         this.isWrite = isWrite;
         this.messages = messages;
     }

@@ -3,6 +3,7 @@ package io.muster.client.call;
 import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.codecs.player.RefusalClass;
 
 /** The reason for which a call or a login to an account has failed. */
 public final class CallRefusedException extends RuntimeException
@@ -74,7 +75,7 @@ public final class CallRefusedException extends RuntimeException
     /** True if a node has only asked to repeat the call later, which the SDK does. */
     public boolean isTemporary()
     {
-        return code == RefusalCode.RATE_LIMITED || code == RefusalCode.AUTH_BUSY ||
-            code == RefusalCode.NO_WORLD_NODE && untilMs != 0;
+        return RefusalClass.TEMPORARY.has(code) && !RefusalClass.REPLICA.has(code) &&
+            (code != RefusalCode.NO_WORLD_NODE || untilMs != 0);
     }
 }

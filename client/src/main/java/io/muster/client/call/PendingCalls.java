@@ -4,7 +4,8 @@ import io.muster.client.facet.Facet;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ServiceRepliedDecoder;
+import io.muster.codecs.player.PlayerRequest;
+import io.muster.codecs.player.RefusalClass;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The calls of a player that have no reply. They are repeated, also after a lost connection or a new login of the same
@@ -51,6 +53,67 @@ public final class PendingCalls implements Facet
     public long newCallId()
     {
         return ++lastCallId;
+    }
+
+    /** Returns the future of a call that the SDK refuses itself. */
+    public static <T> CompletableFuture<T> refused(final RefusalCode code)
+    {
+        return CompletableFuture.failedFuture(new CallRefusedException(code));
+    }
+
+    /** Starts a call or a query by its declared rule. */
+    public <R> CompletableFuture<R> start(final PlayerRequest<R> request)
+    {
+        return start(List.of(request), 0, 0);
+    }
+
+    /** Starts a write of one or more parts. */
+    public <R> CompletableFuture<R> start(final List<PlayerRequest<R>> parts, final long writer, final long number)
+    {
+        return decoded(parts.get(0), add(parts, writer, number));
+    }
+
+    /** Starts a write. @param onPart takes each part of the reply once; true sends the changed request for the next. */
+    public <R> CompletableFuture<R> start(
+        final PlayerRequest<R> request, final long writer, final long number, final Predicate<R> onPart)
+    {
+        final Encoding message = (buffer, header) -> request.encode(buffer, writer, number);
+        return decoded(request, write(request.declaration().replyTemplateId(), message,
+            (frame) -> onPart.test(request.decodeReply(frame)) ? message : null));
+    }
+
+    /** Starts a call, a query or a write that is repeated after each temporary refusal, also that of a replica. */
+    public <R> CompletableFuture<R> startPlain(final PlayerRequest<R> request, final long writer, final long number)
+    {
+        final CompletableFuture<DirectBuffer> reply = add(List.of(request), writer, number);
+        calls.stream().filter((call) -> call.reply == reply).forEach((call) -> call.outlastsReplicas = true);
+        return decoded(request, reply);
+    }
+
+    private <R> CompletableFuture<DirectBuffer> add(
+        final List<PlayerRequest<R>> parts, final long writer, final long number)
+    {
+        final PlayerRequest.Declaration declared = parts.get(0).declaration();
+        final List<Encoding> messages =
+            parts.stream().<Encoding>map((part) -> (buffer, header) -> part.encode(buffer, writer, number)).toList();
+        return switch (declared.retry())
+        {
+            case QUERY -> query(declared.replyTemplateId(), messages.get(0));
+            case CALL -> call(declared.replyTemplateId(), messages.get(0));
+            case WRITE -> write(declared.replyTemplateId(), messages);
+            case REQUEST -> throw new IllegalArgumentException("a request to the master is no call");
+        };
+    }
+
+    /** Returns a future that fails with the refusal itself, which a dependent stage would wrap. */
+    <R> CompletableFuture<R> decoded(final PlayerRequest<R> request, final CompletableFuture<DirectBuffer> frame)
+    {
+        final CompletableFuture<R> result = newFuture();
+        frame.thenApply(request::decodeReply).thenApply(result::complete).exceptionally((failure) ->
+            result.completeExceptionally(failure.getCause() instanceof CallRefusedException refusal &&
+            refusal.code() == request.declaration().unknownAfter() ?
+            refusal.withUnknownOutcome() : failure.getCause()));
+        return result;
     }
 
     /** Starts a call, which fails with CALL_TIMED_OUT after too many attempts. @return a copy of the reply. */
@@ -91,8 +154,7 @@ public final class PendingCalls implements Facet
     public boolean onQueryRefused(final long queryId, final RefusalCode code)
     {
         final boolean isOwn = queryId > QUERY_ID_BASE;
-        if (isOwn && code != RefusalCode.MASTER_UNAVAILABLE && code != RefusalCode.POSITION_NOT_REACHED &&
-            code != RefusalCode.QUERIES_FULL)
+        if (isOwn)
         {
             onRefused(queryId, new CallRefusedException(code));
         }
@@ -110,8 +172,7 @@ public final class PendingCalls implements Facet
     {
         if (!channel.isOpen() || calls.size() == CALLS_MAX)
         {
-            return CompletableFuture.failedFuture(
-                new CallRefusedException(channel.isOpen() ? RefusalCode.CALLS_TOO_MANY : RefusalCode.NOT_LOGGED_IN));
+            return refused(channel.isOpen() ? RefusalCode.CALLS_TOO_MANY : RefusalCode.NOT_LOGGED_IN);
         }
         final Call call = new Call(id, replyTemplateId, isWrite,
             messages.stream().map(PendingCalls::encode).toList(),
@@ -151,12 +212,11 @@ public final class PendingCalls implements Facet
     public void onRefused(final long callId, final CallRefusedException refusal)
     {
         final Call call = callOf(callId);
-        if (call != null && !refusal.isTemporary() && !(call.isWrite && refusal.code() == RefusalCode.NO_WORLD_NODE))
+        if (call != null && !refusal.isTemporary() && !(call.isWrite && refusal.code() == RefusalCode.NO_WORLD_NODE) &&
+            !(call.outlastsReplicas && RefusalClass.REPLICA.has(refusal.code())))
         {
             calls.remove(call);
-            // The store may have taken a call of a service before it went away.
-            call.reply.completeExceptionally(call.replyTemplateId == ServiceRepliedDecoder.TEMPLATE_ID &&
-                refusal.code() == RefusalCode.STORE_AWAY ? refusal.withUnknownOutcome() : refusal);
+            call.reply.completeExceptionally(refusal);
         }
     }
 

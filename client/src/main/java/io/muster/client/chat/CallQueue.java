@@ -3,7 +3,7 @@ package io.muster.client.chat;
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.codecs.RefusalCode;
-import org.agrona.DirectBuffer;
+import io.muster.codecs.player.PlayerRequest;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -23,14 +23,14 @@ final class CallQueue
         this.callsMax = callsMax;
     }
 
-    CompletableFuture<DirectBuffer> call(final int replyTemplateId, final PendingCalls.Encoding message)
+    <R> CompletableFuture<R> call(final PlayerRequest<R> message)
     {
         if (starts.size() == callsMax)
         {
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.CALLS_TOO_MANY));
         }
-        final CompletableFuture<DirectBuffer> result = calls.newFuture();
-        starts.add(() -> calls.call(replyTemplateId, message).handle((reply, error) ->
+        final CompletableFuture<R> result = calls.newFuture();
+        starts.add(() -> calls.start(message).handle((reply, error) ->
         {
             if (error == null)
             {

@@ -4,30 +4,30 @@ import io.muster.client.call.CallChannel;
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
-import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChatAdvancedDecoder;
 import io.muster.codecs.ChatEndedDecoder;
-import io.muster.codecs.ChatFollowedDecoder;
 import io.muster.codecs.ChatKind;
 import io.muster.codecs.ChatPostedDecoder;
 import io.muster.codecs.ChatReadDecoder;
-import io.muster.codecs.ChatStoredDecoder;
-import io.muster.codecs.FollowChatEncoder;
-import io.muster.codecs.MarkChatReadEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.ReadChatEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SendChatEncoder;
 import io.muster.codecs.SentChatTextEncoder;
-import io.muster.codecs.UnfollowChatEncoder;
 import io.muster.codecs.match.TextHash;
-import org.agrona.DirectBuffer;
+import io.muster.codecs.player.Messages.ChatFollowed;
+import io.muster.codecs.player.Messages.ChatRead;
+import io.muster.codecs.player.Messages.ChatStored;
+import io.muster.codecs.player.Messages.FollowChat;
+import io.muster.codecs.player.Messages.MarkChatRead;
+import io.muster.codecs.player.Messages.ReadChat;
+import io.muster.codecs.player.Messages.SendChat;
+import io.muster.codecs.player.Messages.UnfollowChat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+
+import static io.muster.client.call.PendingCalls.refused;
 
 /** The facet of a player's chat. Applications use it as {@link PlayerChat}. Allocates nothing while it is idle. */
 public final class ChatSession implements PlayerChat, Facet
@@ -100,8 +100,7 @@ public final class ChatSession implements PlayerChat, Facet
     {
         if (channelId != 0 && readersOf(channelId).isEmpty())
         {
-            follows.call(ChatFollowedDecoder.TEMPLATE_ID, (buffer, header) ->
-                new UnfollowChatEncoder().wrapAndApplyHeader(buffer, 0, header).channelId(channelId).limit())
+            follows.call(new UnfollowChat().channelId(channelId))
                 .thenRun(() -> readersOf(channelId).forEach(JoinedChannel::onWelcome));
         }
     }
@@ -125,18 +124,8 @@ public final class ChatSession implements PlayerChat, Facet
         {
             return refused(channel.isNameTooLong() ? RefusalCode.NAME_TOO_LONG : RefusalCode.CHAT_TEXT_TOO_LONG);
         }
-        final long messageId = ++lastMessageId;
-        final PendingCalls.Encoding message = (buffer, header) -> new SendChatEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).messageId(messageId).key(channel.id()).kind(channel.kind())
-            .name(channel.name()).putText(bytes, 0, bytes.length).limit();
-        return sends.call(ChatStoredDecoder.TEMPLATE_ID, message).handle((reply, error) ->
-        {
-            if (error instanceof CallRefusedException refusal)
-            {
-                throw refusal.code() == RefusalCode.STORE_AWAY ? refusal.withUnknownOutcome() : refusal;
-            }
-            return new ChatStoredDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder()).number();
-        });
+        return sends.call(new SendChat().messageId(++lastMessageId).key(channel.id()).kind(channel.kind())
+            .name(channel.name()).text(text)).thenApply(ChatStored::number);
     }
 
     @Override
@@ -146,43 +135,32 @@ public final class ChatSession implements PlayerChat, Facet
         {
             return refused(RefusalCode.NAME_TOO_LONG);
         }
-        return read(channel, before, BooleanType.FALSE, messagesMax).thenApply((reply) ->
+        return read(channel, before, false, messagesMax).thenApply((page) ->
         {
-            final ChatReadDecoder page = new ChatReadDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
             final List<ChatMessage> messages = ReceivedEntry.allOf(page).stream().filter(ReceivedEntry::isMessage)
                 .map((entry) -> entry.toMessage(channel, page.channelId())).toList();
             final boolean isCounted = page.unread() != ChatReadDecoder.unreadNullValue();
             return new ChatPage(isCounted ? new CountedMessages(messages, page.unread()) : messages,
-                page.reached(), page.hasMoreRaw() != 0, page.last(), page.seen());
+                page.reached(), page.hasMore(), page.last(), page.seen());
         });
     }
 
     @Override
     public CompletableFuture<Void> markRead(final ChatChannel channel, final long number)
     {
-        return calls.call(ChatStoredDecoder.TEMPLATE_ID, (buffer, header) -> new MarkChatReadEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).number(number).kind(channel.kind()).limit())
-            .thenApply((reply) -> null);
+        return calls.start(new MarkChatRead().number(number).kind(channel.kind())).thenApply((reply) -> null);
     }
 
-    CompletableFuture<DirectBuffer> follow(final ChatChannel channel)
+    CompletableFuture<ChatFollowed> follow(final ChatChannel channel)
     {
-        return follows.call(ChatFollowedDecoder.TEMPLATE_ID, (buffer, header) -> new FollowChatEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).key(channel.id()).kind(channel.kind()).name(channel.name()).limit());
+        return follows.call(new FollowChat().key(channel.id()).kind(channel.kind()).name(channel.name()));
     }
 
-    CompletableFuture<DirectBuffer> read(
-        final ChatChannel channel, final long number, final BooleanType isAscending, final int messagesMax)
+    CompletableFuture<ChatRead> read(
+        final ChatChannel channel, final long number, final boolean isAscending, final int messagesMax)
     {
-        return calls.call(ChatReadDecoder.TEMPLATE_ID, (buffer, header) -> new ReadChatEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).key(channel.id()).number(number).kind(channel.kind())
-            .isAscending(isAscending).messagesMax((short)Math.max(0, Math.min(messagesMax, Byte.MAX_VALUE)))
-            .name(channel.name()).limit());
-    }
-
-    private static <T> CompletableFuture<T> refused(final RefusalCode code)
-    {
-        return CompletableFuture.failedFuture(new CallRefusedException(code));
+        return calls.start(new ReadChat().key(channel.id()).number(number).kind(channel.kind()).name(channel.name())
+            .isAscending(isAscending).messagesMax(Math.max(0, Math.min(messagesMax, Byte.MAX_VALUE))));
     }
 
     public void on(final ChatPostedDecoder message)

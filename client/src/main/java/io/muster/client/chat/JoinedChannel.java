@@ -1,12 +1,10 @@
 package io.muster.client.chat;
 
 import io.muster.client.call.CallRefusedException;
-import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChatEntryKind;
-import io.muster.codecs.ChatFollowedDecoder;
-import io.muster.codecs.ChatReadDecoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import org.agrona.DirectBuffer;
+import io.muster.codecs.player.Messages.ChatFollowed;
+import io.muster.codecs.player.Messages.ChatRead;
+import io.muster.codecs.player.RefusalClass;
 
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -68,11 +66,11 @@ final class JoinedChannel
         else if (isReadNeeded || known > delivered)
         {
             knownAtRead = known;
-            call(session.read(channel, delivered, BooleanType.TRUE, isStarted ? PAGE_MESSAGES : 0), this::onPage);
+            call(session.read(channel, delivered, true, isStarted ? PAGE_MESSAGES : 0), this::onPage);
         }
     }
 
-    private void call(final CompletableFuture<DirectBuffer> call, final Consumer<DirectBuffer> onReply)
+    private <R> void call(final CompletableFuture<R> call, final Consumer<R> onReply)
     {
         isCalling = true;
         call.whenComplete((reply, error) ->
@@ -91,11 +89,7 @@ final class JoinedChannel
 
     private void onRefused(final CallRefusedException refusal)
     {
-        isPaused = isStarted && switch (refusal.code())
-        {
-            case STORE_AWAY, NO_WORLD_NODE, CALL_TIMED_OUT, CALLS_TOO_MANY -> true;
-            default -> false;
-        };
+        isPaused = isStarted && RefusalClass.OUTAGE.has(refusal.code());
         pausedNs = session.nowNs();
         if (!isPaused)
         {
@@ -104,9 +98,9 @@ final class JoinedChannel
     }
 
     /** The read starts after the session node has the reader, so each message is in the page or arrives later. */
-    private void onFollowed(final DirectBuffer reply)
+    private void onFollowed(final ChatFollowed reply)
     {
-        channelId = new ChatFollowedDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder()).channelId();
+        channelId = reply.channelId();
         isFollowed = true;
         isReadNeeded = true;
         if (isEnded)
@@ -115,9 +109,8 @@ final class JoinedChannel
         }
     }
 
-    private void onPage(final DirectBuffer reply)
+    private void onPage(final ChatRead page)
     {
-        final ChatReadDecoder page = new ChatReadDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
         isReadNeeded = false;
         known = Math.max(known, page.last());
         if (isStarted)

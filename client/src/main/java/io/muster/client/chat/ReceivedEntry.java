@@ -2,9 +2,8 @@ package io.muster.client.chat;
 
 import io.muster.codecs.ChatEntryKind;
 import io.muster.codecs.ChatPostedDecoder;
-import io.muster.codecs.ChatReadDecoder;
+import io.muster.codecs.player.Messages.ChatRead;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** An entry of a channel: a message, or the notice that the message {@code subject} was removed. */
@@ -22,12 +21,10 @@ record ReceivedEntry(long number, long timeMs, long accountId, long userId, long
             it.number(), it.timeMs(), it.accountId(), it.userId(), it.subject(), it.kindRaw(), it.text());
     }
 
-    static List<ReceivedEntry> allOf(final ChatReadDecoder page)
+    static List<ReceivedEntry> allOf(final ChatRead page)
     {
-        final List<ReceivedEntry> entries = new ArrayList<>();
-        page.entries().forEach((it) -> entries.add(new ReceivedEntry(
-            it.number(), it.timeMs(), it.accountId(), it.userId(), it.subject(), it.kindRaw(), it.text())));
-        return entries;
+        return page.entries().stream().map((it) -> new ReceivedEntry(it.number(), it.timeMs(), it.accountId(),
+            it.userId(), it.subject(), it.kind().value(), it.text())).toList();
     }
 
     boolean isMessage()

@@ -1,6 +1,8 @@
 package io.muster.client.facet;
 
+import io.muster.codecs.player.PlayerRequest;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * The connection of a facet: messages, requests and queries. The channel writes the number into the first field of a
@@ -15,6 +17,13 @@ public interface FacetChannel extends MessageChannel
      * @return its number, or 0 if eight have no reply yet or the player is not logged in.
      */
     long request(DirectBuffer message, int length);
+
+    /** Encodes a request, and sends it like {@link #request(DirectBuffer, int)}. */
+    default long request(final PlayerRequest<?> request)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        return request(buffer, request.encode(buffer, 0, 0));
+    }
 
     /**
      * Sends a request that lets the master choose an instance. If that instance locks, fills or ends before its game

@@ -1,12 +1,9 @@
 package io.muster.client.friend;
 
 import io.muster.codecs.FriendRelation;
-import io.muster.codecs.FriendsListedDecoder;
+import io.muster.codecs.player.Messages.FriendsListed;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -18,12 +15,10 @@ import java.util.function.Function;
  */
 public record FriendList(List<Long> friends, List<Long> incoming, List<Long> outgoing, List<Long> blocked)
 {
-    static FriendList of(final FriendsListedDecoder message)
+    static FriendList of(final FriendsListed message)
     {
-        final Map<FriendRelation, List<Long>> ids = new HashMap<>();
-        message.relations().forEach((entry) ->
-            ids.computeIfAbsent(entry.relation(), (relation) -> new ArrayList<>()).add(entry.accountId()));
-        final Function<FriendRelation, List<Long>> with = (it) -> List.copyOf(ids.getOrDefault(it, List.of()));
+        final Function<FriendRelation, List<Long>> with = (relation) -> message.relations().stream()
+            .filter((it) -> it.relation() == relation).map(FriendsListed.RelationsEntry::accountId).toList();
         return new FriendList(with.apply(FriendRelation.FRIEND), with.apply(FriendRelation.INCOMING),
             with.apply(FriendRelation.OUTGOING), with.apply(FriendRelation.BLOCKED));
     }

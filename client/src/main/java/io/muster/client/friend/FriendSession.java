@@ -5,19 +5,16 @@ import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
 import io.muster.client.facet.FacetChannel;
-import io.muster.codecs.ChangeFriendEncoder;
 import io.muster.codecs.FriendAction;
 import io.muster.codecs.FriendsListedDecoder;
-import io.muster.codecs.ListFriendsEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PresenceChangedDecoder;
 import io.muster.codecs.PresenceState;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SetStatusEncoder;
 import io.muster.codecs.StatusSetDecoder;
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
+import io.muster.codecs.player.Messages.ChangeFriend;
+import io.muster.codecs.player.Messages.FriendsListed;
+import io.muster.codecs.player.Messages.ListFriends;
+import io.muster.codecs.player.Messages.SetStatus;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,7 +70,7 @@ public final class FriendSession implements PlayerFriends, Facet
     @Override
     public CompletableFuture<FriendList> list()
     {
-        return subscribe().thenCompose((frame) ->
+        return subscribe().thenCompose((listed) ->
         {
             final CompletableFuture<FriendList> read = new CompletableFuture<>();
             reads.add(read);
@@ -82,10 +79,9 @@ public final class FriendSession implements PlayerFriends, Facet
         });
     }
 
-    private CompletableFuture<DirectBuffer> subscribe()
+    private CompletableFuture<FriendsListed> subscribe()
     {
-        return calls.call(FriendsListedDecoder.TEMPLATE_ID,
-            (buffer, header) -> new ListFriendsEncoder().wrapAndApplyHeader(buffer, 0, header).limit());
+        return calls.start(new ListFriends());
     }
 
     @Override
@@ -138,12 +134,8 @@ public final class FriendSession implements PlayerFriends, Facet
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.ACCOUNT_REQUIRED));
         }
 
-        final long number = ++lastNumber;
-        final PendingCalls.Encoding message = (buffer, header) -> new ChangeFriendEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).writer(writer).number(number).accountId(accountId).action(action)
-            .limit();
-        return calls.write(FriendsListedDecoder.TEMPLATE_ID, List.of(message)).thenApply((frame) ->
-            FriendList.of(new FriendsListedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())));
+        return calls.start(List.of(new ChangeFriend().accountId(accountId).action(action)), writer, ++lastNumber)
+            .thenApply(FriendList::of);
     }
 
     @Override
@@ -153,9 +145,7 @@ public final class FriendSession implements PlayerFriends, Facet
         {
             throw new IllegalArgumentException("a status is ONLINE, AWAY or INVISIBLE, not " + status);
         }
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return channel.request(buffer,
-            new SetStatusEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).status(status).limit());
+        return channel.request(new SetStatus().status(status));
     }
 
     public void on(final StatusSetDecoder reply)
@@ -167,7 +157,7 @@ public final class FriendSession implements PlayerFriends, Facet
     public void on(final FriendsListedDecoder message)
     {
         final FriendList before = list;
-        final FriendList after = FriendList.of(message);
+        final FriendList after = FriendList.of(new FriendsListed(message));
         list = after;
         presences.keySet().removeIf((id) -> id != ownId && Collections.binarySearch(after.friends(), id) < 0);
 
@@ -182,7 +172,6 @@ public final class FriendSession implements PlayerFriends, Facet
             Map.copyOf(presences).forEach((id, presence) -> channel.callback(() -> listener.onPresence(id, presence)));
         }
         completeReads();
-        calls.onReply(FriendsListedDecoder.TEMPLATE_ID, message.buffer());
     }
 
     private void notifyNew(final List<Long> ids, final List<Long> known, final Consumer<Long> notice)

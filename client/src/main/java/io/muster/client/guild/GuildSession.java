@@ -1,5 +1,6 @@
 package io.muster.client.guild;
 
+import io.muster.client.call.AwaitedRequests;
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
@@ -7,11 +8,6 @@ import io.muster.client.facet.FacetChannel;
 import io.muster.client.store.ListedDocument;
 import io.muster.client.store.StoreCalls;
 import io.muster.client.store.StoredDocument;
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.ChangeGuildEncoder;
-import io.muster.codecs.DefineGuildRankEncoder;
-import io.muster.codecs.DescribeGuildEncoder;
-import io.muster.codecs.DocumentWrittenDecoder;
 import io.muster.codecs.GivenNameStringEncoder;
 import io.muster.codecs.GuildAction;
 import io.muster.codecs.GuildAdmission;
@@ -25,15 +21,21 @@ import io.muster.codecs.GuildRequestAppliedDecoder;
 import io.muster.codecs.GuildStatesChangedDecoder;
 import io.muster.codecs.GuildStringEncoder;
 import io.muster.codecs.GuildTransferEndedDecoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.NameGuildEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.TransferGuildAssetEncoder;
-import io.muster.codecs.WriteGuildDocumentEncoder;
 import io.muster.codecs.guild.GuildPermissions;
+import io.muster.codecs.player.Messages.ChangeGuild;
+import io.muster.codecs.player.Messages.DefineGuildRank;
+import io.muster.codecs.player.Messages.DescribeGuild;
+import io.muster.codecs.player.Messages.DocumentWritten;
+import io.muster.codecs.player.Messages.GuildRequestApplied;
+import io.muster.codecs.player.Messages.ListGuildDocuments;
+import io.muster.codecs.player.Messages.NameGuild;
+import io.muster.codecs.player.Messages.ReadGuildBalances;
+import io.muster.codecs.player.Messages.ReadGuildDocument;
+import io.muster.codecs.player.Messages.TransferGuildAsset;
+import io.muster.codecs.player.Messages.WriteGuildDocument;
+import io.muster.codecs.player.PlayerRequest;
 import io.muster.codecs.world.StoreLimits;
-import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -43,9 +45,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+
+import static io.muster.client.call.PendingCalls.refused;
 
 /** The facet of a player's guild. Applications use it as {@link PlayerGuild}. */
 public final class GuildSession implements PlayerGuild, Facet
@@ -56,7 +59,7 @@ public final class GuildSession implements PlayerGuild, Facet
     private static final long TRANSFER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int RANK_MAX = 254;
 
-    private final TreeMap<Long, CompletableFuture<Revision>> requests = new TreeMap<>();
+    private final AwaitedRequests requests;
     private final List<OpenTransfer> transfers = new ArrayList<>();
     /** The announced states, which are newer than a roster that was under way. */
     private final Map<Long, GuildMemberState> states = new HashMap<>();
@@ -84,6 +87,7 @@ public final class GuildSession implements PlayerGuild, Facet
         this.channel = channel;
         this.calls = calls;
         this.writer = writer;
+        requests = new AwaitedRequests(channel, calls);
         reads = new GuildReads(calls);
     }
 
@@ -115,22 +119,15 @@ public final class GuildSession implements PlayerGuild, Facet
     @Override
     public CompletableFuture<Void> describe(final String description, final GuildAdmission admission)
     {
-        return done(request(guildId(), description, (buffer, header) -> new DescribeGuildEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).guildId(guildId()).admission(admission).description(description)
-            .limit()));
+        return done(request(guildId(), description,
+            new DescribeGuild().guildId(guildId()).admission(admission).description(description)));
     }
 
     @Override
     public CompletableFuture<Void> defineRank(final int rank, final String name, final Set<GuildPermission> rights)
     {
-        return done(request(guildId(), name, (buffer, header) ->
-        {
-            final DefineGuildRankEncoder request = new DefineGuildRankEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .guildId(guildId()).rank(rankOf(rank));
-            final DefineGuildRankEncoder.PermissionsEncoder group = request.permissionsCount(rights.size());
-            rights.forEach((it) -> group.next().permission(it));
-            return request.name(name).limit();
-        }));
+        return done(request(guildId(), name, new DefineGuildRank().guildId(guildId()).rank(rankOf(rank)).name(name)
+            .permissions(rights.stream().map((it) -> new DefineGuildRank.PermissionsEntry().permission(it)).toList())));
     }
 
     @Override
@@ -274,46 +271,46 @@ public final class GuildSession implements PlayerGuild, Facet
     @Override
     public CompletableFuture<Map<String, Long>> balances()
     {
-        return reads.balances(guildId());
+        return calls.start(new ReadGuildBalances().guildId(guildId())).thenApply(StoreCalls::balancesOf);
     }
 
     @Override
     public CompletableFuture<Optional<StoredDocument>> read(final String name)
     {
-        return reads.document(guildId(), name);
+        return calls.start(new ReadGuildDocument().guildId(guildId()).name(StoreCalls.checked(name)))
+            .thenApply((reply) -> Optional.of(new StoredDocument(reply.version(), reply.part())))
+            .exceptionally(StoreCalls::emptyIfUnknown);
     }
 
     @Override
     public CompletableFuture<List<ListedDocument>> documents()
     {
-        return reads.documents(guildId(), new ArrayList<>());
+        return StoreCalls.listAfter(calls, new ListGuildDocuments().guildId(guildId())::afterName, new ArrayList<>());
     }
 
     @Override
     public CompletableFuture<Long> write(final String name, final long expectedVersion, final byte[] contents)
     {
-        return store(name, expectedVersion, contents, BooleanType.FALSE);
+        return store(name, expectedVersion, contents, false);
     }
 
     @Override
     public CompletableFuture<Void> delete(final String name, final long expectedVersion)
     {
-        return done(store(name, expectedVersion, new byte[0], BooleanType.TRUE));
+        return done(store(name, expectedVersion, new byte[0], true));
     }
 
     private CompletableFuture<Revision> name(final long guildId, final String name, final GuildAdmission admission)
     {
         return bytesOf(name) > GivenNameStringEncoder.lengthMaxValue() ? refused(RefusalCode.NAME_TOO_LONG) :
-            request(guildId, "", (buffer, header) -> new NameGuildEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .guildId(guildId).admission(admission).name(name).folded("").limit());
+            request(guildId, "", new NameGuild().guildId(guildId).admission(admission).name(name));
     }
 
     private CompletableFuture<Void> change(
         final long guildId, final GuildAction action, final long accountId, final int rank, final String reason)
     {
-        return done(request(guildId, reason, (buffer, header) -> new ChangeGuildEncoder()
-            .wrapAndApplyHeader(buffer, 0, header)
-            .guildId(guildId).accountId(accountId).action(action).rank(rankOf(rank)).reason(reason).limit()));
+        return done(request(guildId, reason, new ChangeGuild()
+            .guildId(guildId).accountId(accountId).action(action).rank(rankOf(rank)).reason(reason)));
     }
 
     private CompletableFuture<Void> transfer(final GuildAction action, final String asset, final long amount)
@@ -322,9 +319,8 @@ public final class GuildSession implements PlayerGuild, Facet
         {
             return refused(RefusalCode.WRITE_MALFORMED);
         }
-        return request(guildId(), "", (buffer, header) -> new TransferGuildAssetEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).guildId(guildId()).amount(amount).action(action).asset(asset)
-            .limit()).thenCompose((revision) ->
+        return request(guildId(), "", new TransferGuildAsset().guildId(guildId()).amount(amount).action(action)
+            .asset(asset)).thenCompose((revision) ->
             {
                 final CompletableFuture<Void> result = calls.newFuture();
                 transfers.add(new OpenTransfer(revision, channel.nowNs() + TRANSFER_TIMEOUT_NS, result));
@@ -334,36 +330,26 @@ public final class GuildSession implements PlayerGuild, Facet
 
     /** @param text of the message, whose length is checked before it is encoded. */
     private CompletableFuture<Revision> request(
-        final long guildId, final String text, final PendingCalls.Encoding message)
+        final long guildId, final String text, final PlayerRequest<GuildRequestApplied> message)
     {
         if (guildId == NO_GUILD || bytesOf(text) > GuildStringEncoder.lengthMaxValue())
         {
             return refused(guildId == NO_GUILD ? RefusalCode.GUILD_REQUIRED : RefusalCode.GUILD_TEXT_MALFORMED);
         }
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        final long requestSeq = channel.request(buffer, message.encode(buffer, new MessageHeaderEncoder()));
-        if (requestSeq == 0)
-        {
-            return refused(channel.eventSeq() < 0 ? RefusalCode.NOT_LOGGED_IN : RefusalCode.REQUESTS_TOO_MANY);
-        }
-        requests.put(requestSeq, calls.newFuture());
-        return requests.get(requestSeq);
+        return requests.start(message).thenApply((reply) -> new Revision(reply.guildId(), reply.revision()));
     }
 
     private CompletableFuture<Long> store(
-        final String name, final long expectedVersion, final byte[] contents, final BooleanType isDeleted)
+        final String name, final long expectedVersion, final byte[] contents, final boolean isDeleted)
     {
         StoreCalls.checked(name);
         if (contents.length > GuildDocumentBytesEncoder.lengthMaxValue())
         {
             return refused(RefusalCode.DOCUMENT_TOO_LARGE);
         }
-        final long number = ++lastNumber;
-        return calls.write(DocumentWrittenDecoder.TEMPLATE_ID, List.of((buffer, header) ->
-            new WriteGuildDocumentEncoder().wrapAndApplyHeader(buffer, 0, header).guildId(guildId()).writer(writer)
-            .number(number).expectedVersion(expectedVersion).isDeleted(isDeleted).name(name)
-            .putContents(contents, 0, contents.length).limit())).thenApply((frame) ->
-                new DocumentWrittenDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).version());
+        return calls.start(List.of(new WriteGuildDocument().guildId(guildId()).expectedVersion(expectedVersion)
+            .isDeleted(isDeleted).name(name).contents(contents)), writer, ++lastNumber)
+            .thenApply(DocumentWritten::version);
     }
 
     private long guildId()
@@ -387,36 +373,24 @@ public final class GuildSession implements PlayerGuild, Facet
         return future.thenApply((ignored) -> null);
     }
 
-    private static <T> CompletableFuture<T> refused(final RefusalCode code)
-    {
-        return CompletableFuture.failedFuture(new CallRefusedException(code));
-    }
-
     public void on(final GuildRequestAppliedDecoder reply)
     {
-        if (channel.acceptReply(reply.eventSeq(), reply.requestSeq()) && requests.containsKey(reply.requestSeq()))
+        if (channel.acceptReply(reply.eventSeq(), reply.requestSeq()))
         {
-            requests.remove(reply.requestSeq()).complete(new Revision(reply.guildId(), reply.revision()));
+            requests.onReply(reply.requestSeq(), reply.buffer());
         }
     }
 
     /** Fails the future of a request. @return false if the request is of another facet. */
     public boolean onRefused(final long requestSeq, final RefusalCode code)
     {
-        final CompletableFuture<Revision> request = requests.remove(requestSeq);
-        if (request != null)
-        {
-            request.completeExceptionally(new CallRefusedException(code));
-        }
-        return request != null;
+        return requests.onRefused(requestSeq, code);
     }
 
     /** Fails the requests up to a number, whose replies are lost. */
     public void giveUpTo(final long requestSeq, final RefusalCode code)
     {
-        final List<CompletableFuture<Revision>> lost = List.copyOf(requests.headMap(requestSeq, true).values());
-        requests.headMap(requestSeq, true).clear();
-        lost.forEach((it) -> it.completeExceptionally(CallRefusedException.ofUnknownOutcome(code)));
+        requests.giveUpTo(requestSeq, code);
     }
 
     public void on(final GuildTransferEndedDecoder event)

@@ -3,18 +3,14 @@ package io.muster.client.leaderboard;
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.LeaderboardReadDecoder;
 import io.muster.codecs.LeaderboardView;
-import io.muster.codecs.LeaderboardsListedDecoder;
-import io.muster.codecs.ListLeaderboardsEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.ReadLeaderboardEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.leaderboard.LeaderboardLimits;
-import org.agrona.DirectBuffer;
+import io.muster.codecs.player.Messages.LeaderboardRead;
+import io.muster.codecs.player.Messages.ListLeaderboards;
+import io.muster.codecs.player.Messages.ReadLeaderboard;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,18 +29,8 @@ public final class LeaderboardCalls implements PlayerLeaderboards
     @Override
     public CompletableFuture<List<LeaderboardSeason>> list()
     {
-        return calls.call(LeaderboardsListedDecoder.TEMPLATE_ID, (buffer, header) ->
-            new ListLeaderboardsEncoder().wrapAndApplyHeader(buffer, 0, header).limit())
-            .thenApply(LeaderboardCalls::seasonsOf);
-    }
-
-    private static List<LeaderboardSeason> seasonsOf(final DirectBuffer frame)
-    {
-        final List<LeaderboardSeason> seasons = new ArrayList<>();
-        new LeaderboardsListedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).boards()
-            .forEach((it) -> seasons.add(
-                new LeaderboardSeason(Keyword.text(it.board()), it.season(), it.startsMs(), it.endsMs(), it.total())));
-        return List.copyOf(seasons);
+        return calls.start(new ListLeaderboards()).thenApply((reply) -> reply.boards().stream().map((it) ->
+            new LeaderboardSeason(it.board(), it.season(), it.startsMs(), it.endsMs(), it.total())).toList());
     }
 
     @Override
@@ -56,10 +42,8 @@ public final class LeaderboardCalls implements PlayerLeaderboards
         {
             return CompletableFuture.failedFuture(new CallRefusedException(code));
         }
-        return calls.call(LeaderboardReadDecoder.TEMPLATE_ID, (buffer, header) ->
-            new ReadLeaderboardEncoder().wrapAndApplyHeader(buffer, 0, header).board(Keyword.of(board)).season(season)
-                .entriesMax((short)entriesMax).view(view).cursor(cursor).limit())
-            .thenApply((frame) -> pageOf(board, frame));
+        return calls.start(new ReadLeaderboard().board(board).season(season).entriesMax(entriesMax).view(view)
+            .cursor(cursor)).thenApply((reply) -> pageOf(board, reply));
     }
 
     private static RefusalCode refusalOf(final String board, final String cursor, final int entriesMax)
@@ -75,15 +59,12 @@ public final class LeaderboardCalls implements PlayerLeaderboards
         return Keyword.isKeyword(board) ? RefusalCode.NONE : RefusalCode.LEADERBOARD_UNKNOWN;
     }
 
-    private static LeaderboardPage pageOf(final String board, final DirectBuffer frame)
+    private static LeaderboardPage pageOf(final String board, final LeaderboardRead reply)
     {
-        final LeaderboardReadDecoder reply =
-            new LeaderboardReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
-        final List<LeaderboardEntry> entries = new ArrayList<>();
-        reply.entries().forEach((it) -> entries.add(
-            new LeaderboardEntry(it.rank(), it.accountId(), it.name(), it.value(), it.subValue(), it.timeMs())));
+        final List<LeaderboardEntry> entries = reply.entries().stream().map((it) -> new LeaderboardEntry(
+            it.rank(), it.accountId(), it.name(), it.value(), it.subValue(), it.timeMs())).toList();
         return new LeaderboardPage(
             new LeaderboardSeason(board, reply.season(), reply.startsMs(), reply.endsMs(), reply.total()),
-            List.copyOf(entries), reply.next());
+            entries, reply.next());
     }
 }

@@ -2,9 +2,8 @@ package io.muster.client.moderation;
 
 import io.muster.client.call.PendingCalls;
 import io.muster.client.chat.ChatMessage;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageReportedDecoder;
-import io.muster.codecs.ReportMessageEncoder;
+import io.muster.codecs.player.Messages.MessageReported;
+import io.muster.codecs.player.Messages.ReportMessage;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -38,10 +37,7 @@ public final class PlayerReports
             throw new IllegalArgumentException("the reason of a report has at most 160 bytes of UTF-8");
         }
 
-        return calls.call(MessageReportedDecoder.TEMPLATE_ID, (buffer, header) ->
-                new ReportMessageEncoder().wrapAndApplyHeader(buffer, 0, header)
-                    .channelId(message.channelId()).number(message.number()).reason(reason).limit())
-            .thenApply((frame) ->
-                new MessageReportedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).reportId());
+        return calls.start(new ReportMessage().channelId(message.channelId()).number(message.number()).reason(reason))
+            .thenApply(MessageReported::reportId);
     }
 }

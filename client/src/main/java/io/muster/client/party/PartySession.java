@@ -6,14 +6,7 @@ import io.muster.client.room.PartyRooms;
 import io.muster.client.room.RoomSession;
 import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
-import io.muster.codecs.AnswerPartyInvitationEncoder;
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.ChangePartyEncoder;
-import io.muster.codecs.CreatePartyEncoder;
-import io.muster.codecs.InviteToPartyEncoder;
-import io.muster.codecs.JoinPartyEncoder;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NameStringEncoder;
 import io.muster.codecs.PartyAction;
 import io.muster.codecs.PartyBytesEncoder;
@@ -24,11 +17,15 @@ import io.muster.codecs.PartyMembersNamedDecoder;
 import io.muster.codecs.PartyRequestAppliedDecoder;
 import io.muster.codecs.QueueGroupEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ShareWithPartyEncoder;
-import io.muster.codecs.SubmitPartyTicketEncoder;
 import io.muster.codecs.TicketAttributesEncoder;
 import io.muster.codecs.match.PlayerAttributes;
-import org.agrona.ExpandableArrayBuffer;
+import io.muster.codecs.player.Messages.AnswerPartyInvitation;
+import io.muster.codecs.player.Messages.ChangeParty;
+import io.muster.codecs.player.Messages.CreateParty;
+import io.muster.codecs.player.Messages.InviteToParty;
+import io.muster.codecs.player.Messages.JoinParty;
+import io.muster.codecs.player.Messages.ShareWithParty;
+import io.muster.codecs.player.Messages.SubmitPartyTicket;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,8 +37,6 @@ import java.util.stream.Stream;
 /** The facet of parties. Applications use it as {@link PlayerParty}. */
 public final class PartySession implements PlayerParty, Facet
 {
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final PartyReader reader = new PartyReader();
     private final FacetChannel channel;
     private final BiConsumer<TicketRequest, TicketListener> tickets;
@@ -83,21 +78,20 @@ public final class PartySession implements PlayerParty, Facet
     @Override
     public long create(final PartyOptions options)
     {
-        return channel.request(buffer, new CreatePartyEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .sizeMax((short)options.sizeMax()).isOpen(flag(options.isOpen())).needsReady(flag(options.needsReady()))
-            .limit());
+        return channel.request(
+            new CreateParty().sizeMax(options.sizeMax()).isOpen(options.isOpen()).needsReady(options.needsReady()));
     }
 
     @Override
     public long invite(final long userId)
     {
-        return invite(userId, 0, "");
+        return channel.request(new InviteToParty().userId(userId));
     }
 
     @Override
     public long inviteAccount(final long accountId)
     {
-        return invite(0, accountId, "");
+        return channel.request(new InviteToParty().accountId(accountId));
     }
 
     /** Nobody has a name that is too long or empty, so the master refuses both alike. */
@@ -105,13 +99,7 @@ public final class PartySession implements PlayerParty, Facet
     public long inviteByName(final String name)
     {
         final boolean fits = name.getBytes(StandardCharsets.UTF_8).length <= NameStringEncoder.lengthMaxValue();
-        return invite(0, 0, fits ? name : "");
-    }
-
-    private long invite(final long userId, final long accountId, final String name)
-    {
-        return channel.request(buffer, new InviteToPartyEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .userId(userId).accountId(accountId).name(name).limit());
+        return channel.request(new InviteToParty().name(fits ? name : ""));
     }
 
     @Override
@@ -123,26 +111,19 @@ public final class PartySession implements PlayerParty, Facet
     @Override
     public long accept(final long partyId)
     {
-        return answer(partyId, true);
+        return channel.request(new AnswerPartyInvitation().partyId(partyId).isAccepted(true));
     }
 
     @Override
     public long decline(final long partyId)
     {
-        return answer(partyId, false);
-    }
-
-    private long answer(final long partyId, final boolean isAccepted)
-    {
-        return channel.request(buffer, new AnswerPartyInvitationEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .partyId(partyId).isAccepted(flag(isAccepted)).limit());
+        return channel.request(new AnswerPartyInvitation().partyId(partyId).isAccepted(false));
     }
 
     @Override
     public long joinByCode(final String code)
     {
-        return channel.request(buffer,
-            new JoinPartyEncoder().wrapAndApplyHeader(buffer, 0, header).code(RoomSession.codeOf(code)).limit());
+        return channel.request(new JoinParty().code(Keyword.text(RoomSession.codeOf(code))));
     }
 
     @Override
@@ -183,8 +164,7 @@ public final class PartySession implements PlayerParty, Facet
 
     private long change(final PartyAction action, final long userId)
     {
-        return channel.request(buffer,
-            new ChangePartyEncoder().wrapAndApplyHeader(buffer, 0, header).userId(userId).action(action).limit());
+        return channel.request(new ChangeParty().userId(userId).action(action));
     }
 
     @Override
@@ -194,8 +174,7 @@ public final class PartySession implements PlayerParty, Facet
         {
             throw new IllegalArgumentException("the data of a party has at most 256 bytes, not " + bytes.length);
         }
-        return channel.request(buffer, new ShareWithPartyEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .putShared(bytes, 0, bytes.length).limit());
+        return channel.request(new ShareWithParty().shared(bytes));
     }
 
     @Override
@@ -221,15 +200,8 @@ public final class PartySession implements PlayerParty, Facet
             throw new IllegalArgumentException("a ticket has 1 to 4 queues of up to 12 characters");
         }
 
-        final SubmitPartyTicketEncoder message = new SubmitPartyTicketEncoder().wrapAndApplyHeader(buffer, 0, header);
-        final SubmitPartyTicketEncoder.QueuesEncoder group = message.queuesCount(queues.length);
-        Stream.of(queues).forEach((queue) -> group.next().queue(Keyword.of(queue)));
-        return channel.request(buffer, message.limit());
-    }
-
-    private static BooleanType flag(final boolean isSet)
-    {
-        return isSet ? BooleanType.TRUE : BooleanType.FALSE;
+        return channel.request(new SubmitPartyTicket()
+            .queues(Stream.of(queues).map((it) -> new SubmitPartyTicket.QueuesEntry().queue(it)).toList()));
     }
 
     public void on(final PartyRequestAppliedDecoder message)

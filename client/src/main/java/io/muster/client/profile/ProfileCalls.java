@@ -1,21 +1,20 @@
 package io.muster.client.profile;
 
 import io.muster.client.call.PendingCalls;
-import io.muster.codecs.FindProfileEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameStringEncoder;
-import io.muster.codecs.ProfilesReadDecoder;
 import io.muster.codecs.ReadProfilesEncoder;
-import org.agrona.DirectBuffer;
+import io.muster.codecs.player.Messages.FindProfile;
+import io.muster.codecs.player.Messages.ProfilesRead;
+import io.muster.codecs.player.Messages.ReadProfiles;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The facet of public profiles. Applications use it as {@link PlayerProfiles}. */
 public final class ProfileCalls implements PlayerProfiles
@@ -42,16 +41,11 @@ public final class ProfileCalls implements PlayerProfiles
         {
             return CompletableFuture.completedFuture(found);
         }
-        final List<Long> part = accountIds.subList(start, Math.min(start + IDS_PER_CALL, accountIds.size()));
-        return calls.call(ProfilesReadDecoder.TEMPLATE_ID, (buffer, header) ->
+        final List<ReadProfiles.AccountsEntry> part = accountIds.stream().skip(start).limit(IDS_PER_CALL)
+            .map((id) -> new ReadProfiles.AccountsEntry().accountId(id)).toList();
+        return calls.start(new ReadProfiles().accounts(part)).thenCompose((reply) ->
         {
-            final ReadProfilesEncoder call = new ReadProfilesEncoder().wrapAndApplyHeader(buffer, 0, header);
-            final ReadProfilesEncoder.AccountsEncoder group = call.accountsCount(part.size());
-            part.forEach((id) -> group.next().accountId(id));
-            return call.limit();
-        }).thenCompose((frame) ->
-        {
-            profilesOf(frame).forEach((it) -> found.put(it.accountId(), it));
+            profilesOf(reply).forEach((it) -> found.put(it.accountId(), it));
             return readFrom(start + IDS_PER_CALL, accountIds, found);
         });
     }
@@ -63,16 +57,11 @@ public final class ProfileCalls implements PlayerProfiles
         {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return calls.call(ProfilesReadDecoder.TEMPLATE_ID,
-            (buffer, header) -> new FindProfileEncoder().wrapAndApplyHeader(buffer, 0, header).name(name).limit())
-            .thenApply((frame) -> profilesOf(frame).stream().findFirst());
+        return calls.start(new FindProfile().name(name)).thenApply((reply) -> profilesOf(reply).findFirst());
     }
 
-    private static List<PublicProfile> profilesOf(final DirectBuffer frame)
+    private static Stream<PublicProfile> profilesOf(final ProfilesRead reply)
     {
-        final List<PublicProfile> profiles = new ArrayList<>();
-        new ProfilesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).profiles()
-            .forEach((it) -> profiles.add(new PublicProfile(it.accountId(), it.name(), it.createdMs())));
-        return profiles;
+        return reply.profiles().stream().map((it) -> new PublicProfile(it.accountId(), it.name(), it.createdMs()));
     }
 }

@@ -4,6 +4,7 @@ import io.muster.client.facet.FacetChannel;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RoomsChangedDecoder;
 import io.muster.codecs.WatchRoomsEncoder;
+import io.muster.codecs.player.RefusalClass;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -105,18 +106,15 @@ final class WatchedList implements RoomWatch
 
     void onRefused(final RefusalCode code, final String sentence)
     {
-        switch (code)
+        if (RefusalClass.TEMPORARY.has(code))
         {
-            case MASTER_UNAVAILABLE, QUERIES_FULL, POSITION_NOT_REACHED, RATE_LIMITED ->
-            {
-                isSubscribed = false;
-                dueNs = channel.nowNs() + RETRY_NS;
-            }
-            default ->
-            {
-                close();
-                channel.callback(() -> listener.onRefused(code, sentence));
-            }
+            isSubscribed = false;
+            dueNs = channel.nowNs() + RETRY_NS;
+        }
+        else
+        {
+            close();
+            channel.callback(() -> listener.onRefused(code, sentence));
         }
     }
 }

@@ -4,21 +4,16 @@ import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
 import io.muster.codecs.ArgumentsStringEncoder;
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.CallServiceEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.NoticesReadDecoder;
-import io.muster.codecs.ReadNoticesEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ServiceRepliedDecoder;
+import io.muster.codecs.player.Messages.CallService;
+import io.muster.codecs.player.Messages.NoticesRead;
+import io.muster.codecs.player.Messages.ReadNotices;
 import io.muster.codecs.world.StoreLimits;
-import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /** The facet of services. Applications use it as {@link PlayerServices}. */
 public final class ServiceSession implements PlayerServices, Facet
@@ -51,17 +46,13 @@ public final class ServiceSession implements PlayerServices, Facet
         {
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.PAYLOAD_TOO_LARGE));
         }
-        final long number = ++lastNumber;
         final StringBuilder result = new StringBuilder();
-        final IntFunction<PendingCalls.Encoding> from = (start) -> (buffer, header) -> new CallServiceEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).writer(writer).number(number).takesParts(BooleanType.TRUE)
-            .start(start).method(method).arguments(arguments).limit();
-        return calls.write(ServiceRepliedDecoder.TEMPLATE_ID, from.apply(0), (frame) ->
+        final CallService call = new CallService().takesParts(true).method(method).arguments(arguments);
+        return calls.start(call, writer, ++lastNumber, (part) ->
         {
-            final ServiceRepliedDecoder part =
-                new ServiceRepliedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
             result.append(part.result());
-            return part.nextStart() > 0 ? from.apply(part.nextStart()) : null;
+            call.start(part.nextStart());
+            return part.nextStart() > 0;
         }).thenApply((last) -> result.toString());
     }
 
@@ -92,13 +83,11 @@ public final class ServiceSession implements PlayerServices, Facet
             isDue = false;
             isReading = true;
             readNs = nowNs;
-            calls.call(NoticesReadDecoder.TEMPLATE_ID, (buffer, header) ->
-                new ReadNoticesEncoder().wrapAndApplyHeader(buffer, 0, header).handled(handled).limit())
-                .whenComplete(this::onRead);
+            calls.start(new ReadNotices().handled(handled)).whenComplete(this::onRead);
         }
     }
 
-    private void onRead(final DirectBuffer frame, final Throwable failure)
+    private void onRead(final NoticesRead page, final Throwable failure)
     {
         isReading = false;
         hasFailed = failure != null &&
@@ -108,8 +97,7 @@ public final class ServiceSession implements PlayerServices, Facet
             return;
         }
         handled = 0;
-        for (final NoticesReadDecoder.NoticesDecoder it :
-            new NoticesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).notices())
+        for (final NoticesRead.NoticesEntry it : page.notices())
         {
             final ReceivedNotice notice = new ReceivedNotice(it.timeMs(), it.sender(), it.name(), it.contents());
             if (listener != null)

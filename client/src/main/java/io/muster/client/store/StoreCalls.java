@@ -2,25 +2,24 @@ package io.muster.client.store;
 
 import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
-import io.muster.codecs.BalancesReadDecoder;
-import io.muster.codecs.BooleanType;
-import io.muster.codecs.DeleteDocumentEncoder;
-import io.muster.codecs.DocumentReadDecoder;
-import io.muster.codecs.DocumentWrittenDecoder;
-import io.muster.codecs.DocumentsListedDecoder;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.ListDocumentsEncoder;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.ReadBalancesEncoder;
-import io.muster.codecs.ReadDocumentEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.WriteDocumentEncoder;
+import io.muster.codecs.player.Messages.BalancesRead;
+import io.muster.codecs.player.Messages.DeleteDocument;
+import io.muster.codecs.player.Messages.DocumentWritten;
+import io.muster.codecs.player.Messages.DocumentsListed;
+import io.muster.codecs.player.Messages.ListDocuments;
+import io.muster.codecs.player.Messages.ReadBalances;
+import io.muster.codecs.player.Messages.ReadDocument;
+import io.muster.codecs.player.Messages.WriteDocument;
+import io.muster.codecs.player.PlayerRequest;
 import io.muster.codecs.world.StoreLimits;
 import org.agrona.DirectBuffer;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The facet of a player's documents and balances. Applications use it as {@link PlayerStore}. */
 public final class StoreCalls implements PlayerStore
@@ -57,17 +57,12 @@ public final class StoreCalls implements PlayerStore
 
     private CompletableFuture<Map<String, Long>> balancesAfter(final Map<String, Long> earlier, final long version)
     {
-        final PendingCalls.Encoding message = (buffer, header) -> new ReadBalancesEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).takesParts(BooleanType.TRUE).start(earlier.size()).version(version)
-            .limit();
-        return calls.call(BalancesReadDecoder.TEMPLATE_ID, message).thenCompose((frame) ->
+        final ReadBalances message = new ReadBalances().takesParts(true).start(earlier.size()).version(version);
+        return calls.start(message).thenCompose((page) ->
         {
-            final BalancesReadDecoder page =
-                new BalancesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
             final Map<String, Long> all = page.version() == version ? earlier : new TreeMap<>();
-            all.putAll(balancesOf(frame));
-            return page.hasMore() == BooleanType.TRUE ?
-                balancesAfter(all, page.version()) : CompletableFuture.completedFuture(all);
+            all.putAll(balancesOf(page));
+            return page.hasMore() ? balancesAfter(all, page.version()) : CompletableFuture.completedFuture(all);
         });
     }
 
@@ -83,11 +78,17 @@ public final class StoreCalls implements PlayerStore
         return watch;
     }
 
+    /** @deprecated Use {@link #balancesOf(BalancesRead)}. */
+    @Deprecated
     public static Map<String, Long> balancesOf(final DirectBuffer frame)
     {
+        return balancesOf(new ReadBalances().decodeReply(frame));
+    }
+
+    public static Map<String, Long> balancesOf(final BalancesRead page)
+    {
         final Map<String, Long> balances = new TreeMap<>();
-        new BalancesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).balances()
-            .forEach((it) -> balances.put(it.asset(), it.amount()));
+        page.balances().forEach((it) -> balances.put(it.asset(), it.amount()));
         return balances;
     }
 
@@ -101,8 +102,24 @@ public final class StoreCalls implements PlayerStore
     public CompletableFuture<Optional<StoredDocument>> read(
         final long accountId, final String collection, final String name)
     {
-        return new DocumentReader(accountId, Keyword.of(collection), checked(name)).readNext()
-            .exceptionally(StoreCalls::emptyIfUnknown);
+        final ReadDocument call = new ReadDocument().owner(accountId).collection(word(collection)).name(checked(name));
+        return readRest(call, 0, new ByteArrayOutputStream()).exceptionally(StoreCalls::emptyIfUnknown);
+    }
+
+    /** Reads a document part by part, and starts again if the document changes in between. */
+    private CompletableFuture<Optional<StoredDocument>> readRest(
+        final ReadDocument call, final long version, final ByteArrayOutputStream bytes)
+    {
+        return calls.start(call.start(bytes.size())).thenCompose((page) ->
+        {
+            if (bytes.size() > 0 && page.version() != version)
+            {
+                return readRest(call, 0, new ByteArrayOutputStream());
+            }
+            bytes.writeBytes(page.part());
+            return bytes.size() < page.totalBytes() ? readRest(call, page.version(), bytes) :
+                CompletableFuture.completedFuture(Optional.of(new StoredDocument(page.version(), bytes.toByteArray())));
+        });
     }
 
     public static Optional<StoredDocument> emptyIfUnknown(final Throwable failure)
@@ -118,21 +135,20 @@ public final class StoreCalls implements PlayerStore
     @Override
     public CompletableFuture<List<ListedDocument>> list(final String collection)
     {
-        return listAfter(Keyword.of(collection), new ArrayList<>());
+        return listAfter(calls, new ListDocuments().collection(word(collection))::afterName, new ArrayList<>());
     }
 
-    private CompletableFuture<List<ListedDocument>> listAfter(final long collection, final List<ListedDocument> listed)
+    /** Adds the remaining pages to a list. @param pageAfter returns the call for the page after a name. */
+    public static CompletableFuture<List<ListedDocument>> listAfter(
+        final PendingCalls calls,
+        final Function<String, PlayerRequest<DocumentsListed>> pageAfter,
+        final List<ListedDocument> listed)
     {
         final String afterName = listed.isEmpty() ? "" : listed.get(listed.size() - 1).name();
-        final PendingCalls.Encoding message = (buffer, header) -> new ListDocumentsEncoder()
-            .wrapAndApplyHeader(buffer, 0, header).collection(collection).afterName(afterName).limit();
-        return calls.call(DocumentsListedDecoder.TEMPLATE_ID, message).thenCompose((frame) ->
+        return calls.start(pageAfter.apply(afterName)).thenCompose((page) ->
         {
-            final DocumentsListedDecoder page =
-                new DocumentsListedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
             page.documents().forEach((it) -> listed.add(new ListedDocument(it.name(), it.version(), it.totalBytes())));
-            return page.hasMore() == BooleanType.TRUE ?
-                listAfter(collection, listed) : CompletableFuture.completedFuture(listed);
+            return page.hasMore() ? listAfter(calls, pageAfter, listed) : CompletableFuture.completedFuture(listed);
         });
     }
 
@@ -145,43 +161,34 @@ public final class StoreCalls implements PlayerStore
     @Override
     public CompletableFuture<Optional<Rating>> rating(final long accountId, final String queue)
     {
-        return read(accountId, RATINGS, Keyword.text(Keyword.of(queue))).thenApply((found) -> found.map(Rating::of));
+        return read(accountId, RATINGS, word(queue)).thenApply((found) -> found.map(Rating::of));
     }
 
     @Override
     public CompletableFuture<Long> write(
         final String collection, final String name, final long expectedVersion, final byte[] contents)
     {
-        final long keyword = Keyword.of(collection);
+        word(collection);
         checked(name);
         if (contents.length > StoreLimits.DOCUMENT_BYTES_MAX)
         {
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.DOCUMENT_TOO_LARGE));
         }
-        final long number = ++lastNumber;
-        final List<PendingCalls.Encoding> parts = new ArrayList<>();
+        final List<PlayerRequest<DocumentWritten>> parts = new ArrayList<>();
         for (int at = 0; at == 0 || at < contents.length; at += PART_BYTES)
         {
-            final int start = at;
-            parts.add((buffer, header) -> new WriteDocumentEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .writer(writer).number(number).collection(keyword).expectedVersion(expectedVersion)
-                .totalBytes(contents.length).start(start).name(name)
-                .putPart(contents, start, Math.min(PART_BYTES, contents.length - start)).limit());
+            parts.add(new WriteDocument().collection(collection).name(name).expectedVersion(expectedVersion)
+                .totalBytes(contents.length).start(at)
+                .part(Arrays.copyOfRange(contents, at, Math.min(at + PART_BYTES, contents.length))));
         }
-        return calls.write(DocumentWrittenDecoder.TEMPLATE_ID, parts).thenApply((frame) ->
-            new DocumentWrittenDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).version());
+        return calls.start(parts, writer, ++lastNumber).thenApply(DocumentWritten::version);
     }
 
     @Override
     public CompletableFuture<Void> delete(final String collection, final String name, final long expectedVersion)
     {
-        final long keyword = Keyword.of(collection);
-        checked(name);
-        final long number = ++lastNumber;
-        final PendingCalls.Encoding message = (buffer, header) ->
-            new DeleteDocumentEncoder().wrapAndApplyHeader(buffer, 0, header).writer(writer).number(number)
-            .collection(keyword).expectedVersion(expectedVersion).name(name).limit();
-        return calls.write(DocumentWrittenDecoder.TEMPLATE_ID, List.of(message)).thenApply((frame) -> null);
+        return calls.start(List.of(new DeleteDocument().collection(word(collection)).name(checked(name))
+            .expectedVersion(expectedVersion)), writer, ++lastNumber).thenApply((reply) -> null);
     }
 
     public static String checked(final String name)
@@ -193,45 +200,9 @@ public final class StoreCalls implements PlayerStore
         return name;
     }
 
-    /** Reads a document part by part, and starts again if the document changes in between. */
-    private final class DocumentReader
+    /** Throws unless a text is a keyword. A message would also take an empty text. */
+    private static String word(final String text)
     {
-        private final ByteArrayOutputStream contents = new ByteArrayOutputStream();
-        private final long owner;
-        private final long collection;
-        private final String name;
-        private long version;
-
-        private DocumentReader(final long owner, final long collection, final String name)
-        {
-            this.owner = owner;
-            this.collection = collection;
-            this.name = name;
-        }
-
-        private CompletableFuture<Optional<StoredDocument>> readNext()
-        {
-            final PendingCalls.Encoding message = (buffer, header) ->
-                new ReadDocumentEncoder().wrapAndApplyHeader(buffer, 0, header).owner(owner).collection(collection)
-                .start(contents.size()).name(name).limit();
-            return calls.call(DocumentReadDecoder.TEMPLATE_ID, message).thenCompose(this::onPart);
-        }
-
-        private CompletableFuture<Optional<StoredDocument>> onPart(final DirectBuffer frame)
-        {
-            final DocumentReadDecoder reply =
-                new DocumentReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
-            if (contents.size() > 0 && reply.version() != version)
-            {
-                contents.reset();
-                return readNext();
-            }
-            version = reply.version();
-            final byte[] part = new byte[reply.partLength()];
-            reply.getPart(part, 0, part.length);
-            contents.writeBytes(part);
-            return contents.size() < reply.totalBytes() ? readNext() :
-                CompletableFuture.completedFuture(Optional.of(new StoredDocument(version, contents.toByteArray())));
-        }
+        return Keyword.text(Keyword.of(text));
     }
 }

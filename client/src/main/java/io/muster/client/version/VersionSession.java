@@ -4,22 +4,17 @@ import io.muster.client.call.CallRefusedException;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
 import io.muster.client.facet.FacetChannel;
-import io.muster.codecs.AnnounceTypesEncoder;
 import io.muster.codecs.GameTypes;
-import io.muster.codecs.Keyword;
-import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.ReadVersionFileEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TypesAnnouncedDecoder;
-import io.muster.codecs.VersionFileReadDecoder;
+import io.muster.codecs.player.Messages.AnnounceTypes;
+import io.muster.codecs.player.Messages.ReadVersionFile;
+import io.muster.codecs.player.Messages.TypesAnnounced;
 import io.muster.game.typed.wire.GameShape;
-import org.agrona.ExpandableArrayBuffer;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +30,7 @@ public final class VersionSession implements PlayerVersions, Facet
 
     /** Without the types of a version after this time, the player goes on without a check. */
     private static final long TYPES_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final Reply UNCHECKED = new Reply(Keyword.NONE, Keyword.NONE, true);
-
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
+    private static final Reply UNCHECKED = new Reply("", "", true);
 
     /** The last one was announced last. */
     private final List<KnownGame> games = new ArrayList<>();
@@ -50,12 +43,12 @@ public final class VersionSession implements PlayerVersions, Facet
     private Consumer<Outdated> listener;
     private boolean isChecked;
 
-    private record Reply(long version, long seatVersion, boolean isFitting)
+    private record Reply(String version, String seatVersion, boolean isFitting)
     {
     }
 
-    /** @param source the version that the node has served, or 0 if the node does not say so. */
-    private record FileText(long version, long source, String text)
+    /** @param source the version that the node has served, or empty if the node does not say so. */
+    private record FileText(String version, String source, String text)
     {
     }
 
@@ -75,7 +68,7 @@ public final class VersionSession implements PlayerVersions, Facet
 
     private static final class Announcement
     {
-        byte[] gameType;
+        String game;
         long types;
         CompletableFuture<Reply> reply;
 
@@ -122,7 +115,7 @@ public final class VersionSession implements PlayerVersions, Facet
     public CompletableFuture<String> config(final String game, final String name)
     {
         return send(game, find(game).map((it) -> it.types).orElse(0L)).thenCompose(
-            (it) -> read(it.seatVersion == Keyword.NONE ? it.version : it.seatVersion, "config/" + name));
+            (it) -> read(it.seatVersion.isEmpty() ? it.version : it.seatVersion, "config/" + name));
     }
 
     /** Precedes the player's listener, so that the announcements are ahead of its requests. */
@@ -135,7 +128,7 @@ public final class VersionSession implements PlayerVersions, Facet
             {
                 check(known);
             }
-            else if (pending.stream().noneMatch((it) -> Arrays.equals(it.gameType, GameTypes.bytesOf(known.name))))
+            else if (pending.stream().noneMatch((it) -> it.game.equals(known.name)))
             {
                 send(known.name, known.types);
             }
@@ -147,8 +140,9 @@ public final class VersionSession implements PlayerVersions, Facet
     {
         if (channel.acceptReply(message.eventSeq(), message.requestSeq()))
         {
-            take(message.requestSeq()).ifPresent((it) ->
-                it.complete(new Reply(message.version(), message.seatVersion(), message.isFittingRaw() != 0)));
+            final TypesAnnounced reply = new TypesAnnounced(message);
+            take(message.requestSeq())
+                .ifPresent((it) -> it.complete(new Reply(reply.version(), reply.seatVersion(), reply.isFitting())));
         }
     }
 
@@ -214,15 +208,14 @@ public final class VersionSession implements PlayerVersions, Facet
         {
             known.types = known.shape.hash();
             known.check = send(known.name, known.types).thenCompose((reply) ->
-                reply.isFitting || reply.version == Keyword.NONE ?
-                CompletableFuture.completedFuture(reply.version == Keyword.NONE ? "" : Keyword.text(reply.version)) :
+                reply.isFitting || reply.version.isEmpty() ? CompletableFuture.completedFuture(reply.version) :
                 readTypes(known, reply.version).thenCompose((text) -> compare(known, reply.version, text)));
         }
         return known.check;
     }
 
     /** The result is null if the file cannot be read in time. */
-    private CompletableFuture<String> readTypes(final KnownGame known, final long version)
+    private CompletableFuture<String> readTypes(final KnownGame known, final String version)
     {
         final CompletableFuture<String> text = calls.newFuture();
         known.text = text;
@@ -232,27 +225,28 @@ public final class VersionSession implements PlayerVersions, Facet
     }
 
     /** The master knows only the hashes of its versions. So a player that fits one announces the hash of that. */
-    private CompletableFuture<String> compare(final KnownGame known, final long version, final String text)
+    private CompletableFuture<String> compare(final KnownGame known, final String version, final String text)
     {
         known.text = null;
         final GameShape actual = text == null ? null : GameShape.parse(text);
         final String reason = actual == null ? null : known.shape.mismatch(actual);
         if (reason != null)
         {
-            final Outdated outdated = new Outdated(known.name, Keyword.text(version), reason);
+            final Outdated outdated = new Outdated(known.name, version, reason);
             Optional.ofNullable(listener).ifPresent((it) -> channel.callback(() -> it.accept(outdated)));
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.CLIENT_OUTDATED));
         }
         known.types = actual == null ? 0 : actual.hash();
         // The application may have changed to other types of this game.
         return (games.contains(known) ? send(known.name, known.types) : CompletableFuture.completedFuture(UNCHECKED))
-            .thenApply((reply) -> Keyword.text(version));
+            .thenApply((reply) -> version);
     }
 
     private CompletableFuture<Reply> send(final String game, final long types)
     {
         final Announcement announcement = new Announcement();
-        announcement.gameType = GameTypes.bytesOf(game);
+        GameTypes.bytesOf(game); // Throws for a wrong name.
+        announcement.game = game;
         announcement.types = types;
         announcement.reply = calls.newFuture();
         pending.add(announcement);
@@ -267,9 +261,7 @@ public final class VersionSession implements PlayerVersions, Facet
             final Announcement it = pending.get(i);
             if (it.requestSeq == 0)
             {
-                it.requestSeq = channel.request(buffer, new AnnounceTypesEncoder()
-                    .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                    .types(it.types).putGameType(it.gameType, 0).limit());
+                it.requestSeq = channel.request(new AnnounceTypes().types(it.types).gameType(it.game));
             }
         }
     }
@@ -287,41 +279,35 @@ public final class VersionSession implements PlayerVersions, Facet
     }
 
     /** The balance data of services is that of the current version. So the first part shows if a copy is valid. */
-    private CompletableFuture<String> read(final long version, final String path)
+    private CompletableFuture<String> read(final String version, final String path)
     {
         final FileText file = files.get(path);
-        if (version == Keyword.NONE)
+        if (version.isEmpty())
         {
             return CompletableFuture.failedFuture(new CallRefusedException(RefusalCode.VERSION_UNKNOWN));
         }
-        return file != null && file.version == version &&
-            (file.source == Keyword.NONE || !path.startsWith("config/")) ?
-            CompletableFuture.completedFuture(file.text) : readRest(version, 0, path, new ByteArrayOutputStream());
+        return file != null && file.version.equals(version) &&
+            (file.source.isEmpty() || !path.startsWith("config/")) ?
+            CompletableFuture.completedFuture(file.text) : readRest(version, "", path, new ByteArrayOutputStream());
     }
 
     private CompletableFuture<String> readRest(
-        final long version, final long lastSource, final String path, final ByteArrayOutputStream bytes)
+        final String version, final String lastSource, final String path, final ByteArrayOutputStream bytes)
     {
-        return calls.query(VersionFileReadDecoder.TEMPLATE_ID, (message, header) -> new ReadVersionFileEncoder()
-            .wrapAndApplyHeader(message, 0, header).version(version).partOffset(bytes.size()).path(path).limit())
-            .thenCompose((frame) ->
+        return calls.start(new ReadVersionFile().version(version).partOffset(bytes.size()).path(path))
+            .thenCompose((read) ->
             {
-                final VersionFileReadDecoder read =
-                    new VersionFileReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
-                final long source =
-                    read.version() == VersionFileReadDecoder.versionNullValue() ? Keyword.NONE : read.version();
-                if (bytes.size() > 0 && source != lastSource)
+                final String source = read.version();
+                if (bytes.size() > 0 && !source.equals(lastSource))
                 {
                     return read(version, path);
                 }
-                if (source != Keyword.NONE && files.containsKey(path) && files.get(path).source == source)
+                if (!source.isEmpty() && files.containsKey(path) && files.get(path).source.equals(source))
                 {
                     return CompletableFuture.completedFuture(files.get(path).text);
                 }
-                final byte[] part = new byte[read.partLength()];
-                read.getPart(part, 0, part.length);
-                bytes.writeBytes(part);
-                if (bytes.size() < read.fileLength() && part.length > 0)
+                bytes.writeBytes(read.part());
+                if (bytes.size() < read.fileLength() && read.part().length > 0)
                 {
                     return readRest(version, source, path, bytes);
                 }

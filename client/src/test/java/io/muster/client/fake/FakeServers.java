@@ -3,6 +3,7 @@ package io.muster.client.fake;
 import io.muster.codecs.AnnounceTypesDecoder;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreatePartyDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
@@ -16,6 +17,7 @@ import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.MarkChatReadDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckDecoder;
@@ -178,7 +180,8 @@ public final class FakeServers implements AutoCloseable
         switch (templateId)
         {
             case JoinRoomDecoder.TEMPLATE_ID, FindRoomsDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
-                UnwatchRoomsDecoder.TEMPLATE_ID, AnnounceTypesDecoder.TEMPLATE_ID, ReadVersionFileDecoder.TEMPLATE_ID ->
+                UnwatchRoomsDecoder.TEMPLATE_ID, AnnounceTypesDecoder.TEMPLATE_ID, ReadVersionFileDecoder.TEMPLATE_ID,
+                CreatePartyDecoder.TEMPLATE_ID, MarkChatReadDecoder.TEMPLATE_ID ->
             {
                 // The test replies.
             }

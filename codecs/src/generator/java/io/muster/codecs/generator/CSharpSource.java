@@ -28,21 +28,27 @@ final class CSharpSource
     private static final String TICKET_VALUE = "TicketAttributesAttributesValuesEntry";
 
     private final StringBuilder out = new StringBuilder();
-    private final int version;
+    private final PlayerProtocol protocol;
 
-    private CSharpSource(final int version)
+    private CSharpSource(final PlayerProtocol protocol)
     {
-        this.version = version;
+        this.protocol = protocol;
     }
 
     static String of(final PlayerProtocol protocol)
     {
-        final CSharpSource source = new CSharpSource(protocol.version());
+        final CSharpSource source = new CSharpSource(protocol);
         protocol.enums().forEach((name, values) -> source.out.append("public enum %s\n{\n%s}\n\n".formatted(name,
             values.stream().map((it) -> "    " + pascalOf(it.name()) + " = " + it.encoding().constValue() + ",\n")
             .collect(Collectors.joining("", name.equals("RefusalCode") ? OWN_CODES : "", "")))));
         protocol.messages().forEach((it) -> source.add(it.name(), it.templateId(), it.block()));
+        source.out.append("internal static class RefusalClass\n{\n");
+        protocol.rules().codesByClass().forEach((name, codes) -> source.out.append(
+            "    internal static bool %s(RefusalCode code) => code is\n%s;\n".formatted(pascalOf(name),
+            codes.stream().map((it) -> "        RefusalCode." + pascalOf(it)).collect(Collectors.joining(" or\n")))));
         source.out.append("""
+            }
+
             internal static class Schema
             {
                 internal const int Id = %d;
@@ -117,6 +123,7 @@ final class CSharpSource
         }
 
         members.add(templateId == 0 ? "" : "internal override int TemplateId => " + templateId + ";");
+        final String bases = templateId == 0 ? "Entry" : "Message" + addRule(name, members);
         out.append("""
             public sealed class %s : %s
             {
@@ -131,8 +138,25 @@ final class CSharpSource
             %s    }
             }
 
-            """.formatted(name, templateId == 0 ? "Entry" : "Message", lines(members, 4), block.lengthIn(version),
+            """.formatted(name, bases, lines(members, 4), block.lengthIn(protocol.version()),
             lines(writes, 8), lines(reads, 8)));
+    }
+
+    /** Adds the members for the rule of a message, and returns the interfaces that name its reply. */
+    private String addRule(final String name, final List<String> members)
+    {
+        final ClientRules.Rule rule = protocol.requests().get(name);
+        if (rule == null)
+        {
+            return "";
+        }
+        members.add("internal override RetryRule RetryRule => RetryRule." + pascalOf(rule.retry()) + ";");
+        members.add("internal override int SinceVersion => " + protocol.message(name).sinceVersion() + ";");
+        members.add(rule.unknownAfter() == null ? "" :
+            "internal override RefusalCode? UnknownAfter => RefusalCode." + pascalOf(rule.unknownAfter()) + ";");
+        members.add(!rule.retry().equals("write") ? "" :
+            "internal override void SetWriteId(long writer, long number) => (Writer, Number) = (writer, number);");
+        return (", IRequest<%s>" + (rule.isPlain() ? ", IPlainRequest<%1$s>" : "")).formatted(rule.replies().get(0));
     }
 
     private static String typeOf(final SchemaModel.Field field)
@@ -157,7 +181,7 @@ final class CSharpSource
 
     private static String pascalOf(final String constant)
     {
-        return Stream.of(constant.toLowerCase(Locale.ROOT).split("_")).map(SchemaModel::capitalised)
+        return Stream.of(constant.toLowerCase(Locale.ROOT).split("[-_]")).map(SchemaModel::capitalised)
             .collect(Collectors.joining());
     }
 

@@ -13,8 +13,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
-/** Generates the classes of {@code io.muster.codecs.frame} from the schemas. Called by the build. */
+/** Generates the classes of the packages {@code frame} and {@code player} from the schemas. Called by the build. */
 public final class FrameGenerator
 {
     private FrameGenerator()
@@ -31,7 +32,7 @@ public final class FrameGenerator
     }
 
     /**
-     * Generates the classes for one schema.
+     * Generates the classes for one schema in XML. Uses its binary form, if SBE has left that among the sources.
      *
      * @return the simple name of the generated class, such as {@code MusterFrames} for {@code muster.xml}.
      */
@@ -39,7 +40,8 @@ public final class FrameGenerator
     {
         final String name = SchemaModel.capitalised(schemaFile.getFileName().toString().split("\\.")[0]);
         final Path directory = sources.resolve(FramesSource.PACKAGE.replace('.', '/'));
-        final Ir ir = read(schemaFile);
+        final Path binary = sources.resolve(schemaFile.getFileName().toString().replace(".xml", ".sbeir"));
+        final Ir ir = read(Files.exists(binary) ? binary : schemaFile);
         Files.createDirectories(directory);
         Files.writeString(
             directory.resolve(name + "Frames.java"), FramesSource.of(SchemaModel.of(ir), name + "Frames"));
@@ -48,6 +50,12 @@ public final class FrameGenerator
         {
             Files.writeString(directory.resolve(SentencesSource.CLASS + ".java"),
                 SentencesSource.of(refusals.subList(1, refusals.size() - 1)));
+            final PlayerProtocol protocol = PlayerProtocol.of(SchemaModel.of(ir), ClientRules.read(schemaFile));
+            final Path sdk = Files.createDirectories(sources.resolve(JavaSource.PACKAGE.replace('.', '/')));
+            for (final Map.Entry<String, String> source : JavaSource.of(protocol).entrySet())
+            {
+                Files.writeString(sdk.resolve(source.getKey() + ".java"), source.getValue());
+            }
         }
         return name + "Frames";
     }

@@ -200,13 +200,13 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             return new Data(token.name(), token.version(), length.primitiveType(),
                 length.applicableMaxValue().longValue(), type.encoding().semanticType(), content);
         }
+    }
 
-        private static void require(final boolean holds, final String otherwise)
+    static void require(final boolean holds, final String otherwise)
+    {
+        if (!holds)
         {
-            if (!holds)
-            {
-                throw new IllegalArgumentException(otherwise);
-            }
+            throw new IllegalArgumentException(otherwise);
         }
     }
 

@@ -26,7 +26,7 @@ final class TypeScriptSource
         final StringBuilder out = new StringBuilder("""
             // Generated from codecs/src/main/sbe/muster.xml. Do not edit.
 
-            import type { Layout } from '../layout.js';
+            import type { Declaration } from '../layout.js';
 
             export const SCHEMA_ID = %d;
             export const SCHEMA_VERSION = %d;
@@ -40,10 +40,32 @@ final class TypeScriptSource
             values.stream().map((it) -> "'" + it.name() + "'").collect(Collectors.joining(" | ")))));
         out.append("export interface Messages {\n");
         protocol.messages().forEach((it) -> out.append("    %s: %s;\n".formatted(it.name(), typeOf(it.block()))));
-        out.append("}\n\nexport const LAYOUTS: Record<keyof Messages, [templateId: number, layout: Layout]> = {\n");
-        protocol.messages().forEach((it) -> out.append(
-            "    %s: [%d, %s],\n".formatted(it.name(), it.templateId(), layoutOf(it.block(), protocol.version()))));
-        return out.append("};\n").toString();
+        out.append("}\n\nexport interface PlainReplies {\n").append(repliesOf(protocol, true));
+        out.append("}\n\nexport interface Replies extends PlainReplies {\n").append(repliesOf(protocol, false));
+        out.append("}\n\nexport const LAYOUTS: Record<keyof Messages, Declaration> = {\n");
+        protocol.messages().forEach((it) -> out.append("    %s: [%d, %s%s],\n".formatted(
+            it.name(), it.templateId(), layoutOf(it.block(), protocol.version()), ruleOf(protocol, it))));
+        out.append("};\n\nexport const hasClass = (code: string, values: number[]): boolean =>\n" +
+            "    values.some(it => RefusalCode[it] === code);\n\n");
+        protocol.rules().codesByClass().forEach((name, codes) -> out.append("export const %s = [%s];\n".formatted(
+            PlayerProtocol.constantOf(name), join(protocol.enums().get(SentencesSource.ENUM).stream()
+            .filter((it) -> codes.contains(it.name())).map((it) -> it.encoding().constValue().toString())))));
+        return out.toString();
+    }
+
+    private static String repliesOf(final PlayerProtocol protocol, final boolean isPlain)
+    {
+        return protocol.requests().entrySet().stream().filter((it) -> it.getValue().isPlain() == isPlain)
+            .map((it) -> "    %s: '%s';\n".formatted(it.getKey(), it.getValue().replies().get(0)))
+            .collect(Collectors.joining());
+    }
+
+    private static String ruleOf(final PlayerProtocol protocol, final SchemaModel.Message message)
+    {
+        final ClientRules.Rule rule = protocol.requests().get(message.name());
+        return rule == null ? "" : ", '%s', %d, %d%s".formatted(rule.retry(),
+            rule.isPlain() ? message.sinceVersion() : -1, protocol.message(rule.replies().get(0)).templateId(),
+            rule.unknownAfter() == null ? "" : ", '" + rule.unknownAfter() + "'");
     }
 
     /** An array with holes is smaller in the bundle than an object with the values as its keys. */
@@ -112,16 +134,10 @@ final class TypeScriptSource
         int offset = 0;
         for (final SchemaModel.Field field : block.fields())
         {
-            if (field.offset() != offset)
-            {
-                throw new IllegalArgumentException(field.name() + " does not follow the field before it");
-            }
+            SchemaModel.require(field.offset() == offset, field.name() + " does not follow the field before it");
             offset += field.type().encodedLength();
         }
-        if (offset != block.lengthIn(version))
-        {
-            throw new IllegalArgumentException("a block does not end with its last field: " + typeOf(block));
-        }
+        SchemaModel.require(offset == block.lengthIn(version), typeOf(block) + " does not end with its last field");
         return "[[%s], [%s], [%s]]".formatted(
             join(block.fields().stream().map((it) ->
             "['%s', %d, %s]".formatted(it.name(), it.type().encodedLength(), kindOf(it)))),

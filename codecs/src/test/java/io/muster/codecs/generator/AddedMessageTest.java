@@ -30,6 +30,7 @@ class AddedMessageTest
     private static final int TEMPLATE_ID = 9_999;
     private static final String MESSAGE = """
         <sbe:message name="Wave" id="9999" semanticType="player>master" description="A greeting">
+            <?client retry="request" reply="StatusSet"?>
             <field name="requestSeq" id="1" type="int64"/>
             <field name="reason" id="2" type="SeatReason"/>
             <data name="name" id="3" type="nameString"/>
@@ -45,8 +46,8 @@ class AddedMessageTest
         final Path root = Path.of(System.getProperty("muster.root", ".."));
         final String schema = Files.readString(root.resolve("codecs/src/main/sbe/muster.xml"));
         final Path grown = Files.writeString(directory.resolve("grown.xml"),
-            schema.substring(0, schema.indexOf("</sbe:message>")) + "</sbe:message>" + MESSAGE +
-            "</sbe:messageSchema>");
+            schema.replaceAll("(?s)<sbe:message name=\"(?!StatusSet\").*?</sbe:message>", "")
+            .replace("</sbe:messageSchema>", MESSAGE + "</sbe:messageSchema>"));
         final String className = FrameGenerator.generate(grown, directory);
 
         try (URLClassLoader loader = compiled(directory.resolve("io/muster/codecs/frame/" + className + ".java")))

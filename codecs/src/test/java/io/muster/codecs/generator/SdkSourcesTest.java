@@ -17,7 +17,8 @@ class SdkSourcesTest
     void shouldMatchTheCodecsOfTheSdksWithTheSchema() throws Exception
     {
         final Path schema = ROOT.resolve("codecs/target/generated-sources/sbe/muster.sbeir");
-        final PlayerProtocol protocol = PlayerProtocol.of(SchemaModel.of(FrameGenerator.read(schema)));
+        final PlayerProtocol protocol = PlayerProtocol.of(SchemaModel.of(FrameGenerator.read(schema)),
+            ClientRules.read(ROOT.resolve("codecs/src/main/sbe/muster.xml")));
 
         assertGenerated("client/typescript/src/generated/protocol.ts", TypeScriptSource.of(protocol));
         assertGenerated("client/typescript/src/generated/sentences.ts", TypeScriptSource.sentencesOf(protocol));

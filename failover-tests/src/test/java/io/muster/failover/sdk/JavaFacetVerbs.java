@@ -86,6 +86,7 @@ final class JavaFacetVerbs implements GuildListener, FriendListener, TicketListe
         final PlayerLeaderboards boards = player.leaderboards();
         return switch (verb)
         {
+            case "request" -> JavaRequestVerb.run(player, a, b);
             case "account.isCreated" -> player.account().isCreated();
             case "rooms.joinOrCreate" -> owner.seat(player.rooms().joinOrCreate(GAME));
             case "rooms.spectate" -> owner.seat(player.rooms().spectateByCode(a, new byte[0]));
