@@ -20,6 +20,7 @@ namespace Muster
     {
         private readonly Session _session;
         private NewSeat? _seat;
+        private bool _hasOutages;
 
         /// <summary>Begins to connect and to log in.</summary>
         /// <exception cref="ArgumentException">An address is malformed.</exception>
@@ -35,8 +36,11 @@ namespace Muster
             _session.StateChanged += (state, cause) => loop.Post(() => StateChanged?.Invoke(state, cause));
             _session.Received += message =>
             {
-                if (message is Outages outages)
+                // A new connection begins without outages, and no message says so.
+                if ((message is Welcome && _hasOutages ? new Outages() : message) is Outages outages)
                 {
+                    _hasOutages =
+                        outages.IsGameNodeSilent || outages.IsGamePaused || outages.IsStoreAway || outages.IsWorldAway;
                     loop.Post(() => OutagesChanged?.Invoke(outages));
                 }
             };

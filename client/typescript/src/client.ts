@@ -134,7 +134,15 @@ export class Client extends Entries {
         this.closed = session.ended.promise;
         session.on('seat', seat => this.#events.emit('room', rooms.latest = new Room(session, seat)));
         session.on('connection', (state, cause) => this.#events.emit('connection', state, cause));
-        session.on('Outages', outages => this.#events.emit('outages', outages));
+        let hasOutages = false;
+        session.on('Outages', outages => {
+            hasOutages = Object.values(outages).includes(true);
+            this.#events.emit('outages', outages);
+        });
+        // A new connection begins without outages, and no message says so.
+        session.on('Welcome', () => hasOutages && session.emit('Outages', {
+            message: 'Outages', isGameNodeSilent: false, isGamePaused: false, isStoreAway: false, isWorldAway: false
+        }));
         this.account = new Account(session);
         this.profiles = new Profiles(session);
         this.store = new Store(session);

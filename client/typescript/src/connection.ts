@@ -53,11 +53,12 @@ export class Connection {
     readonly #given: SessionNode[];
     #url: string;
     #socket?: WebSocket;
+    #wasOpened = false;
     /** The connection to the node that runs the player's instance, until its Welcome. */
     #nearer?: { socket: WebSocket, giveUp: () => void, timer?: ReturnType<typeof setTimeout>, isResumed?: boolean };
     /** True if a Resume without a Welcome may be the reason for USER_MOVED. */
     #isUnsure = false;
-    /** When attempts got no reply in time. A busy node may still apply each, and so close a later connection. */
+    /** When attempts got no Welcome. A busy node may still apply each, and so close a later connection. */
     #abandonedMs: number[] = [];
     #move?: Message<'MoveToNode'>;
     #timer?: ReturnType<typeof setTimeout>;
@@ -124,7 +125,7 @@ export class Connection {
             Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** this.failures++);
         const pauseMs = this.#move?.delayMs ?? longestMs * (this.isAttached ? Math.random() : (1 + Math.random()) / 2);
         this.#url = next && (code !== 'NONE' || !this.isAttached) ? next.url : this.#url;
-        if (!this.isAttached && this.#socket?.readyState === this.#Socket.OPEN) {
+        if (!this.isAttached && this.#wasOpened) {
             this.#abandonedMs = [...this.#abandonedMs.slice(-3), performance.now()];
         }
         this.#move = undefined;
@@ -145,11 +146,12 @@ export class Connection {
     }
 
     #listen(socket: WebSocket, isOpen: boolean): void {
-        const onEnd = (): void => isOpen ? this.#onLoss() : this.#listener.onLoss(
+        this.#wasOpened = isOpen;
+        const onEnd = (): void => this.#wasOpened ? this.#onLoss() : this.#listener.onLoss(
             'CONNECTION_FAILED', `Cannot connect to ${this.#url}: the node is down, or its TLS does not match`);
         Object.assign(socket, {
             onopen: () => {
-                isOpen = true;
+                this.#wasOpened = true;
                 this.enter(encode('CheckIn', { sdkVersion: 1 }));
                 this.#listener.onOpen();
             },

@@ -13,7 +13,7 @@ const REWIND_MS = 100;
 const STALL_MS = 1_000;
 /** Inputs are sent again below that limit, or each attempt would cause the next gap. */
 const RESENT_INPUT_MS = 6;
-const RESENT_BURST_MS = 32 * RESENT_INPUT_MS;
+const RESENT_BURST_MS = 31.5 * RESENT_INPUT_MS; // 32 inputs, however the sum is rounded.
 
 export interface SeatLink {
     readonly eventSeq: number;

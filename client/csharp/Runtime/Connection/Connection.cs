@@ -27,7 +27,7 @@ namespace Muster
 
         private readonly Session _session;
         private readonly RemoteCertificateValidationCallback? _validate;
-        private readonly Random _random = new(Guid.NewGuid().GetHashCode());
+        private readonly Random _random = new(Seed ?? Guid.NewGuid().GetHashCode());
         private readonly Queue<(double RoundTripMs, double OffsetMs)> _clock = new();
         /// <summary>The addresses of the application, which may lead to new nodes if the listed are gone.</summary>
         private readonly List<SessionNode> _given;
@@ -60,6 +60,9 @@ namespace Muster
             _url = Nodes.Count > 0 ? Nodes[_random.Next(Nodes.Count)].Url :
                 throw new ArgumentException("a client needs the address of a session node");
         }
+
+        /// <summary>Set by the driver of conversations, for the same pauses and nodes in each run.</summary>
+        internal static int? Seed { get; set; }
 
         /// <summary>True from Welcome until the socket is closed.</summary>
         internal bool IsAttached { get; private set; }
@@ -217,10 +220,6 @@ namespace Muster
             double pauseMs = IsAttached ?
                 (code == RefusalCode.NodeStopping ? StopSpreadMs : RetryMinMs) * _random.NextDouble() :
                 Math.Min(RetryMaxMs, RetryMinMs * Math.Pow(2, Failures++)) * (1 + _random.NextDouble()) / 2;
-            if (!IsAttached && _transport?.WasOpened == true)
-            {
-                (_abandoned, _abandonedMs) = (Loop.NowMs - _abandonedMs < DoubtMs ? _abandoned + 1 : 1, Loop.NowMs);
-            }
             Close();
             _connectMs = Loop.NowMs + (_move?.DelayMs ?? pauseMs);
             _move = null;
@@ -237,6 +236,10 @@ namespace Muster
 
         private void DropTransport()
         {
+            if (!IsAttached && _transport?.WasOpened == true)
+            {
+                (_abandoned, _abandonedMs) = (Loop.NowMs - _abandonedMs < DoubtMs ? _abandoned + 1 : 1, Loop.NowMs);
+            }
             _transport?.Dispose();
             _udp?.Dispose();
             (_transport, _udp) = (null, null);

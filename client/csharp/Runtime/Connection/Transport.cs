@@ -36,20 +36,22 @@ namespace Muster
         internal ConcurrentQueue<(byte[] Bytes, double Ms)> Incoming { get; } = new();
 
         /// <summary>True from the end of the handshakes, also after a failure.</summary>
-        internal bool WasOpened => _isOpen;
+        internal virtual bool WasOpened => _isOpen;
 
         /// <summary>Set after the last message has been added to <see cref="Incoming"/>.</summary>
-        internal Exception? Failure => _failure;
+        internal virtual Exception? Failure => _failure;
 
-        /// <summary>Begins to connect. Messages may be sent at once.</summary>
-        internal static Transport Open(Uri url, RemoteCertificateValidationCallback? validate)
+        /// <summary>Begins to connect. Messages may be sent at once. Conversations replace the function.</summary>
+        internal static Func<Uri, RemoteCertificateValidationCallback?, Transport> Open { get; set; } = OpenSocket;
+
+        private static Transport OpenSocket(Uri url, RemoteCertificateValidationCallback? validate)
         {
             Transport transport = SessionNode.IsWebSocket(url) ? new WebSocketTransport() : new TcpTransport();
             _ = Task.Run(() => transport.RunAsync(url, validate));
             return transport;
         }
 
-        internal void Send(byte[] message)
+        internal virtual void Send(byte[] message)
         {
             _outgoing.Enqueue(message);
             _hasOutgoing.Release();

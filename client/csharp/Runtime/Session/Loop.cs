@@ -13,12 +13,15 @@ namespace Muster
     /// </summary>
     internal sealed class Loop
     {
-        private static readonly Stopwatch Clock = Stopwatch.StartNew();
+        private static readonly Stopwatch Uptime = Stopwatch.StartNew();
 
         private readonly ConcurrentQueue<Action> _posted = new();
         private readonly List<(double DueMs, Action Action)> _timers = new();
 
-        internal static double NowMs => Clock.Elapsed.TotalMilliseconds;
+        /// <summary>Only the driver of conversations replaces the clock.</summary>
+        internal static Func<double> Clock { get; set; } = () => Uptime.Elapsed.TotalMilliseconds;
+
+        internal static double NowMs => Clock();
 
         /// <summary>May be called by any thread.</summary>
         internal void Post(Action action) => _posted.Enqueue(action);

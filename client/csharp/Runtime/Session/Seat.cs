@@ -26,7 +26,7 @@ namespace Muster
 
         /// <summary>Inputs are sent again below that limit, or each attempt would cause the next gap.</summary>
         private const double ResentInputMs = 6;
-        private const double ResentBurstMs = 32 * ResentInputMs;
+        private const double ResentBurstMs = 31.5 * ResentInputMs; // 32 inputs, however the sum is rounded.
 
         /// <summary>The unacknowledged inputs.</summary>
         private readonly List<Input> _inputs = new();

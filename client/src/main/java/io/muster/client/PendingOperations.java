@@ -280,6 +280,12 @@ final class PendingOperations implements FacetChannel, CallChannel
     }
 
     @Override
+    public boolean isVisitor()
+    {
+        return !player.session.account().hasProof();
+    }
+
+    @Override
     public boolean isOpen()
     {
         return player.state() != PlayerState.IDLE && player.state() != PlayerState.CLOSED;

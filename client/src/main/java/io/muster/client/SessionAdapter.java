@@ -108,6 +108,12 @@ final class SessionAdapter
     void onFrame(final DirectBuffer frame)
     {
         final RefusalCode code = FRAMES.check(RECEIVED, frame, 0, frame.capacity());
+        if (code == RefusalCode.TEMPLATE_UNKNOWN &&
+            new MessageHeaderDecoder().wrap(frame, 0).version() > MessageHeaderDecoder.SCHEMA_VERSION)
+        {
+            session.onFrameReceived(); // A later version has added the message.
+            return;
+        }
         if (code != RefusalCode.NONE)
         {
             session.onLost(code, "the session node sent an invalid message of " + frame.capacity() + " bytes: " +

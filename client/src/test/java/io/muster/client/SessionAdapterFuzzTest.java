@@ -34,6 +34,7 @@ import io.muster.codecs.LeaderboardReadEncoder;
 import io.muster.codecs.LeaderboardsListedEncoder;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NameChangedEncoder;
 import io.muster.codecs.NoticesReadEncoder;
@@ -207,9 +208,12 @@ class SessionAdapterFuzzTest implements PlayerListener
         }
     }
 
+    /** An unknown message of a later version is valid, and ignored. */
     private static boolean isValid(final DirectBuffer frame)
     {
-        return FRAMES.check(RECEIVED, frame, 0, frame.capacity()) == RefusalCode.NONE;
+        final RefusalCode code = FRAMES.check(RECEIVED, frame, 0, frame.capacity());
+        return code == RefusalCode.NONE || code == RefusalCode.TEMPLATE_UNKNOWN &&
+            new MessageHeaderDecoder().wrap(frame, 0).version() > MessageHeaderDecoder.SCHEMA_VERSION;
     }
 
     /** Encodes a valid message, and returns its length. */

@@ -8,6 +8,12 @@ public interface CallChannel
     /** True from a login until the player is closed, also while it is not connected. */
     boolean isOpen();
 
+    /** True for a player without an account. */
+    default boolean isVisitor()
+    {
+        return false;
+    }
+
     /** Returns the time of this cycle. */
     long nowNs();
 

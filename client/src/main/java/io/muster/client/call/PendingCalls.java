@@ -208,11 +208,12 @@ public final class PendingCalls implements Facet
         }
     }
 
-    /** An earlier attempt of a write may have been stored, so the lack of a world node never refuses a write. */
+    /** An earlier attempt of an account's write may be stored, so the lack of a world node never refuses it. */
     public void onRefused(final long callId, final CallRefusedException refusal)
     {
         final Call call = callOf(callId);
-        if (call != null && !refusal.isTemporary() && !(call.isWrite && refusal.code() == RefusalCode.NO_WORLD_NODE) &&
+        if (call != null && !refusal.isTemporary() &&
+            !(call.isWrite && refusal.code() == RefusalCode.NO_WORLD_NODE && !channel.isVisitor()) &&
             !(call.outlastsReplicas && RefusalClass.REPLICA.has(refusal.code())))
         {
             calls.remove(call);
