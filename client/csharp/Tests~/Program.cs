@@ -11,7 +11,8 @@ namespace Muster.Driver
     /// <summary>
     /// Replies to each line of its input with the result of that step of client/scenarios.txt. Its arguments are the
     /// address of a session node, and for TLS a file with the node's certificate. With --api it prints the SDK's API.
-    /// With --storage and the folder of the releases it checks their stored logins.
+    /// With --storage and the folder of the releases it checks their stored logins. With --conversations it is
+    /// the driver for client/conversations.
     /// </summary>
     internal static class Program
     {
@@ -24,6 +25,11 @@ namespace Muster.Driver
             if (arguments[0] == "--api")
             {
                 PublicApi.Lines().ToList().ForEach(Console.WriteLine);
+                return;
+            }
+            if (arguments[0] == "--conversations")
+            {
+                ConversationDriver.Main();
                 return;
             }
             if (arguments[0] == "--storage")

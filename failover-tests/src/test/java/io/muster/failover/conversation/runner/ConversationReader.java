@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,13 +32,14 @@ final class ConversationReader
     }
 
     /** @throws IllegalArgumentException with the file and the line of a mistake. */
-    List<Conversation> read(final Path file) throws IOException
+    List<Conversation> read(final Path file, final Predicate<String> isWanted) throws IOException
     {
         Phrase.require(Files.isRegularFile(file), file + " is no file");
         final String text = new String(Files.readAllBytes(file), UTF_8).replaceFirst("^\uFEFF", "");
         try
         {
             final Map<Conversation, Map<String, String>> blocks = split(file, text.lines().toList());
+            blocks.keySet().removeIf((it) -> !isWanted.test(it.title));
             blocks.forEach((conversation, lines) ->
             {
                 place = conversation.place;

@@ -94,6 +94,10 @@ final class ConversationRun
         {
             expectNothing(0, "before this step");
         }
+        if (!variables.know(step))
+        {
+            return; // The step replies to a frame with "maybe", which has not come.
+        }
         noise.clear();
         trace.accept(nodes.nowMs() + " ms: " + variables.show(step));
         switch (kind)

@@ -18,13 +18,14 @@ public final class ConversationRunner
     private static final String USAGE = """
         usage: client/conversations/run [OPTION...] [FILE...] -- COMMAND OF A DRIVER
                client/conversations/run java|typescript|javascript|csharp [OPTION...] [FILE...]
-          --only TEXT    plays the conversations whose titles contain the text
+          --only TEXT    plays the conversations whose titles contain the text; may be repeated
           --trace        prints each frame and result with its time
           --seed N       for the random pauses and choices of the client (1)
           --timeout N    the seconds that the driver may take for one command (30)""";
     private static final String COMMON = "common.txt";
 
-    private final Map<String, String> options = new HashMap<>(Map.of("--only", "", "--seed", "1", "--timeout", "30"));
+    private final Map<String, String> options = new HashMap<>(Map.of("--seed", "1", "--timeout", "30"));
+    private final List<String> titles = new ArrayList<>();
     private final List<Path> files = new ArrayList<>();
     private final Path root = Path.of(System.getProperty("muster.root"));
     private final Path folder = root.resolve("client/conversations");
@@ -67,11 +68,14 @@ public final class ConversationRunner
             {
                 isTraced = true;
             }
+            else if (word.equals("--only") && !arguments.isEmpty())
+            {
+                titles.add(arguments.remove());
+            }
             else if (word.startsWith("-"))
             {
                 Phrase.require(options.containsKey(word) && !arguments.isEmpty(), USAGE);
-                Phrase.require(word.equals("--only") || arguments.element().matches("[1-9]\\d{0,8}"),
-                    word + " takes a number from 1");
+                Phrase.require(arguments.element().matches("[1-9]\\d{0,8}"), word + " takes a number from 1");
                 options.put(word, arguments.remove());
             }
             else
@@ -95,9 +99,9 @@ public final class ConversationRunner
         for (final Path file : files)
         {
             final ConversationReader reader = new ConversationReader(codec);
-            reader.read(folder.resolve(COMMON));
-            reader.read(file).stream().filter((it) -> it.title.contains(options.get("--only")))
-                .forEach(conversations::add);
+            reader.read(folder.resolve(COMMON), (title) -> false);
+            conversations.addAll(
+                reader.read(file, (title) -> titles.isEmpty() || titles.stream().anyMatch(title::contains)));
         }
         Phrase.require(!conversations.isEmpty(), "these arguments select no conversation");
 

@@ -28,6 +28,13 @@ final class Variables
         return NAME.matcher(expected.toString()).replaceAll((it) -> Matcher.quoteReplacement(resolve(it.group())));
     }
 
+    /** True if each variable of a phrase has its value. */
+    boolean know(final Phrase phrase)
+    {
+        return NAME.matcher(phrase.toString().replaceAll("'[^']*'", "")).results()
+            .allMatch((it) -> values.containsKey(it.group()));
+    }
+
     /** True if the words and the expected fields fit. Only then do new variables keep their values. */
     boolean match(final Phrase expected, final Phrase actual)
     {
