@@ -112,10 +112,12 @@ export class Player {
 
     /** Sends any request, such as Create, Join or Leave. The listener receives SeatGranted, SeatClosed or Refused. */
     request(name: RequestName, values?: object): void {
+        const converted = toSdk(this.#schema, name, values);
+        const [, , retry] = LAYOUTS[name];
+        const sent = retry === 'request' ? this.#send(name, converted) : this.#pass(name, converted);
         // The SDK rejects what a session node would refuse as malformed.
-        this.#send(name, toSdk(this.#schema, name, values)).catch((error: Error) => error instanceof Refusal ||
-            this.#emit(
-                { message: 'Refused', ...NO_EVENT, queryId: 0n, code: 'FRAME_MALFORMED', sentence: error.message }));
+        sent.catch((error: Error) => error instanceof Refusal || this.#emit(
+            { message: 'Refused', ...NO_EVENT, queryId: 0n, code: 'FRAME_MALFORMED', sentence: error.message }));
     }
 
     /** Returns false if too many inputs wait, or if the player has no seat, spectates or is leaving. */
@@ -198,6 +200,16 @@ export class Player {
             this.#leaves.delete(leave);
             this.#markLeaving();
         }
+    }
+
+    /** Sends a query or a call with the id that the page has chosen, by which the page knows the reply. */
+    async #pass(name: RequestName, values: Values<RequestName>): Promise<void> {
+        while (!this.#session.connection.isAttached) {
+            await new Promise(resolve => {
+                const stop = this.#session.on('Welcome', () => resolve(stop()));
+            });
+        }
+        this.#session.send(name, values);
     }
 
     /** The SDK marks a seat that is being left. A page names the instance instead, perhaps before it has the seat. */

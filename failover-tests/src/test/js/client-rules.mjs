@@ -301,6 +301,15 @@ test('ends at once when its account is banned', async () =>
     assert.deepEqual([ada.player.state, ada.all('Disconnected')[0].code], ['closed', 'ACCOUNT_BANNED']);
 });
 
+test('sends a query with the id of the page, after Welcome', async () =>
+{
+    const node = await connect('Ada');
+    ada.player.request('DescribeUser', { queryId: 77 });
+    await node.welcome();
+
+    assert.deepEqual(node.sent.at(-1), { message: 'DescribeUser', queryId: 77n });
+});
+
 for (const release of ['25af58f2', '93ca4c75'])
 {
     test(`continues the identities that ${release} has stored`, async () =>
