@@ -27,9 +27,13 @@ import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.player.Messages.DescribeUser;
+import io.muster.codecs.player.Messages.Find;
 import io.muster.codecs.player.PlainRequest;
+import io.muster.codecs.player.PlayerRequest;
 import io.muster.codecs.seat.RoomLimits;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -67,7 +71,6 @@ public final class Player
     private Set<Outage> outages = Set.of();
     private final InstanceTraffic play;
     private final RequestWriter requests = new RequestWriter();
-    private final QueryWriter queries = new QueryWriter();
     private final int inputBytesMax;
     private final long clientId;
     private long userId;
@@ -191,8 +194,8 @@ public final class Player
     public long find(final String gameType, final int instancesMax, final InstanceFilter filter)
     {
         require(instancesMax >= 1 && instancesMax <= FOUND_MAX, "a search returns 1 to 100 instances");
-        final byte[] type = GameTypes.bytesOf(gameType);
-        return sendNow(pending.query(queries.message(), queries.find(type, instancesMax, filter)));
+        GameTypes.bytesOf(gameType); // Throws for a wrong name.
+        return query(new Find().gameType(gameType).instancesMax(instancesMax).conditions(filter.conditions));
     }
 
     /**
@@ -203,7 +206,13 @@ public final class Player
      */
     public long describe()
     {
-        return sendNow(pending.query(queries.message(), queries.describeUser()));
+        return query(new DescribeUser());
+    }
+
+    private long query(final PlayerRequest<?> query)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        return sendNow(pending.query(buffer, query.encode(buffer, 0, 0)));
     }
 
     /**

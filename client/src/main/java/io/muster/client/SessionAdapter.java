@@ -94,7 +94,6 @@ final class SessionAdapter
         handlers.onRoomsChanged((it) -> player.facets().rooms.on(it));
         handlers.onFriendsListed((it) -> player.facets().friends.on(it));
         handlers.onPresenceChanged((it) -> player.facets().friends.on(it));
-        handlers.onStatusSet((it) -> player.facets().friends.on(it));
         handlers.onNameChanged(session::on);
         handlers.onAccountAccepted(session::on);
         handlers.onCallRefused(this::on);

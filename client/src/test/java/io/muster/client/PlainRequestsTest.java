@@ -7,6 +7,7 @@ import io.muster.codecs.DocumentWrittenEncoder;
 import io.muster.codecs.MarkChatReadDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResyncEncoder;
+import io.muster.codecs.StatusSetEncoder;
 import io.muster.codecs.player.Messages;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,19 @@ class PlainRequestsTest
             new DocumentWrittenEncoder().wrapAndApplyHeader(buffer, 0, header).callId(first.callId()).limit());
 
         assertNotEquals(first.writer(), nextDeletion().writer());
+    }
+
+    @Test
+    void shouldAcceptAReplyOfTheMasterThatHasNoHandler()
+    {
+        fixture.login();
+        final CompletableFuture<Messages.StatusSet> reply = player.request(new Messages.SetStatus());
+
+        fixture.send((buffer, header) ->
+            new StatusSetEncoder().wrapAndApplyHeader(buffer, 0, header).requestSeq(1).eventSeq(9).limit());
+
+        assertEquals(1, fixture.resultOf(reply).requestSeq());
+        assertEquals(9, player.eventSeq());
     }
 
     @Test

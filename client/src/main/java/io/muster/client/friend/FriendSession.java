@@ -148,6 +148,8 @@ public final class FriendSession implements PlayerFriends, Facet
         return channel.request(new SetStatus().status(status));
     }
 
+    /** @deprecated The player itself accepts a reply that has no handler. */
+    @Deprecated
     public void on(final StatusSetDecoder reply)
     {
         channel.acceptReply(reply.eventSeq(), reply.requestSeq());

@@ -26,6 +26,7 @@ import io.muster.codecs.ReadVersionFileDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.SetStatusDecoder;
 import io.muster.codecs.UnwatchRoomsDecoder;
 import io.muster.codecs.WatchRoomsDecoder;
 import org.agrona.DirectBuffer;
@@ -181,7 +182,7 @@ public final class FakeServers implements AutoCloseable
         {
             case JoinRoomDecoder.TEMPLATE_ID, FindRoomsDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
                 UnwatchRoomsDecoder.TEMPLATE_ID, AnnounceTypesDecoder.TEMPLATE_ID, ReadVersionFileDecoder.TEMPLATE_ID,
-                CreatePartyDecoder.TEMPLATE_ID, MarkChatReadDecoder.TEMPLATE_ID ->
+                CreatePartyDecoder.TEMPLATE_ID, MarkChatReadDecoder.TEMPLATE_ID, SetStatusDecoder.TEMPLATE_ID ->
             {
                 // The test replies.
             }
