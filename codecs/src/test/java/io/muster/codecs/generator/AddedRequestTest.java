@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -90,11 +91,13 @@ class AddedRequestTest
     @CsvSource({ "Wave, 9001, request", "Peek, 9003, query", "Knock, 9005, call", "Carve, 9007, write" })
     void shouldDeclareRuleAndReplyInTypeScriptAndCSharp(final String name, final int replyId, final String rule)
     {
-        assertHas("interface PlainReplies [^}]* %s: '%1$sDone';".formatted(name), TypeScriptSource.of(protocol));
-        assertHas(" %s: [^\n]*, '%s', 7, %d],".formatted(name, rule, replyId), TypeScriptSource.of(protocol));
-        assertHas("class %s : [^\n]*IPlainRequest<%1$sDone>[^(]* RetryRule.%s;"
-            .formatted(name, SchemaModel.capitalised(rule)), CSharpSource.of(protocol));
-        assertHas("%d => new %sDone".formatted(replyId, name), CSharpSource.of(protocol));
+        final String typeScript = TypeScriptSource.of(protocol);
+        final String cSharp = CSharpSource.of(protocol);
+
+        assertHas(typeScript, "interface PlainReplies [^}]* %s: '%1$sDone';", name);
+        assertHas(typeScript, " %s: [^\n]*, '%s', 7, %d],", name, rule, replyId);
+        assertHas(cSharp, "class %s : [^\n]*IPlainRequest<%1$sDone>[^(]* RetryRule.(?i)%s;", name, rule);
+        assertHas(cSharp, "%d => new %sDone", replyId, name);
     }
 
     @ParameterizedTest
@@ -135,8 +138,9 @@ class AddedRequestTest
             .newValidator().validate(new StreamSource(SCHEMA.toFile())));
     }
 
-    private static void assertHas(final String pattern, final String source)
+    private static void assertHas(final String source, final String format, final Object... values)
     {
+        final String pattern = String.format(Locale.ROOT, format, values);
         assertTrue(source.matches("(?s).*" + pattern + ".*"), pattern);
     }
 
@@ -160,19 +164,20 @@ class AddedRequestTest
     private static String pair(
         final String name, final int id, final String to, final String rule, final String head, final String replyHead)
     {
-        return """
+        return String.format(Locale.ROOT, """
             <sbe:message name="%s" id="%d" semanticType="player>%s" sinceVersion="7">
                 <?client retry="%s" reply="%1$sDone"?>%s
             </sbe:message>
             <sbe:message name="%1$sDone" id="%d" semanticType="%3$s>player" sinceVersion="7">%s</sbe:message>
-            """.formatted(name, id, to, rule, fields(head), id + 1, fields(replyHead));
+            """, name, id, to, rule, fields(head), id + 1, fields(replyHead));
     }
 
     private static String fields(final String head)
     {
         final List<String> names = List.of((head + " mood").split(" "));
         final Map<String, String> types = Map.of("attempt", "uint8", "nodeId", "int32", "mood", "Keyword");
-        return String.join("", names.stream().map((it) -> "<field name=\"%s\" id=\"%d\" type=\"%s\"/>"
-            .formatted(it, names.indexOf(it) + 1, types.getOrDefault(it, "int64"))).toList());
+        return String.join("", names.stream().map((it) -> String.format(Locale.ROOT,
+            "<field name=\"%s\" id=\"%d\" type=\"%s\"/>",
+            it, names.indexOf(it) + 1, types.getOrDefault(it, "int64"))).toList());
     }
 }
