@@ -28,11 +28,12 @@
         <module>match</module>
         <module>world</module>
         <module>client</module>
-        <module>console</module>
+        <module>operations</module>
+        <module>replay-tools</module>
         <module>admin</module>
         <module>server</module>
+        <module>console</module>
         <module>benchmarks</module>
-        <module>replay-tools</module>
         <module>deploy</module>
         <module>failover-tests</module>
     </modules>
@@ -126,7 +127,7 @@
 
         <!--
             The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and
-            the nodes get them by a file that the build of the console generates from here. Aeron needs the first two (Agrona's Unsafe, the
+            the nodes get them by a file that the build of operations generates from here. Aeron needs the first two (Agrona's Unsafe, the
             archive's CRC-32C), Chronicle Queue the next two (it maps files); from JDK 24 on Netty and Agrona need the
             others to be quiet.
         -->
@@ -401,6 +402,11 @@
             <dependency>
                 <groupId>io.muster</groupId>
                 <artifactId>muster-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.muster</groupId>
+                <artifactId>muster-operations</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

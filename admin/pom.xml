@@ -22,7 +22,7 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-console</artifactId>
+            <artifactId>muster-operations</artifactId>
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
@@ -31,10 +31,6 @@
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-replay-tools</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
@@ -85,28 +81,8 @@
         </resources>
         <plugins>
             <plugin>
-                <!-- In the directory of its libraries, which ./muster adds to its class path. -->
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                </configuration>
-            </plugin>
-            <plugin>
-                <!-- Only the libraries that the console does not have. -->
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
-                    <execution>
-                        <id>class-path</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>copy-dependencies</goal>
-                        </goals>
-                        <configuration>
-                            <includeGroupIds>io.vertx,io.netty,org.yaml</includeGroupIds>
-                            <includeScope>runtime</includeScope>
-                            <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                        </configuration>
-                    </execution>
                     <execution>
                         <id>charts</id>
                         <phase>generate-resources</phase>

@@ -13,6 +13,7 @@
 
     <properties>
         <test.processes>2</test.processes>
+        <long.jvm.options>-XX:+UseSerialGC</long.jvm.options>
     </properties>
 
     <dependencies>
@@ -45,28 +46,40 @@
             <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.jline</groupId>
+            <artifactId>jline-reader</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-master</artifactId>
-            <scope>runtime</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.muster</groupId>
-            <artifactId>muster-session</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-game</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-world</artifactId>
-            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-operations</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-replay-tools</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-admin</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-server</artifactId>
         </dependency>
     </dependencies>
 
@@ -78,6 +91,31 @@
             </resource>
         </resources>
         <plugins>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <annotationProcessors>${typed.processor}</annotationProcessors>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>add-test-sources</id>
+                        <configuration>
+                            <sources>
+                                <source>../replay-tools/src/shared/java</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <!-- In the directory of the libraries, which is the class path of ./muster. -->
                 <artifactId>maven-jar-plugin</artifactId>

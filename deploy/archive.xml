@@ -43,7 +43,7 @@
             <fileMode>0755</fileMode>
         </file>
         <file>
-            <source>${project.basedir}/../console/target/classes/io/muster/console/local/jvm.properties</source>
+            <source>${project.basedir}/../operations/target/classes/io/muster/operations/local/jvm.properties</source>
             <outputDirectory>lib</outputDirectory>
             <fileMode>0644</fileMode>
         </file>
@@ -178,7 +178,7 @@
             <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
-            <directory>${project.basedir}/../console/src/main/resources/io/muster/console/local</directory>
+            <directory>${project.basedir}/../operations/src/main/resources/io/muster/operations/local</directory>
             <outputDirectory>conf/queues</outputDirectory>
             <includes>
                 <include>*.json</include>

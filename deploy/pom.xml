@@ -17,14 +17,10 @@
     </properties>
 
     <dependencies>
-        <!-- The archive and its bill of materials contain these two, and all that they need at run time. -->
+        <!-- The archive and its bill of materials contain the console, and all that it needs at run time. -->
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-server</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.muster</groupId>
-            <artifactId>muster-replay-tools</artifactId>
+            <artifactId>muster-console</artifactId>
         </dependency>
         <!-- The jar of the admin process has a copy of its files, which the bill of materials would not list. -->
         <dependency>

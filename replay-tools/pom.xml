@@ -43,19 +43,11 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-console</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
+            <artifactId>muster-operations</artifactId>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.jline</groupId>
-            <artifactId>jline-reader</artifactId>
         </dependency>
         <dependency>
             <groupId>org.xerial</groupId>
@@ -82,26 +74,16 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- In the directory of its libraries, which ./muster adds to its class path. -->
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                </configuration>
-            </plugin>
-            <plugin>
-                <!-- Only the libraries that the console does not have. -->
-                <artifactId>maven-dependency-plugin</artifactId>
+                <!-- Generated logs and captures, which the tests of the console use too. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>class-path</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>copy-dependencies</goal>
-                        </goals>
+                        <id>add-test-sources</id>
                         <configuration>
-                            <includeGroupIds>org.jline,uk.co.real-logic</includeGroupIds>
-                            <includeScope>runtime</includeScope>
-                            <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                            <sources>
+                                <source>src/shared/java</source>
+                            </sources>
                         </configuration>
                     </execution>
                 </executions>

@@ -42,15 +42,11 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-console</artifactId>
+            <artifactId>muster-operations</artifactId>
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
             <artifactId>muster-admin</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.muster</groupId>
-            <artifactId>muster-replay-tools</artifactId>
         </dependency>
         <!-- Annotations of Vert.x, without which the compiler warns. -->
         <dependency>
@@ -59,16 +55,4 @@
             <scope>provided</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <!-- In a directory that ./muster adds to its class path. Other modules have all its libraries. -->
-                <artifactId>maven-jar-plugin</artifactId>
-                <configuration>
-                    <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
 </project>

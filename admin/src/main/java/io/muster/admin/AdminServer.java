@@ -5,12 +5,12 @@ import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.TokenFile;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.web.ConsoleFiles;
-import io.muster.console.local.LocalCluster;
 import io.muster.node.Preflight;
 import io.muster.node.disk.ScratchDirectory;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.tls.CertificateWatcher;
+import io.muster.operations.local.LocalCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The HTTP server of the admin API. Closing it closes all connections. */
-final class AdminServer implements AutoCloseable
+public final class AdminServer implements AutoCloseable
 {
 
     private static final int START_S = 60;
@@ -64,7 +64,7 @@ final class AdminServer implements AutoCloseable
      * @param clock    of the limits on changes and on failed logins.
      * @throws CodedException PORT_IN_USE, or the reason why the address or the certificate cannot be used.
      */
-    static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
+    public static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
     {
         final CertificateWatcher<KeyCertOptions> certificate = certificate(settings);
         final VertxOptions options = new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS);
@@ -146,7 +146,7 @@ final class AdminServer implements AutoCloseable
         return metrics.text();
     }
 
-    int port()
+    public int port()
     {
         return server.actualPort();
     }

@@ -1,10 +1,10 @@
 package io.muster.admin;
 
-import io.muster.console.cluster.AdminClient;
 import io.muster.node.MasterMembers;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusSettings;
+import io.muster.operations.cluster.AdminClient;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -19,7 +19,7 @@ import java.net.UnknownHostException;
  * @param statusTokenFile of the masters' status pages.
  * @param hostsFile       lists the host agents; empty: processes cannot be started or stopped.
  */
-record AdminSettings(
+public record AdminSettings(
     String host, int port, String tokenFile, String tokensFile, String tlsCertFile, String tlsKeyFile,
     int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed,
     String dataDir, String gameJars, String backupDir, String timelineFile)
@@ -29,7 +29,7 @@ record AdminSettings(
     private static final int CHANGES_MAX = 60_000;
 
     /** @throws io.muster.node.error.CodedException if a setting is invalid, or API_UNENCRYPTED. */
-    static AdminSettings of(final Settings settings)
+    public static AdminSettings of(final Settings settings)
     {
         final AdminSettings read = new AdminSettings(
             settings.text("admin.host", "127.0.0.1", "address of this machine on which the admin API listens"),
@@ -61,7 +61,7 @@ record AdminSettings(
         return read;
     }
 
-    boolean isEncrypted()
+    public boolean isEncrypted()
     {
         return !tlsCertFile.isEmpty();
     }

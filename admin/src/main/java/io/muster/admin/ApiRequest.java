@@ -3,8 +3,8 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.world.Requester;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.world.Requester;
 
 import java.util.Map;
 

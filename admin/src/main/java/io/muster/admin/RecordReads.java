@@ -3,11 +3,11 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.monitor.ClusterMonitor;
-import io.muster.console.find.Continuation;
-import io.muster.console.find.RecordFinder;
-import io.muster.console.find.RecordQuery;
-import io.muster.console.find.Replicas;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.find.Continuation;
+import io.muster.operations.find.RecordFinder;
+import io.muster.operations.find.RecordQuery;
+import io.muster.operations.find.Replicas;
 
 import java.util.List;
 import java.util.Locale;

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Role;
 import io.muster.admin.access.TokenFile;
 import io.muster.codecs.OperationKind;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationTarget;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationTarget;
 
 import java.net.HttpURLConnection;
 import java.util.concurrent.TimeUnit;

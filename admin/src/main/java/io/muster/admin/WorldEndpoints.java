@@ -1,11 +1,11 @@
 package io.muster.admin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.world.ShardAddition;
-import io.muster.console.cluster.world.WorldCall;
-import io.muster.console.cluster.world.WorldCalls;
-import io.muster.console.operate.Operation;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.world.ShardAddition;
+import io.muster.operations.cluster.world.WorldCall;
+import io.muster.operations.cluster.world.WorldCalls;
+import io.muster.operations.operate.Operation;
 
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -2,10 +2,10 @@ package io.muster.admin;
 
 import io.muster.admin.access.Role;
 import io.muster.admin.access.TokenFile;
-import io.muster.console.local.PortBlock;
 import io.muster.node.Await;
 import io.muster.node.settings.Settings;
 import io.muster.node.tls.PemFile;
+import io.muster.operations.local.PortBlock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ContractEnumsTest
 {
     private static final Path CONTRACT = Path.of("src/main/resources/io/muster/admin/openapi.yaml");
-    private static final Path SOURCES = Path.of("../console/src/main/java/io/muster/console/cluster");
+    private static final Path SOURCES = Path.of("../operations/src/main/java/io/muster/operations/cluster");
     private static final int LINE_MAX = 120;
 
     @ParameterizedTest

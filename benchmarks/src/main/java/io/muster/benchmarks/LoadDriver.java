@@ -1,8 +1,8 @@
 package io.muster.benchmarks;
 
-import io.muster.console.command.ProgressLine;
 import io.muster.console.command.WarmUp;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.Locale;

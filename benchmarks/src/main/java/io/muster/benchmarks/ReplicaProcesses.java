@@ -3,7 +3,6 @@ package io.muster.benchmarks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.muster.console.local.PortBlock;
 import io.muster.master.MasterMemory;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.Member;
@@ -13,6 +12,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.operations.local.PortBlock;
 import org.agrona.IoUtil;
 
 import java.io.IOException;

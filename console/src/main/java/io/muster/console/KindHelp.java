@@ -1,7 +1,7 @@
 package io.muster.console;
 
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 import java.util.ListResourceBundle;

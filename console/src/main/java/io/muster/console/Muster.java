@@ -1,12 +1,12 @@
 package io.muster.console;
 
 import io.muster.console.command.CommandRegistry;
+import io.muster.console.command.ForegroundProcess;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.ForegroundProcess;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

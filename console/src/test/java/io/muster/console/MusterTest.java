@@ -2,7 +2,7 @@ package io.muster.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.command.JsonFileOption;
-import io.muster.console.local.PortBlock;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

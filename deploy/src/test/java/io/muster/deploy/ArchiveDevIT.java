@@ -1,7 +1,7 @@
 package io.muster.deploy;
 
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.PortBlock;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,11 +1,11 @@
 package io.muster.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
 import io.muster.replay.backup.BackupMetrics;
 import io.muster.replay.backup.BackupText;
 import org.junit.jupiter.api.Tag;

@@ -1,10 +1,10 @@
 package io.muster.deploy;
 
 import io.muster.console.Muster;
-import io.muster.console.local.HostsFile;
-import io.muster.console.local.HostsFile.ListedNode;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.operations.local.HostsFile;
+import io.muster.operations.local.HostsFile.ListedNode;
 import org.agrona.SystemUtil;
 import picocli.CommandLine.ParseResult;
 

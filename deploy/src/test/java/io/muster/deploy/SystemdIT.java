@@ -1,7 +1,7 @@
 package io.muster.deploy;
 
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.ServerPlan;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.local.ServerPlan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -38,12 +38,12 @@ final class MessageFlow
         Map.entry("game", Set.of("game")),
         Map.entry("master", Set.of("master")),
         Map.entry("replica", Set.of("master")),
-        Map.entry("console", Set.of("console")),
+        Map.entry("console", Set.of("operations")),
         Map.entry("capture", Set.of("node")),
         Map.entry("match", Set.of("match")),
         Map.entry("world", Set.of("world")),
         Map.entry("node", Set.of("node", "session", "game", "match", "world")),
-        Map.entry("client", Set.of("node", "session", "world", "console")));
+        Map.entry("client", Set.of("node", "session", "world", "operations")));
 
     private static final Set<String> EXEMPT = Set.of(
         "codecs", "benchmarks", "replay", "replay-tools", "failover", "failover-tests");
@@ -53,6 +53,9 @@ final class MessageFlow
 
     /** Converts the commands in logs of schema 1, and so encodes what nodes would send today. */
     private static final String CONVERTER = "Schema1Batch";
+
+    /** Reads the frames of players in captures, as the replay tools do. */
+    private static final String CAPTURE_READER = "CapturedPlayers";
 
     /** Is in the module {@code node}, since game nodes and world nodes both run it. */
     private static final String LONG_PACKETS = "LongPackets";
@@ -85,6 +88,7 @@ final class MessageFlow
         Stream.concat(usesInClasses(tree), usesInSources(tree))
             .filter((use) -> !EXEMPT.contains(use.module) && owners.containsKey(use.codec))
             .filter((use) -> !use.className.contains(PROBE) && !use.className.contains(CONVERTER))
+            .filter((use) -> !use.className.contains(CAPTURE_READER))
             .filter((use) -> !SPOOL.matcher(use.module + " " + use.className + " " + use.codec).matches())
             .map((use) -> use.className.contains(LONG_PACKETS) ? new CodecUse("game", use.className, use.codec) : use)
             .forEach(uses::add);

@@ -1,9 +1,9 @@
 package io.muster.failover;
 
 import io.muster.console.Muster;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.machine.ClassCache;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.muster.failover;
 
 import io.muster.console.Muster;
-import io.muster.console.command.MusterCommand;
+import io.muster.console.command.ListedCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,7 +12,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -35,7 +34,7 @@ class CommandsTest
     }
 
     @Test
-    void shouldFitTheHelpOfEveryCommandOnOneScreen()
+    void shouldFitTheHelpOfEveryCommandOnOneScreen() throws ClassNotFoundException
     {
         final List<String> names = new ArrayList<>();
         collect(Muster.commandLine(true), names);
@@ -50,11 +49,15 @@ class CommandsTest
         }
     }
 
-    /** Returns the commands that the modules list as services. */
-    private static List<String> providedCommands()
+    /** Returns the commands that the modules list. */
+    private static List<String> providedCommands() throws ClassNotFoundException
     {
-        final List<String> names = ServiceLoader.load(MusterCommand.class).stream().map((provider) ->
-            (provider.get().parent() + " " + provider.type().getAnnotation(Command.class).name()).strip()).toList();
+        final List<String> names = new ArrayList<>();
+        for (final ListedCommand listed : ListedCommand.all())
+        {
+            final String name = Class.forName(listed.className()).getAnnotation(Command.class).name();
+            names.add(name.equals(listed.firstWord()) ? name : listed.firstWord() + " " + name);
+        }
         assertFalse(names.isEmpty());
         return names;
     }

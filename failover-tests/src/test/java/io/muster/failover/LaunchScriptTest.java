@@ -23,7 +23,7 @@ class LaunchScriptTest
 {
     private static final int ENDS_S = 60;
     private static final Path ROOT = Path.of(System.getProperty("muster.root"));
-    private static final Path FLAGS = Path.of("console/target/classes/io/muster/console/local/jvm.properties");
+    private static final Path FLAGS = Path.of("operations/target/classes/io/muster/operations/local/jvm.properties");
     private static final Path LIBRARIES = Path.of("console/target/lib");
 
     @TempDir
@@ -41,6 +41,7 @@ class LaunchScriptTest
         }
         Files.createDirectories(copy.resolve(FLAGS).getParent());
         Files.createSymbolicLink(copy.resolve(FLAGS), ROOT.resolve(FLAGS));
+        Files.createDirectories(copy.resolve(LIBRARIES).getParent());
         Files.createSymbolicLink(copy.resolve(LIBRARIES), ROOT.resolve(LIBRARIES));
         Files.copy(ROOT.resolve("pom.xml"), copy.resolve("pom.xml"));
         Files.copy(ROOT.resolve("muster"), copy.resolve("muster"));

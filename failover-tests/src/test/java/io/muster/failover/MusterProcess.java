@@ -1,8 +1,8 @@
 package io.muster.failover;
 
 import io.muster.console.Muster;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.node.Await;
+import io.muster.operations.local.JvmCommandLine;
 import org.junit.jupiter.api.Assumptions;
 
 import java.io.File;

@@ -2,10 +2,10 @@ package io.muster.failover;
 
 import io.muster.codecs.NodeKind;
 import io.muster.console.Muster;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ class NodeKindsTest
     /** Places that name every kind. */
     private static final List<Place> PLACES = List.of(
         new Place("KIND/src/main/resources/META-INF/muster/KIND.properties", "main="),
-        new Place("console/pom.xml", "<artifactId>muster-KIND<"),
+        new Place("operations/pom.xml", "<artifactId>muster-KIND<"),
         new Place("admin/src/main/resources/io/muster/admin/web/lib/kinds.mjs", "\n    KIND: \\{"),
         new Place("deploy/archive.xml", "systemd/muster-KIND@.service.d"),
         new Place("deploy/bin/muster-service", "Usage: muster-service \\S*\\bKIND\\|"),
@@ -131,7 +131,7 @@ class NodeKindsTest
         final Pattern list = Pattern.compile("(?i)" + kind + "(?: nodes?)?(?:,|,? and| or|, then) " + kind + " node|" +
             kind + "\\|" + kind + "|\"" + kind + "\", \"" + kind + "\"");
         final List<String> found = new ArrayList<>();
-        for (final String module : List.of("console", "admin"))
+        for (final String module : List.of("operations", "console", "admin"))
         {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main")))
             {

@@ -1,6 +1,6 @@
 package io.muster.failover;
 
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

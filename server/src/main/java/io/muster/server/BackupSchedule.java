@@ -1,19 +1,20 @@
 package io.muster.server;
 
-import io.muster.console.Muster;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.master.MasterMemory;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.JvmCommandLine;
 
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,16 +31,18 @@ final class BackupSchedule implements AutoCloseable
     private final int keep;
     private final Path data;
     private final Path dir;
+    private final UnaryOperator<List<String>> launcher;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "backups");
 
-    BackupSchedule(final Settings settings, final Path data, final Path dir)
+    BackupSchedule(final Settings settings, final Path data, final Path dir, final UnaryOperator<List<String>> launcher)
     {
         intervalMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
             "server.backupInterval", "6h", "0s", "720h", "time between two backups into admin.backupDir; 0s: none"));
         keep = settings.count("server.backupsKept", 8, 1, 100_000, "backups to retain; older ones are deleted");
         this.data = data;
         this.dir = dir;
+        this.launcher = launcher;
     }
 
     void start()
@@ -81,7 +84,7 @@ final class BackupSchedule implements AutoCloseable
 
     private boolean succeeds(final String... arguments) throws InterruptedException
     {
-        final List<String> command = Muster.inOwnJvm(JvmCommandLine.quickStart(MasterMemory.jvmFlag()));
+        final List<String> command = new ArrayList<>(launcher.apply(JvmCommandLine.quickStart(MasterMemory.jvmFlag())));
         command.add("backup");
         command.addAll(List.of(arguments));
         command.addAll(List.of("--to", dir.toString()));

@@ -1,9 +1,6 @@
 package io.muster.server;
 
 import io.muster.codecs.Keyword;
-import io.muster.console.cluster.Bundle;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.VersionParts;
 import io.muster.game.runner.ServiceSet;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
@@ -11,6 +8,9 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
+import io.muster.operations.cluster.Bundle;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.VersionParts;
 import io.muster.server.project.Project;
 import io.muster.server.release.Release;
 import io.muster.server.release.StartDeployment;

@@ -1,16 +1,6 @@
 package io.muster.server;
 
 import io.muster.admin.AdminNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.DirectCluster;
-import io.muster.console.command.WaitNotice;
-import io.muster.console.host.ClusterFile;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.ServerPlan;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
@@ -26,6 +16,16 @@ import io.muster.node.metrics.MetricsText;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.SharedThreads;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.host.ClusterFile;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.local.ServerPlan;
+import io.muster.operations.progress.WaitNotice;
 import io.muster.server.page.PublicSite;
 import io.muster.server.page.VersionPages;
 import io.muster.server.project.Project;
@@ -100,7 +100,7 @@ public final class Server implements Node
         session = new SessionNode(settings.of(ProcessKind.SESSION), threads, site);
         new GameNode(settings.ofGameWithoutJars()).close();
         admin = new AdminNode(adminSettings, options.auditOut());
-        backups = new BackupSchedule(settings.ofServer(), plan.data(), Path.of(admin.backupDir()));
+        backups = new BackupSchedule(settings.ofServer(), plan.data(), Path.of(admin.backupDir()), options.launcher());
         directory = new ServerDirectory(plan);
         given.require(session.gatewaySettings().webSocketPort != 0 && admin.port() != 0,
             "commands must find a server, so session.webSocketPort and admin.port cannot be 0");

@@ -1,12 +1,12 @@
 package io.muster.server;
 
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.ServerPlan;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.BuildVersion;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.ServerPlan;
 import org.agrona.CloseHelper;
 
 import java.io.File;

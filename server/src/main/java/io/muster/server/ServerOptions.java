@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The choices of the command that starts a server.
@@ -15,9 +16,11 @@ import java.util.Optional;
  * @param firstPort of the server's ports, unless {@code master.members} names it.
  * @param defaults  settings that replace the defaults of a server.
  * @param auditOut  receives the audit of the admin API, which the log might drop.
+ * @param launcher  returns the command line of {@code muster} in a JVM with the given flags, for backups.
  */
 public record ServerOptions(
-    Path data, int firstPort, Project project, Map<String, String> defaults, PrintStream auditOut)
+    Path data, int firstPort, Project project, Map<String, String> defaults, PrintStream auditOut,
+    UnaryOperator<List<String>> launcher)
 {
     /**
      * Returns the arguments of {@link io.muster.node.NodeProcess}.

@@ -1,12 +1,12 @@
 package io.muster.server;
 
-import io.muster.console.local.HostsFile;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.ServerPlan;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.StatusSettings;
 import io.muster.node.text.JarList;
+import io.muster.operations.local.HostsFile;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.local.ServerPlan;
 import io.muster.session.gateway.GatewaySettings;
 
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package io.muster.server;
 
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.ServerPlan;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.status.Probes;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.local.ServerPlan;
 
 import java.io.IOException;
 import java.nio.file.Path;

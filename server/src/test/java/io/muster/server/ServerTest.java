@@ -1,11 +1,11 @@
 package io.muster.server;
 
-import io.muster.console.local.PortBlock;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.PortBlock;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -164,6 +164,7 @@ class ServerTest
 
     private Server server(final Settings settings)
     {
-        return new Server(settings, new ServerOptions(data, ports.port(0), Project.SAMPLES, Map.of(), System.out));
+        return new Server(settings,
+            new ServerOptions(data, ports.port(0), Project.SAMPLES, Map.of(), System.out, (flags) -> flags));
     }
 }

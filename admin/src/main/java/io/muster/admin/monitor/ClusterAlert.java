@@ -1,7 +1,7 @@
 package io.muster.admin.monitor;
 
-import io.muster.console.local.ProcessKind;
-import io.muster.console.report.FillingTable;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.report.FillingTable;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,15 +1,15 @@
 package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.Replicas;
-import io.muster.console.local.HostsFile;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.report.StrictNotice;
 import io.muster.node.error.CodedException;
 import io.muster.node.metrics.MetricsText;
+import io.muster.operations.find.Replicas;
+import io.muster.operations.local.HostsFile;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.report.StrictNotice;
 
 import java.nio.file.Path;
 import java.util.List;

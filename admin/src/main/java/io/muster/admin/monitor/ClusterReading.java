@@ -1,9 +1,9 @@
 package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.Operation;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.Operation;
 
 import java.util.Collections;
 import java.util.Comparator;

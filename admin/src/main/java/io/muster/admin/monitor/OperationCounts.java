@@ -2,8 +2,8 @@ package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
-import io.muster.console.operate.Operation;
 import io.muster.node.metrics.MetricsText;
+import io.muster.operations.operate.Operation;
 
 import java.util.EnumSet;
 import java.util.HashMap;

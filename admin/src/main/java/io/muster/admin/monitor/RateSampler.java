@@ -1,7 +1,7 @@
 package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.local.NodeStatus;
+import io.muster.operations.local.NodeStatus;
 
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.muster.admin.monitor;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.List;

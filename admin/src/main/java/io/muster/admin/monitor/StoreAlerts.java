@@ -1,6 +1,6 @@
 package io.muster.admin.monitor;
 
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.operate.Operation;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.operate.Operation;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package io.muster.benchmarks.calls;
 
 import io.muster.benchmarks.idle.TemporaryServer;
-import io.muster.console.command.ProgressLine;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

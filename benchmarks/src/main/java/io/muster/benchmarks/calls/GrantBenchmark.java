@@ -3,9 +3,9 @@ package io.muster.benchmarks.calls;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.benchmarks.idle.TemporaryServer;
-import io.muster.console.cluster.AdminClient;
-import io.muster.console.command.ProgressLine;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.AdminClient;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.muster.benchmarks.capture;
 
 import io.muster.benchmarks.OpenResources;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.command.WarmUp;
+import io.muster.operations.progress.ProgressLine;
 
 import java.util.concurrent.TimeUnit;
 

@@ -51,12 +51,6 @@ public final class CaptureCommand implements MusterCommand
     @Mixin
     private JsonFileOption json;
 
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
     /** Uses the same garbage collector as nodes that the console starts. */
     @Override
     public Optional<List<String>> ownJvm()

@@ -1,9 +1,9 @@
 package io.muster.benchmarks.capture;
 
-import io.muster.console.command.ProgressLine;
 import io.muster.node.ProgressDeadline;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 

@@ -52,12 +52,6 @@ public final class ConnectionsCommand implements MusterCommand
     private JsonFileOption json;
 
     @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
-    @Override
     public Optional<List<String>> ownJvm()
     {
         return Optional.of(List.of("-XX:+UseSerialGC", "-Djava.net.preferIPv4Stack=true"));

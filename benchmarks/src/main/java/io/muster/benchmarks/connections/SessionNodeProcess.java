@@ -1,8 +1,8 @@
 package io.muster.benchmarks.connections;
 
-import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.JvmCommandLine;
 
 import java.io.BufferedReader;
 import java.io.IOException;

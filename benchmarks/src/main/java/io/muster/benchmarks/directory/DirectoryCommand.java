@@ -71,12 +71,6 @@ public final class DirectoryCommand implements MusterCommand
     private JsonFileOption json;
 
     @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
-    @Override
     public Optional<List<String>> ownJvm()
     {
         return Optional.of(List.of());

@@ -4,11 +4,11 @@ import com.sun.management.ThreadMXBean;
 import io.muster.benchmarks.directory.engine.DirectoryEngine;
 import io.muster.benchmarks.directory.engine.UserRow;
 import io.muster.benchmarks.directory.report.EngineMeasurements;
-import io.muster.benchmarks.directory.workload.UpdateStream;
-import io.muster.benchmarks.directory.workload.WorkloadSize;
 import io.muster.benchmarks.directory.workload.Population;
 import io.muster.benchmarks.directory.workload.QueryWorkload;
-import io.muster.console.command.ProgressLine;
+import io.muster.benchmarks.directory.workload.UpdateStream;
+import io.muster.benchmarks.directory.workload.WorkloadSize;
+import io.muster.operations.progress.ProgressLine;
 
 import java.lang.management.ManagementFactory;
 import java.util.function.ToLongFunction;

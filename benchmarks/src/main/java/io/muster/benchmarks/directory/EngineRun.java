@@ -3,7 +3,7 @@ package io.muster.benchmarks.directory;
 import io.muster.benchmarks.directory.engine.DirectoryEngine;
 import io.muster.benchmarks.directory.engine.EngineKind;
 import io.muster.benchmarks.directory.report.EngineMeasurements;
-import io.muster.console.command.ProgressLine;
+import io.muster.operations.progress.ProgressLine;
 
 import java.nio.file.Path;
 

@@ -8,7 +8,7 @@ import io.muster.benchmarks.directory.workload.Population;
 import io.muster.benchmarks.directory.workload.QueryWorkload;
 import io.muster.benchmarks.directory.workload.UpdateStream;
 import io.muster.benchmarks.directory.workload.WorkloadSize;
-import io.muster.console.command.ProgressLine;
+import io.muster.operations.progress.ProgressLine;
 
 import java.nio.file.Path;
 import java.util.Locale;

@@ -3,7 +3,6 @@ package io.muster.benchmarks.directory;
 import io.muster.benchmarks.directory.report.EngineMeasurements;
 import io.muster.benchmarks.directory.workload.Population;
 import io.muster.codecs.ClusterSetting;
-import io.muster.console.command.ProgressLine;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.log.LogClock;
@@ -14,6 +13,7 @@ import io.muster.master.engine.snapshot.SnapshotWriter;
 import io.muster.master.snapshot.BackgroundSnapshot;
 import io.muster.master.snapshot.SnapshotCounters;
 import io.muster.node.status.Counters;
+import io.muster.operations.progress.ProgressLine;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 

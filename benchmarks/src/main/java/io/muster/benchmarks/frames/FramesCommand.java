@@ -29,12 +29,6 @@ public final class FramesCommand implements MusterCommand
     @Mixin
     private JsonFileOption json;
 
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
     /** The JVM of the console may run without the optimizing compiler. */
     @Override
     public Optional<List<String>> ownJvm()

@@ -1,11 +1,11 @@
 package io.muster.benchmarks.idle;
 
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.metrics.ProcessMetrics;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.ProgressLine;
 
 import java.util.LinkedHashMap;
 import java.util.List;

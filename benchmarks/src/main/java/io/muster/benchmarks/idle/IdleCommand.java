@@ -43,12 +43,6 @@ public final class IdleCommand implements MusterCommand
     private JsonFileOption json;
 
     @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
-    @Override
     public Integer call()
     {
         final IdleBenchmark benchmark = new IdleBenchmark(seconds, settings);

@@ -1,15 +1,15 @@
 package io.muster.benchmarks.idle;
 
 import io.muster.console.Muster;
-import io.muster.console.cluster.AdminClient;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.PortBlock;
-import io.muster.console.remote.LocalAdminApi;
+import io.muster.console.local.LocalAdminApi;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.AdminClient;
+import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.PortBlock;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -60,12 +60,6 @@ public final class MasterCommand implements MusterCommand
     private JsonFileOption json;
 
     @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
-    @Override
     public Optional<List<String>> ownJvm()
     {
         return Optional.of(List.of());

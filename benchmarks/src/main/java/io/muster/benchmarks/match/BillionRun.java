@@ -5,10 +5,10 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.QueueChangedEncoder;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.report.LinePlot;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

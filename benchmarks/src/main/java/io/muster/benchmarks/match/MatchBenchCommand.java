@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.report.Templates;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,12 +59,6 @@ public final class MatchBenchCommand implements MusterCommand
     private JsonFileOption json;
 
     private final ProgressLine progress = new ProgressLine();
-
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
 
     @Override
     public Optional<List<String>> ownJvm()

@@ -11,11 +11,11 @@ import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.match.PlayerAttributes;
-import io.muster.console.cluster.MatchNodes;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.MatchNodes;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
 import org.HdrHistogram.Histogram;
 
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,9 @@
 package io.muster.benchmarks.play;
 
 import io.muster.benchmarks.CompilerTime;
-import io.muster.console.command.ProgressLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.muster.benchmarks.play;
 
 import io.muster.client.Trust;
-import io.muster.console.local.FileTrees;
 import io.muster.node.disk.DurableFiles;
+import io.muster.operations.local.FileTrees;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.benchmarks.CompilerTime;
 import io.muster.benchmarks.idle.TemporaryServer;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.muster.benchmarks.play;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.muster.benchmarks.play;
 
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.ProcessKind;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;

@@ -1,13 +1,13 @@
 package io.muster.benchmarks.play;
 
 import io.muster.codecs.NodeKind;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.capture.CaptureRing;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,11 +6,11 @@ import io.muster.benchmarks.idle.TemporaryServer;
 import io.muster.client.ClientSettings;
 import io.muster.client.SessionNode;
 import io.muster.console.Muster;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.ForegroundProcess;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
+import io.muster.console.command.ForegroundProcess;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -11,10 +11,10 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.muster.benchmarks.play;
 
 import io.muster.benchmarks.idle.TemporaryServer;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.FrontProcess;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.FrontProcess;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.IOException;
 import java.nio.file.Files;

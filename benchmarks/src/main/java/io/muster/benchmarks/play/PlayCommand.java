@@ -105,12 +105,6 @@ public final class PlayCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
     /** The players share the processors with the server, so they need the optimizing compiler too. */
     @Override
     public Optional<List<String>> ownJvm()

@@ -1,7 +1,7 @@
 package io.muster.benchmarks.play;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.muster.benchmarks.store;
 
 import io.muster.codecs.world.NameKey;
 import io.muster.codecs.world.SlotTable;
-import io.muster.console.command.ProgressLine;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

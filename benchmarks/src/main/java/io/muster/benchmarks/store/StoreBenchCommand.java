@@ -7,7 +7,7 @@ import io.muster.benchmarks.calls.GrantBenchmark;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.command.ProgressLine;
+import io.muster.operations.progress.ProgressLine;
 import io.muster.world.sql.LocalPostgres;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
@@ -62,12 +62,6 @@ public final class StoreBenchCommand implements MusterCommand
 
     @Mixin
     private JsonFileOption json;
-
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
 
     @Override
     public Optional<List<String>> ownJvm()

@@ -2,14 +2,14 @@ package io.muster.benchmarks.store;
 
 import io.muster.client.Player;
 import io.muster.codecs.world.SlotTable;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.game.GameType;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.ProgressLine;
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;

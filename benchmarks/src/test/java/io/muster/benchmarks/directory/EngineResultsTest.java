@@ -2,8 +2,8 @@ package io.muster.benchmarks.directory;
 
 import io.muster.benchmarks.directory.engine.EngineKind;
 import io.muster.benchmarks.directory.report.EngineMeasurements;
-import io.muster.console.command.ProgressLine;
 import io.muster.node.error.CodedException;
+import io.muster.operations.progress.ProgressLine;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.muster.benchmarks.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.command.ProgressLine;
+import io.muster.operations.progress.ProgressLine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

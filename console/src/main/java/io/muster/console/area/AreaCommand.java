@@ -1,11 +1,11 @@
 package io.muster.console.area;
 
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.remote.ListingOptions;
 import io.muster.console.world.ReasonOption;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

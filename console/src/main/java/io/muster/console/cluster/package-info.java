@@ -1,11 +1,2 @@
-/**
- * A running cluster as commands and the admin API see it, whether it is near or far.
- * <pre>
- *   command ──► ClusterOption ──► Cluster ─┬─────────────────────────────────┬─► DirectCluster ──► status pages
- *                                          └─► RemoteCluster ──► admin API ──┘
- * </pre>
- * Requests and replies have the JSON of the admin API's contract on both ways. Nothing here depends on a command.
- * <p>
- * A command uses its objects on one thread. The threads of the admin API share one {@code DirectCluster}.
- */
+/** The options that select a cluster, and its overview. Owned by the thread of the command. */
 package io.muster.console.cluster;

@@ -7,9 +7,9 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.ServiceLoader;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Finds the commands of all modules, and gives them the same help layout and the same checks. */
 public final class CommandRegistry
@@ -22,25 +22,18 @@ public final class CommandRegistry
     }
 
     /**
-     * Adds the commands on the class path to the main command. The console's own come first, the others by name.
+     * Adds the commands on the class path to the main command.
      *
      * @param arguments that will be parsed. If the first one names a command, only that one is added, since reading the
      *                  annotations of all delays a short command.
      */
     public static CommandLine addTo(final CommandLine main, final String... arguments)
     {
-        final List<MusterCommand> all = ServiceLoader.load(MusterCommand.class).stream()
-            .map(ServiceLoader.Provider::get)
-            .sorted(Comparator.comparing(CommandRegistry::sortKey))
-            .toList();
+        final List<ListedCommand> all = ListedCommand.all();
         final int name = arguments.length > 1 && arguments[0].equals("help") ? 1 : 0;
-        final List<MusterCommand> named = all.stream().filter((command) -> arguments.length > 0 &&
-            !(command instanceof CompletionCommand) && arguments[name].equals(firstWord(command))).toList();
-        final List<MusterCommand> found = named.isEmpty() ? all : named;
-        found.stream().filter((command) -> command.parent().isEmpty())
-            .forEach((command) -> main.addSubcommand(command));
-        found.stream().filter((command) -> !command.parent().isEmpty())
-            .forEach((command) -> main.getSubcommands().get(command.parent()).addSubcommand(command));
+        final List<ListedCommand> named = all.stream().filter((command) -> arguments.length > 0 &&
+            !command.firstWord().equals("completion") && arguments[name].equals(command.firstWord())).toList();
+        add(main, named.isEmpty() ? all : named);
         main.addSubcommand(new HelpCommand());
         complete(main);
         main.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
@@ -50,16 +43,24 @@ public final class CommandRegistry
         return main.setExpandAtFiles(false).setUsageHelpWidth(WIDTH);
     }
 
-    private static String firstWord(final MusterCommand command)
+    /** Subcommands come from several modules, so they are added after their parents, in the order of their names. */
+    private static void add(final CommandLine main, final List<ListedCommand> commands)
     {
-        return command.parent().isEmpty() ? command.getClass().getAnnotation(Command.class).name() : command.parent();
-    }
-
-    /** The sort is stable, so the console's own commands keep the order of their services file. */
-    private static String sortKey(final MusterCommand command)
-    {
-        return command.getClass().getPackageName().startsWith("io.muster.console") ? "" :
-            command.getClass().getAnnotation(Command.class).name();
+        final Map<String, Map<String, MusterCommand>> byParent = new TreeMap<>();
+        for (final ListedCommand listed : commands)
+        {
+            final MusterCommand command = listed.create();
+            final String name = command.getClass().getAnnotation(Command.class).name();
+            if (name.equals(listed.firstWord()))
+            {
+                main.addSubcommand(command);
+            }
+            else
+            {
+                byParent.computeIfAbsent(listed.firstWord(), (parent) -> new TreeMap<>()).put(name, command);
+            }
+        }
+        byParent.forEach((parent, below) -> below.values().forEach(main.getSubcommands().get(parent)::addSubcommand));
     }
 
     private static void complete(final CommandLine command)

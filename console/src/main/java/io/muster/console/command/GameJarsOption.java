@@ -1,11 +1,10 @@
 package io.muster.console.command;
 
-import io.muster.node.error.ErrorCode;
 import io.muster.node.text.JarList;
+import io.muster.server.project.JarGameNames;
 import picocli.CommandLine.Option;
 
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,7 +24,7 @@ public final class GameJarsOption
     /** Returns the value of the setting {@code game.jars}; empty without jars. */
     public String setting()
     {
-        JarList.rejoined(jars).forEach(GameJarsOption::requireReadable);
+        JarList.rejoined(jars).forEach(JarGameNames::requireReadable);
         return JarList.textOf(JarList.rejoined(jars).stream().map((jar) -> jar.toAbsolutePath().normalize()).toList());
     }
 
@@ -44,14 +43,6 @@ public final class GameJarsOption
             out.println("Warning: " + jar + " lacks classes that its games use: " +
                 missing.stream().limit(MISSING_SHOWN_MAX).collect(Collectors.joining(", ")) +
                 ". Bundle the libraries into the jar, as the project of `muster new` does.");
-        }
-    }
-
-    static void requireReadable(final Path jar)
-    {
-        if (!Files.isReadable(jar))
-        {
-            throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.muster.console.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -92,19 +90,6 @@ public final class JsonFileOption
         catch (final IOException ex)
         {
             throw unwritable(file, ex);
-        }
-    }
-
-    /** Returns JSON with line breaks and indentation. */
-    public static String pretty(final JsonNode node)
-    {
-        try
-        {
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(node);
-        }
-        catch (final JsonProcessingException ex)
-        {
-            throw new IllegalStateException(ex);
         }
     }
 

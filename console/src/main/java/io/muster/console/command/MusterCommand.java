@@ -6,17 +6,11 @@ import java.util.concurrent.Callable;
 
 /**
  * A subcommand of {@code ./muster}: a class with picocli's annotations that returns the exit status. A module lists its
- * commands in {@code META-INF/services/io.muster.console.command.MusterCommand}. The console adds the layout of the
- * help page, {@code --help} and {@code --version}.
+ * commands as {@link ListedCommand} describes. The console adds the layout of the help page,
+ * {@code --help} and {@code --version}.
  */
 public interface MusterCommand extends Callable<Integer>
 {
-    /** Returns the parent command, such as {@code bench}; empty for a direct subcommand of {@code muster}. */
-    default String parent()
-    {
-        return "";
-    }
-
     /**
      * Returns the flags of a separate JVM for this command, or empty to run it in the console's process. A command uses
      * its own JVM when it needs more memory or speed than the console's, which is tuned for a fast start.

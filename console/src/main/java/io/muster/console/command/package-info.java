@@ -1,5 +1,5 @@
 /**
- * The common parts of all commands of {@code ./muster}: their interface, ranges of options, the {@code --json} file and
- * progress output. Used by the thread that runs the command; a WaitNotice prints from a thread of its own.
+ * The common parts of all commands of {@code ./muster}: their interface and list, ranges of options, and the {@code
+ * --json} file. Used by the thread that runs the command.
  */
 package io.muster.console.command;

@@ -5,15 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
 import io.muster.codecs.world.ServiceCalls;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.ArgumentChecks;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.find.CrashReader;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.find.CrashReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,7 +71,7 @@ public final class CrashesCommand implements MusterCommand
         {
             final ObjectNode root = JsonNodeFactory.instance.objectNode();
             root.putArray("found").addAll(crashes);
-            out.println(JsonFileOption.pretty(root));
+            out.println(root.toPrettyString());
             return 0;
         }
         crashes.forEach((crash) -> out.println(textOf(crash) + System.lineSeparator()));

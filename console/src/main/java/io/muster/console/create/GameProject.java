@@ -2,6 +2,7 @@ package io.muster.console.create;
 
 import io.muster.node.BuildVersion;
 import io.muster.node.disk.DurableFiles;
+import io.muster.server.project.ClientLanguage;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,9 @@
 package io.muster.console.create;
 
-import io.muster.console.command.JarGameNames;
 import io.muster.console.command.MusterCommand;
 import io.muster.node.error.ErrorCode;
+import io.muster.server.project.ClientLanguage;
+import io.muster.server.project.JarGameNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -1,12 +1,12 @@
 package io.muster.console.demo;
 
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.remote.LocalAdminApi;
+import io.muster.console.local.LocalAdminApi;
 import io.muster.node.error.CodedException;
 import io.muster.node.status.AccessToken;
+import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.LocalCluster;
 
 import java.nio.file.Path;
 import java.util.Map;

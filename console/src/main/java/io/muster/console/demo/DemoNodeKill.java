@@ -1,8 +1,8 @@
 package io.muster.console.demo;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.function.Consumer;
 

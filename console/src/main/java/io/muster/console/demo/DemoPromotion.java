@@ -1,11 +1,11 @@
 package io.muster.console.demo;
 
-import io.muster.console.PlayerSimulationThread;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.leader.LeaderChangeRequest;
+import io.muster.console.load.PlayerSimulationThread;
 import io.muster.node.error.CodedException;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.leader.LeaderChangeRequest;
 
 import java.time.Duration;
 import java.util.Locale;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Collects a script for each user of a capture. The scripts are held in memory, so that no player waits for a disk. */
-public final class CaptureScripts
+final class CaptureScripts
 {
     /** A capture whose scripts need more memory is rejected. */
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
@@ -25,14 +25,14 @@ public final class CaptureScripts
     private long bytes;
 
     /** @param durationMaxNs time of the run at which the scripts are cut off. */
-    public CaptureScripts(final double speed, final long durationMaxNs)
+    CaptureScripts(final double speed, final long durationMaxNs)
     {
         this.speed = speed;
         this.durationMaxNs = durationMaxNs;
     }
 
     /** Returns the script of a user, moved to the time of a frame; null if that is after the end of the run. */
-    public UserScript at(final long timeNs, final long userId)
+    UserScript at(final long timeNs, final long userId)
     {
         firstNs = users.isEmpty() ? timeNs : firstNs;
         final long offsetNs = (long)((timeNs - firstNs) / speed);
@@ -59,7 +59,7 @@ public final class CaptureScripts
      *
      * @throws io.muster.node.error.CodedException CAPTURE_UNPLAYABLE if no user takes a seat.
      */
-    public void applyTo(final PlayerSimulationSettings settings)
+    void applyTo(final PlayerSimulationSettings settings)
     {
         settings.scripts = users.values().stream().map(UserScript::finish).toList();
         settings.players = users.size();

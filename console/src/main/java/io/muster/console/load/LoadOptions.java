@@ -5,7 +5,6 @@ import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.client.simulation.load.LoadProfile;
 import io.muster.console.command.OptionRange;
 import io.muster.match.expression.Values;
-import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -14,7 +13,6 @@ import picocli.CommandLine.Spec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 
 /** The options of {@code bots} that shape the load over time. */
@@ -89,9 +87,7 @@ public final class LoadOptions
         }
         DECIDED_BY_CAPTURE.forEach((option) -> reject(option, "cannot be combined with --from-capture"));
         final CaptureScripts scripts = new CaptureScripts(speed, durationNs(SECONDS_MAX));
-        ServiceLoader.load(CaptureSource.class).findFirst()
-            .orElseThrow(() -> ErrorCode.CAPTURE_UNPLAYABLE.exception("this installation has no replay tools"))
-            .read(captures, scripts);
+        new CapturedPlayers().read(captures, scripts);
         scripts.applyTo(settings);
     }
 

@@ -5,8 +5,8 @@ import io.muster.console.command.JsonFileOption;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadRun;
-import io.muster.console.local.LocalCluster;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalCluster;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;

@@ -36,12 +36,6 @@ public final class SumReportsCommand implements MusterCommand
     private Path file;
 
     @Override
-    public String parent()
-    {
-        return "bots";
-    }
-
-    @Override
     public Integer call()
     {
         final LoadRun sum = LoadRun.sum(parts.stream().map(ReportPage::read).flatMap(List::stream).toList());

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Builds the script of one user from its captured frames. Frames that were sent again count once. Seats are taken from
  * the replies, so a match and an instance whose creator is not in the capture can be repeated too.
  */
-public final class UserScript
+final class UserScript
 {
     private static final byte[] NO_BYTES = {};
     private static final long NONE = -1;
@@ -45,7 +45,7 @@ public final class UserScript
     }
 
     /** Records a login or a resume. */
-    public void onWelcome()
+    void onWelcome()
     {
         if (frames > 1)
         {
@@ -54,7 +54,7 @@ public final class UserScript
     }
 
     /** Records a create, or a join with neither attributes nor parameters. */
-    public void onSeatRequested(
+    void onSeatRequested(
         final Map<String, String> words, final Map<String, Long> numbers, final byte[] parameters, final byte[] data)
     {
         options = InstanceOptions.DEFAULT.parameters(parameters).joinData(data);
@@ -65,7 +65,7 @@ public final class UserScript
     }
 
     /** @param isMatch true if the seat is no reply to a request. */
-    public void onSeatGranted(
+    void onSeatGranted(
         final long seq, final long grantedId, final String gameType, final int seatsMax, final boolean isMatch)
     {
         if (seq > eventSeq)
@@ -84,7 +84,7 @@ public final class UserScript
     }
 
     /** Records the end of a seat, for any reason. */
-    public void onSeatClosed(final long seq, final long closedId)
+    void onSeatClosed(final long seq, final long closedId)
     {
         if (seq > eventSeq && closedId == instanceId && instanceId != 0)
         {
@@ -95,7 +95,7 @@ public final class UserScript
     }
 
     /** Records an input, if the capture has the start of its seat. */
-    public void onInput(final long toInstanceId, final long seq, final byte[] payload)
+    void onInput(final long toInstanceId, final long seq, final byte[] payload)
     {
         if (toInstanceId == instanceId && seq > inputSeq)
         {
@@ -105,7 +105,7 @@ public final class UserScript
     }
 
     /** @throws IllegalArgumentException if the game type is invalid. */
-    public void onFind(final String gameType, final int instancesMax)
+    void onFind(final String gameType, final int instancesMax)
     {
         GameTypes.bytesOf(gameType);
         final int limit = Math.max(1, Math.min(Player.FOUND_MAX, instancesMax));
@@ -113,7 +113,7 @@ public final class UserScript
     }
 
     /** Records a query for the state of the user. */
-    public void onDescribe()
+    void onDescribe()
     {
         add(ScriptStep.of(atNs, ScriptAction.DESCRIBE));
     }

@@ -2,8 +2,8 @@ package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.cluster.QueueRows;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.QueueRows;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -2,12 +2,12 @@ package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.match.report.Explainer;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,9 +1,9 @@
 package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.ClusterCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

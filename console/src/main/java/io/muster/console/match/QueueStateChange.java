@@ -1,8 +1,8 @@
 package io.muster.console.match;
 
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.Cluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,8 +1,7 @@
 package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.command.JsonFileOption;
-import io.muster.console.find.TextTable;
+import io.muster.operations.find.TextTable;
 
 import java.io.PrintWriter;
 import java.util.List;
@@ -35,6 +34,6 @@ final class QueueText
 
     static String json(final Object value)
     {
-        return JsonFileOption.pretty(JSON.valueToTree(value));
+        return JSON.valueToTree(value).toPrettyString();
     }
 }

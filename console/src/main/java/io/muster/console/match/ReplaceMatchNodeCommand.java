@@ -1,10 +1,10 @@
 package io.muster.console.match;
 
-import io.muster.console.cluster.BegunOperation;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.ProgressLine;
+import io.muster.operations.cluster.BegunOperation;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,11 +1,11 @@
 package io.muster.console.match;
 
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.operate.Operation;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,7 +1,7 @@
 package io.muster.console.remote;
 
-import io.muster.console.cluster.RecordSearch;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.RecordSearch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

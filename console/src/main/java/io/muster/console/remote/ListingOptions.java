@@ -1,8 +1,8 @@
 package io.muster.console.remote;
 
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.cluster.RecordSearch;
 import io.muster.console.command.OptionRange;
+import io.muster.operations.cluster.RecordSearch;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -1,10 +1,9 @@
 package io.muster.console.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.operate.Confirmation;
+import io.muster.operations.cluster.Cluster;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -41,6 +40,6 @@ public final class RemovalOptions
             return;
         }
         final JsonNode operation = options.cluster().begin(Cluster.change(kind, target, reason)).operation().row();
-        out.println(isJson ? JsonFileOption.pretty(operation) : done);
+        out.println(isJson ? operation.toPrettyString() : done);
     }
 }

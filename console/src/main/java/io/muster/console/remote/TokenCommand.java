@@ -2,16 +2,16 @@ package io.muster.console.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.muster.console.cluster.AdminClient;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.ArgumentChecks;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.find.TextTable;
-import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.LocalAdminApi;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.AdminClient;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.find.TextTable;
+import io.muster.operations.local.BackgroundCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -119,7 +119,7 @@ public final class TokenCommand implements MusterCommand
     {
         if (isJson)
         {
-            out.println(JsonFileOption.pretty(reply));
+            out.println(reply.toPrettyString());
         }
         else if (action == Action.list)
         {

@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
 
 import java.util.ArrayList;
 import java.util.List;

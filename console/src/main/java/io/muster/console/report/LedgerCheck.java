@@ -2,9 +2,9 @@ package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.client.simulation.account.CoinCounts;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.match.TicketCounts;
-import io.muster.console.local.LocalNode;
+import io.muster.operations.local.LocalNode;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.muster.console.rules;
 
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +31,7 @@ public final class ImportRulesCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        spec.commandLine().getOut().println(JsonFileOption.pretty(RuleFiles.read(file, spec).json.get("ruleSet")));
+        spec.commandLine().getOut().println(RuleFiles.read(file, spec).json.get("ruleSet").toPrettyString());
         return 0;
     }
 }

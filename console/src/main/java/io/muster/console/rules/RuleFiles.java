@@ -1,6 +1,5 @@
 package io.muster.console.rules;
 
-import io.muster.console.command.ProgressLine;
 import io.muster.match.json.JsonDocument;
 import io.muster.match.json.Notes;
 import io.muster.match.language.QueueDefinition;
@@ -11,6 +10,7 @@ import io.muster.match.offline.TicketFile;
 import io.muster.match.ticket.AttributeUsage;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 import java.io.IOException;

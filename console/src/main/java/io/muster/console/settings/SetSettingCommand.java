@@ -1,12 +1,11 @@
 package io.muster.console.settings;
 
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.operate.Confirmation;
-import io.muster.console.operate.Operation;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.operate.Operation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,7 +71,7 @@ public final class SetSettingCommand implements MusterCommand
         final Operation change = cluster.run(Cluster.change("change-setting", name, reason).put("value", value));
         final String before = options.isRemote() ? "" : "; it was " + change.text("phase").split(" -> ")[0];
         spec.commandLine().getOut()
-            .println(isJson ? JsonFileOption.pretty(change.row()) : name + " is now " + value + before + ".");
+            .println(isJson ? change.row().toPrettyString() : name + " is now " + value + before + ".");
         return 0;
     }
 

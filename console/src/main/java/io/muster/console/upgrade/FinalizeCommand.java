@@ -1,11 +1,11 @@
 package io.muster.console.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.operate.Confirmation;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

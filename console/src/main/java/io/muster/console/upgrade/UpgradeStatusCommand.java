@@ -2,11 +2,11 @@ package io.muster.console.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.find.TextTable;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.find.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

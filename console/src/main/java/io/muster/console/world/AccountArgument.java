@@ -3,11 +3,11 @@ package io.muster.console.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.world.NameKey;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.world.WorldCall;
-import io.muster.console.find.IdOrName;
-import io.muster.console.operate.OperationText;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.world.WorldCall;
+import io.muster.operations.find.IdOrName;
+import io.muster.operations.operate.OperationText;
 import picocli.CommandLine.Parameters;
 
 import java.util.List;

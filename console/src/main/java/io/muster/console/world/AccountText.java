@@ -2,15 +2,15 @@ package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.operate.OperationText;
+import io.muster.operations.operate.OperationText;
 
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
 
-import static io.muster.console.operate.OperationText.printable;
 import static io.muster.console.world.WorldText.section;
 import static io.muster.console.world.WorldText.table;
 import static io.muster.console.world.WorldText.time;
+import static io.muster.operations.operate.OperationText.printable;
 
 /** Prints the replies about accounts for people. */
 final class AccountText

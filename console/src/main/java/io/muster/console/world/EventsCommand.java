@@ -1,9 +1,9 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.world.WorldCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

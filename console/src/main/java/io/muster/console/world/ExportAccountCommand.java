@@ -1,9 +1,8 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.cluster.world.WorldCall;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.world.WorldCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +31,7 @@ final class ExportAccountCommand implements MusterCommand
     public Integer call()
     {
         final JsonNode export = options.call(WorldCall.EXPORT, reason.addTo(account.resolve(options)));
-        spec.commandLine().getOut().println(JsonFileOption.pretty(export));
+        spec.commandLine().getOut().println(export.toPrettyString());
         if (!export.path("isLedgerComplete").asBoolean())
         {
             final JsonNode ledger = export.path("ledger");

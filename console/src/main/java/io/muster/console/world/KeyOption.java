@@ -2,9 +2,9 @@ package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.world.WorldCall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.world.WorldCall;
 import picocli.CommandLine.Option;
 
 /** The key by which a repetition of a command is applied once. */

@@ -1,8 +1,8 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
 import picocli.CommandLine.Parameters;
 
 /** The parked owner that a command names. */

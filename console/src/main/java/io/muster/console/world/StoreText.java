@@ -10,9 +10,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.muster.console.operate.OperationText.printable;
 import static io.muster.console.world.WorldText.section;
 import static io.muster.console.world.WorldText.table;
+import static io.muster.operations.operate.OperationText.printable;
 
 /** Prints the replies about the store for people. */
 final class StoreText

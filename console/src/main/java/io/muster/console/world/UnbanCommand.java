@@ -1,7 +1,7 @@
 package io.muster.console.world;
 
-import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
+import io.muster.operations.cluster.world.WorldCall;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -2,14 +2,13 @@ package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.BegunOperation;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.cluster.world.WorldCall;
-import io.muster.console.command.JsonFileOption;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.operate.Confirmation;
-import io.muster.console.operate.Operation;
+import io.muster.operations.cluster.BegunOperation;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.world.WorldCall;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -73,7 +72,7 @@ final class WorldOptions
     {
         if (isJson)
         {
-            spec.commandLine().getOut().println(JsonFileOption.pretty(reply));
+            spec.commandLine().getOut().println(reply.toPrettyString());
         }
         else
         {

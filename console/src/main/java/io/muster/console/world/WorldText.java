@@ -3,7 +3,7 @@ package io.muster.console.world;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.TextTable;
+import io.muster.operations.find.TextTable;
 
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-import static io.muster.console.operate.OperationText.printable;
+import static io.muster.operations.operate.OperationText.printable;
 
 /** Prints values of world nodes. Players choose some of them, so no control character reaches the terminal. */
 final class WorldText

@@ -2,7 +2,6 @@ package io.muster.console.report;
 
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.match.TicketCounts;
-import io.muster.console.command.JsonFileOption;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -65,6 +64,6 @@ class VerdictTest
               "coinsLost" : 0,
               "coinsDuplicated" : 0,
               "verdict" : "ok"
-            }""", JsonFileOption.pretty(new Verdict(resultOf("ok"), List.of()).json()));
+            }""", new Verdict(resultOf("ok"), List.of()).json().toPrettyString());
     }
 }

@@ -1,6 +1,6 @@
 package io.muster.console.settings;
 
-import io.muster.console.cluster.Cluster;
+import io.muster.operations.cluster.Cluster;
 import org.junit.jupiter.api.Test;
 
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
-import io.muster.console.local.HostsFile;
-import io.muster.console.local.HostsFile.ListedNode;
-import io.muster.console.local.PortBlock;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.operations.local.HostsFile;
+import io.muster.operations.local.HostsFile.ListedNode;
+import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;

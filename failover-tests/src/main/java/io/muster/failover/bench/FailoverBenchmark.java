@@ -1,8 +1,8 @@
 package io.muster.failover.bench;
 
-import io.muster.console.command.ProgressLine;
 import io.muster.failover.bench.cluster.MusterCluster;
 import io.muster.failover.bench.cluster.RawAeronCluster;
+import io.muster.operations.progress.ProgressLine;
 
 /** Measures the failover of Muster and of raw Aeron Cluster, and checks the result against its targets. */
 final class FailoverBenchmark

@@ -53,12 +53,6 @@ public final class FailoverCommand implements MusterCommand
     private JsonFileOption json;
 
     @Override
-    public String parent()
-    {
-        return "bench";
-    }
-
-    @Override
     public Optional<List<String>> ownJvm()
     {
         return Optional.of(List.of());

@@ -1,8 +1,8 @@
 package io.muster.failover.bench;
 
-import io.muster.console.command.ProgressLine;
 import io.muster.failover.bench.cluster.BenchmarkCluster;
 import io.muster.failover.bench.cluster.RoundTimes;
+import io.muster.operations.progress.ProgressLine;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -3,13 +3,13 @@ package io.muster.failover.bench;
 import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.MasterLoad;
 import io.muster.benchmarks.ReplicaProcesses;
-import io.muster.console.command.ProgressLine;
 import io.muster.failover.bench.cluster.LoadFailure;
 import io.muster.failover.bench.cluster.LoadThread;
 import io.muster.failover.bench.cluster.MusterCluster;
 import io.muster.master.MasterNode;
 import io.muster.node.ProgressDeadline;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.progress.ProgressLine;
 import org.HdrHistogram.Histogram;
 
 import java.util.HashMap;

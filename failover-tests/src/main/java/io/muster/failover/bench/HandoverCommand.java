@@ -3,9 +3,9 @@ package io.muster.failover.bench;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.command.ProgressLine;
 import io.muster.failover.bench.cluster.MusterCluster;
 import io.muster.failover.bench.cluster.RawAeronCluster;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,12 +31,6 @@ public final class HandoverCommand implements MusterCommand
 
     @Mixin
     private JsonFileOption json;
-
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
 
     @Override
     public Optional<List<String>> ownJvm()

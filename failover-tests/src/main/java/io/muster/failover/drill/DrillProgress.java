@@ -1,8 +1,8 @@
 package io.muster.failover.drill;
 
-import io.muster.console.PlayerSimulationThread;
-import io.muster.console.command.ProgressLine;
+import io.muster.console.load.PlayerSimulationThread;
 import io.muster.console.report.StatusLine;
+import io.muster.operations.progress.ProgressLine;
 
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

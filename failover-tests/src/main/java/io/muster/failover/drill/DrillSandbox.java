@@ -1,11 +1,11 @@
 package io.muster.failover.drill;
 
 import io.muster.console.Muster;
-import io.muster.console.local.ForegroundProcess;
-import io.muster.console.local.JvmCommandLine;
+import io.muster.console.command.ForegroundProcess;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.SystemTool;
+import io.muster.operations.local.JvmCommandLine;
 import io.muster.world.sql.LocalPostgres;
 
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.muster.failover.drill;
 
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.datagram.BlockedDatagrams;
 import io.muster.failover.fault.datagram.HostileDatagrams;
@@ -60,6 +59,7 @@ import io.muster.failover.fault.store.KillWorldNodeWhileChatting;
 import io.muster.failover.fault.store.RestartWorldNodes;
 import io.muster.failover.fault.store.SinkOutage;
 import io.muster.failover.fault.version.DeployUnderPlay;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.muster.failover.drill;
 
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.operations.local.LocalNode;
 
 import java.util.LinkedHashMap;
 import java.util.List;

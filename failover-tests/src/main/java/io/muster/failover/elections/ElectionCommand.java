@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.command.ProgressLine;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,12 +44,6 @@ public final class ElectionCommand implements MusterCommand
 
     @Mixin
     private JsonFileOption json;
-
-    @Override
-    public String parent()
-    {
-        return "bench";
-    }
 
     @Override
     public Optional<List<String>> ownJvm()

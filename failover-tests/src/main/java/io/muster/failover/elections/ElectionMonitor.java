@@ -2,11 +2,11 @@ package io.muster.failover.elections;
 
 import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.MasterLoad;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.NodeStatus;
 import io.muster.node.NodeSettings;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;

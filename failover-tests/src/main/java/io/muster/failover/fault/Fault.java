@@ -3,9 +3,9 @@ package io.muster.failover.fault;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.load.run.ConcurrentRecorder;
-import io.muster.console.local.ClusterPlan;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.operations.local.ClusterPlan;
 
 import java.util.List;
 import java.util.Set;

@@ -3,12 +3,12 @@ package io.muster.failover.simulation;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.mutant.MutantRunner;
 import io.muster.failover.simulation.mutant.MutantRunner.MutantResult;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.JvmCommandLine;
 
 import java.io.PrintStream;
 import java.nio.file.Files;

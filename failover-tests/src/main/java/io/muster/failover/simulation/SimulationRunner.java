@@ -1,8 +1,8 @@
 package io.muster.failover.simulation;
 
 import io.muster.console.command.JsonFileOption;
-import io.muster.console.command.ProgressLine;
 import io.muster.failover.simulation.fault.SimulationPlan;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.muster.build.docs;
 
 import io.muster.console.Muster;
-import io.muster.console.local.ProcessKind;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.match.MatchNode;
 import io.muster.node.log.LogFormat;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.ProcessKind;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
 import io.muster.server.front.FrontNode;
@@ -138,7 +138,9 @@ class SettingsPageTest
     private static String settingsOfServer()
     {
         final Settings settings = Settings.of(null, SMALL_LIMITS);
-        new Server(settings, new ServerOptions(Path.of("data"), 20_000, Project.SAMPLES, Map.of(), System.out)).close();
+        new Server(settings,
+            new ServerOptions(Path.of("data"), 20_000, Project.SAMPLES, Map.of(), System.out, (flags) -> flags))
+            .close();
         return settings.toText().replaceAll("(?m)^(?!server\\.).*\\n", "");
     }
 

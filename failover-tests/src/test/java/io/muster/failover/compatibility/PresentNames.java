@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.admin.AdminCommand;
+import io.muster.admin.AdminServer;
 import io.muster.console.Muster;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Node;
 import io.muster.node.NodeProgram;
 import io.muster.node.log.LogFormat;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
 import io.muster.world.stream.EventType;
 import io.muster.world.web.ReadApiServer;
 import org.agrona.CloseHelper;
@@ -106,7 +106,7 @@ final class PresentNames
         final StringWriter settings = new StringWriter();
         Muster.run(new PrintWriter(settings), new PrintWriter(System.err), "admin", "--print-settings");
         settings.toString().lines().forEach((line) -> names.add("setting admin", line.split(" ")[0]));
-        try (InputStream in = AdminCommand.class.getResourceAsStream("openapi.yaml"))
+        try (InputStream in = AdminServer.class.getResourceAsStream("openapi.yaml"))
         {
             addApi("admin", JSON.valueToTree(new Yaml().<Object>load(in)));
         }

@@ -37,6 +37,11 @@ class ReleasedNamesTest
      */
     private static final String LITERAL = "literal";
 
+    /** The present sources of the modules whose code has moved since a list was frozen. */
+    private static final Map<String, List<String>> MOVED = Map.of(
+        "console", List.of("operations/src/main/java"),
+        "replay-tools", List.of("replay-tools/src/main/java", "console/src/main/java/io/muster/console/backup"));
+
     private static final Map<String, String> SOURCES = new HashMap<>();
     private static NameList present;
 
@@ -102,13 +107,14 @@ class ReleasedNamesTest
     private static boolean isPresent(final Name name)
     {
         return name.kind().equals(LITERAL) ?
-            SOURCES.computeIfAbsent(name.owner(), ReleasedNamesTest::sourcesOf).contains('"' + name.name() + '"') :
+            MOVED.getOrDefault(name.owner(), List.of(name.owner() + "/src/main/java")).stream().anyMatch((folder) ->
+                SOURCES.computeIfAbsent(folder, ReleasedNamesTest::sourcesOf).contains('"' + name.name() + '"')) :
             present.contains(name);
     }
 
-    private static String sourcesOf(final String module)
+    private static String sourcesOf(final String folder)
     {
-        try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java")))
+        try (Stream<Path> files = Files.walk(ROOT.resolve(folder)))
         {
             final StringBuilder text = new StringBuilder();
             for (final Path file : files.filter(Files::isRegularFile).toList())

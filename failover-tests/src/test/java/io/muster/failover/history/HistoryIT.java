@@ -1,12 +1,12 @@
 package io.muster.failover.history;
 
 import io.muster.build.FirstStart;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.history.record.Operation;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

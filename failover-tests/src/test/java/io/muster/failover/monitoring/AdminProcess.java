@@ -1,11 +1,11 @@
 package io.muster.failover.monitoring;
 
 import io.muster.console.Muster;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.ProcessKind;
 
 import java.nio.file.Path;
 import java.util.List;

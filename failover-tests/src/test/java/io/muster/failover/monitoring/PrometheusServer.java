@@ -2,10 +2,10 @@ package io.muster.failover.monitoring;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.NodeSpec;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.NodeSpec;
 
 import java.io.IOException;
 import java.net.URI;

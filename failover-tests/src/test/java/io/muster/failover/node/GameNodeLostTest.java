@@ -1,8 +1,8 @@
 package io.muster.failover.node;
 
 import io.muster.codecs.SeatReason;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

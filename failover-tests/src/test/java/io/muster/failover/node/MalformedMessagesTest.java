@@ -3,13 +3,13 @@ package io.muster.failover.node;
 import io.aeron.ExclusivePublication;
 import io.muster.benchmarks.LoadClient;
 import io.muster.codecs.StreamIds;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.peer.ForgedMessages;
 import io.muster.failover.fault.peer.ForgedMessages.ForgedMessage;
 import io.muster.failover.fault.peer.Stranger;
 import io.muster.node.MasterMembers;
 import io.muster.node.NodeSettings;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

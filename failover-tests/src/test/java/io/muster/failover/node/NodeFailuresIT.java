@@ -1,14 +1,14 @@
 package io.muster.failover.node;
 
 import io.muster.build.FirstStart;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.FailoverTest;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

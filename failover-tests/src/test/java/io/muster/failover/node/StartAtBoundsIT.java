@@ -1,8 +1,5 @@
 package io.muster.failover.node;
 
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
@@ -13,6 +10,9 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
 import io.muster.session.SessionNode;
 import io.muster.world.WorldNode;
 import org.junit.jupiter.api.Tag;

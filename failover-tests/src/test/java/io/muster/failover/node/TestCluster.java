@@ -7,10 +7,10 @@ import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
 import io.muster.client.state.Identity;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.muster.failover.operate;
 
-import io.muster.console.local.PortBlock;
 import io.muster.node.Await;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.operations.local.PortBlock;
 import io.muster.server.project.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

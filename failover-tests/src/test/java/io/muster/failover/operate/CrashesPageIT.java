@@ -1,11 +1,11 @@
 package io.muster.failover.operate;
 
-import io.muster.console.local.PortBlock;
-import io.muster.console.remote.LocalAdminApi;
+import io.muster.console.local.LocalAdminApi;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.shared.Puppet;
 import io.muster.failover.shared.PuppetJar;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

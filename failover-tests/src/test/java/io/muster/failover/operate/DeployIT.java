@@ -1,14 +1,14 @@
 package io.muster.failover.operate;
 
 import io.muster.build.FirstStart;
-import io.muster.console.local.PortBlock;
-import io.muster.console.remote.LocalAdminApi;
+import io.muster.console.local.LocalAdminApi;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpCaller;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

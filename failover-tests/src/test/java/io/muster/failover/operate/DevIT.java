@@ -1,10 +1,10 @@
 package io.muster.failover.operate;
 
 import com.microsoft.playwright.Page;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.PortBlock;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

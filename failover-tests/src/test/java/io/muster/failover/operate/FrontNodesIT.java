@@ -1,14 +1,14 @@
 package io.muster.failover.operate;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.ScenarioRun;
 import io.muster.failover.sdk.Sdks;
 import io.muster.failover.shared.TavernJar;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,15 +1,15 @@
 package io.muster.failover.operate;
 
 import io.muster.client.account.Credential;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.PortBlock;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.game.typed.wire.Mirror;
 import io.muster.node.Await;
 import io.muster.node.status.HttpCaller;
+import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;

@@ -1,9 +1,9 @@
 package io.muster.failover.operate;
 
 import io.muster.build.FirstStart;
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.PortBlock;
 import io.muster.failover.shared.PuppetJar;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;

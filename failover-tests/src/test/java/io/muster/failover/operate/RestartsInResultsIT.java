@@ -2,15 +2,15 @@ package io.muster.failover.operate;
 
 import io.muster.codecs.OperationKind;
 import io.muster.console.Muster;
-import io.muster.console.cluster.DirectCluster;
-import io.muster.console.command.WaitNotice;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationTarget;
+import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationTarget;
+import io.muster.operations.progress.WaitNotice;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,15 +1,15 @@
 package io.muster.failover.operate;
 
 import io.muster.build.FirstStart;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.OperationClient;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.upgrade.NextRelease;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.OperationClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -1,12 +1,12 @@
 package io.muster.failover.operate;
 
 import com.sun.net.httpserver.HttpServer;
-import io.muster.console.local.PortBlock;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.Sdks;
 import io.muster.failover.shared.TavernJar;
+import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.muster.failover.operate;
 
-import io.muster.console.local.PortBlock;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 import io.muster.node.tls.PemFile;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

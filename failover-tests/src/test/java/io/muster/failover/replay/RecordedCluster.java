@@ -2,13 +2,13 @@ package io.muster.failover.replay;
 
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.console.PlayerSimulationThread;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
+import io.muster.console.load.PlayerSimulationThread;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.IoUtil;
 
 import java.io.IOException;

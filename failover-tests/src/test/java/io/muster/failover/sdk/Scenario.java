@@ -1,10 +1,10 @@
 package io.muster.failover.sdk;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Assumptions;
 
 import java.io.IOException;

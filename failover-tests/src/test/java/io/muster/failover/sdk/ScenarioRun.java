@@ -1,8 +1,8 @@
 package io.muster.failover.sdk;
 
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package io.muster.failover.sdk;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.sdk.declared.DeclaredRun;
 import io.muster.failover.sdk.declared.ReleasedMirror;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Assumptions;
 
 import java.io.IOException;

@@ -8,10 +8,10 @@ import io.muster.client.account.Credential;
 import io.muster.client.call.CallRefusedException;
 import io.muster.codecs.GuildAdmission;
 import io.muster.codecs.RefusalCode;
-import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.AdminClient;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

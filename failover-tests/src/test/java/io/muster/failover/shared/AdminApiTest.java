@@ -2,8 +2,8 @@ package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.client.PlayerState;
-import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
+import io.muster.operations.cluster.AdminClient;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,9 +1,9 @@
 package io.muster.failover.shared;
 
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.operate.Operator;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

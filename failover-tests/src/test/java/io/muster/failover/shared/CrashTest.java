@@ -1,8 +1,8 @@
 package io.muster.failover.shared;
 
 import io.muster.client.request.InstanceOptions;
-import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
+import io.muster.operations.cluster.AdminClient;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 

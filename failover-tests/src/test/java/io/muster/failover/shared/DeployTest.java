@@ -1,13 +1,13 @@
 package io.muster.failover.shared;
 
 import io.muster.codecs.OperationKind;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationTarget;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
 import io.muster.node.Await;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationTarget;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;

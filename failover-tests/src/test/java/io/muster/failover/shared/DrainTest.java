@@ -1,8 +1,8 @@
 package io.muster.failover.shared;
 
 import io.muster.client.PlayerState;
-import io.muster.console.local.LocalNode;
 import io.muster.failover.node.TestPlayer;
+import io.muster.operations.local.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;

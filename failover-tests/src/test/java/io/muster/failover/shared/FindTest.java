@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.FoundInstance;
 import io.muster.client.InstanceFilter;
 import io.muster.codecs.RefusalCode;
-import io.muster.console.find.RecordFinder;
-import io.muster.console.find.RecordQuery;
-import io.muster.console.find.Replicas;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
+import io.muster.operations.find.RecordFinder;
+import io.muster.operations.find.RecordQuery;
+import io.muster.operations.find.Replicas;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

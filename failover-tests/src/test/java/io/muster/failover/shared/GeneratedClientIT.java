@@ -1,7 +1,7 @@
 package io.muster.failover.shared;
 
 import io.muster.client.request.InstanceOptions;
-import io.muster.console.remote.LocalAdminApi;
+import io.muster.console.local.LocalAdminApi;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;

@@ -1,9 +1,9 @@
 package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,10 +1,10 @@
 package io.muster.failover.shared;
 
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 

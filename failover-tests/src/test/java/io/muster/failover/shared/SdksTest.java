@@ -1,7 +1,6 @@
 package io.muster.failover.shared;
 
 import io.muster.build.docs.PageSample;
-import io.muster.console.local.FileTrees;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.conversation.PlantedFault;
 import io.muster.failover.conversation.RunnerReport;
@@ -10,6 +9,7 @@ import io.muster.failover.sdk.Driver;
 import io.muster.failover.sdk.Scenario;
 import io.muster.failover.sdk.Sdks;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.FileTrees;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -9,12 +9,12 @@ import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.match.PlayerAttributes;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.failover.operate.StudioProject;
 import io.muster.node.Await;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
 import java.net.URL;

@@ -1,11 +1,11 @@
 package io.muster.failover.shared;
 
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
 import java.nio.file.Files;

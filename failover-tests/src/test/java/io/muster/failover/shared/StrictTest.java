@@ -1,11 +1,11 @@
 package io.muster.failover.shared;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

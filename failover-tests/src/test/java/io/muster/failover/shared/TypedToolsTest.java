@@ -1,9 +1,9 @@
 package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.cluster.AdminClient;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
+import io.muster.operations.cluster.AdminClient;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;

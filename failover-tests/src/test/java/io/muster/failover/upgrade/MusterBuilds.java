@@ -1,9 +1,9 @@
 package io.muster.failover.upgrade;
 
 import io.muster.console.Muster;
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.MusterProcess;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.JvmCommandLine;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.muster.failover.upgrade;
 
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.console.Muster;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.ProcessKind;
 import io.muster.master.MasterMemory;
 import io.muster.node.BuildVersion;
 import io.muster.node.machine.ClassCache;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.IoUtil;
 
 import java.io.ByteArrayOutputStream;

@@ -1,11 +1,11 @@
 package io.muster.failover.upgrade;
 
 import io.muster.codecs.RefusalCode;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.simulation.Simulation;
 import io.muster.failover.simulation.SimulationFocus;
 import io.muster.master.engine.Engine;
+import io.muster.operations.local.JvmCommandLine;
 import io.muster.replay.build.BuildLoader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

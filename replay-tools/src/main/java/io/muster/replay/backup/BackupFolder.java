@@ -1,8 +1,8 @@
 package io.muster.replay.backup;
 
-import io.muster.console.local.FileTrees;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.FileTrees;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A directory with one subdirectory for each backup, named by its time. Names with {@code .partial} are incomplete. */
-final class BackupFolder
+public final class BackupFolder
 {
     private static final String PARTIAL = ".partial";
     private static final DateTimeFormatter NAME =
@@ -29,24 +29,24 @@ final class BackupFolder
 
     private final Path dir;
 
-    BackupFolder(final Path dir)
+    public BackupFolder(final Path dir)
     {
         this.dir = dir;
     }
 
-    Path dir()
+    public Path dir()
     {
         return dir;
     }
 
     /** Returns the complete backups, oldest first. */
-    List<Path> backups()
+    public List<Path> backups()
     {
         return list((name) -> !name.endsWith(PARTIAL));
     }
 
     /** Returns the newest backup. @throws io.muster.node.error.CodedException NO_BACKUP. */
-    Path newest()
+    public Path newest()
     {
         final List<Path> backups = backups();
         if (backups.isEmpty())
@@ -74,7 +74,7 @@ final class BackupFolder
     }
 
     /** Work that reads and writes files. */
-    interface FileWork<T>
+    public interface FileWork<T>
     {
         T run() throws IOException;
     }
@@ -84,7 +84,7 @@ final class BackupFolder
      *
      * @throws io.muster.node.error.CodedException BACKUP_RUNNING, FILE_UNWRITABLE.
      */
-    <T> T locked(final FileWork<T> work)
+    public <T> T locked(final FileWork<T> work)
     {
         try
         {
@@ -159,7 +159,7 @@ final class BackupFolder
     }
 
     /** Deletes a backup. It first loses its name, so that a half deleted one is never taken for a damaged one. */
-    void delete(final Path backup)
+    public void delete(final Path backup)
     {
         try
         {

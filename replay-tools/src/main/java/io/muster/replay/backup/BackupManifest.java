@@ -1,7 +1,6 @@
 package io.muster.replay.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.muster.console.command.JsonFileOption;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
@@ -31,7 +30,7 @@ import static io.muster.node.text.PlainJson.JSON;
  * @param digestTime   time of the log at that position.
  * @param bytes        size of all files.
  */
-record BackupManifest(
+public record BackupManifest(
     String build,
     int schema,
     String historyId,
@@ -50,13 +49,13 @@ record BackupManifest(
     private static final String HASH_NAME = "backup.json.sha256";
 
     /** Returns the names of the SQLite databases in the backup. */
-    List<String> databases()
+    public List<String> databases()
     {
         return files.stream().filter(BackupFile::isDatabase).map(BackupFile::name).toList();
     }
 
     /** Returns the names of the files of ratings in the backup. */
-    List<String> ratings()
+    public List<String> ratings()
     {
         return files.stream().filter(BackupFile::isRatings).map(BackupFile::name).toList();
     }
@@ -64,7 +63,7 @@ record BackupManifest(
     /** Writes the description. Call this last. */
     void write(final Path backup) throws IOException
     {
-        final byte[] text = JsonFileOption.pretty(JSON.valueToTree(this)).getBytes(StandardCharsets.UTF_8);
+        final byte[] text = JSON.valueToTree(this).toPrettyString().getBytes(StandardCharsets.UTF_8);
         DurableFiles.write(backup.resolve(NAME), text);
         DurableFiles.write(backup.resolve(HASH_NAME), hashLine(text));
     }
@@ -80,7 +79,7 @@ record BackupManifest(
      *
      * @throws io.muster.node.error.CodedException NO_BACKUP if there is none, BACKUP_DAMAGED if it was changed.
      */
-    static BackupManifest read(final Path backup)
+    public static BackupManifest read(final Path backup)
     {
         if (!Files.exists(backup.resolve(NAME)) && !Files.exists(backup.resolve(HASH_NAME)))
         {

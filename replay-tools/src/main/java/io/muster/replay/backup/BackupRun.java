@@ -1,15 +1,15 @@
 package io.muster.replay.backup;
 
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.console.local.FileTrees;
-import io.muster.console.master.MasterPage;
-import io.muster.console.master.MasterPages;
 import io.muster.master.ReplicaCopier;
 import io.muster.master.engine.world.StoreDirectory;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.master.MasterPage;
+import io.muster.operations.master.MasterPages;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.state.ReplayedMaster;
 
@@ -44,7 +44,7 @@ public final class BackupRun
     private final Consumer<String> progress;
 
     /** @param store null for a backup of the masters only. */
-    BackupRun(
+    public BackupRun(
         final Path settingsFile,
         final BackupFolder folder,
         final StoreFiles store,
@@ -81,7 +81,7 @@ public final class BackupRun
      *                        STORE_NOT_COPIED, RATINGS_UNUSABLE. Then nothing is left, and earlier backups are
      *                        unchanged.
      */
-    Path run()
+    public Path run()
     {
         return folder.locked(() ->
         {

@@ -16,7 +16,7 @@ public final class BackupText
     }
 
     /** Returns the description of a backup without the hashes of its files. */
-    static ObjectNode json(final Path backup, final BackupManifest manifest)
+    public static ObjectNode json(final Path backup, final BackupManifest manifest)
     {
         final ObjectNode root = JSON.valueToTree(manifest);
         root.remove("files");

@@ -1,8 +1,8 @@
 package io.muster.replay.backup;
 
-import io.muster.console.master.MasterPage;
-import io.muster.console.master.MasterPages;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.master.MasterPage;
+import io.muster.operations.master.MasterPages;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;

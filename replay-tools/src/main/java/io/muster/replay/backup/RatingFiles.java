@@ -17,7 +17,7 @@ public record RatingFiles(List<Path> files)
 {
     /** The name of the directory, in the data of {@code up} and in a backup. */
     static final String NAME = "ratings";
-    static final RatingFiles NONE = new RatingFiles(List.of());
+    public static final RatingFiles NONE = new RatingFiles(List.of());
 
     /** Returns the files below the data of {@code up}, or below a backup. There may be none. */
     public static RatingFiles in(final Path parent)

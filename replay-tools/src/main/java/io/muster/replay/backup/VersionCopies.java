@@ -1,11 +1,11 @@
 package io.muster.replay.backup;
 
 import io.muster.codecs.Keyword;
-import io.muster.console.master.MasterPages;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.version.VersionFile;
+import io.muster.operations.master.MasterPages;
 
 import java.io.IOException;
 import java.nio.file.Files;

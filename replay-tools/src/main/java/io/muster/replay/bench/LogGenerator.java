@@ -18,9 +18,9 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.console.command.ProgressLine;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.operations.progress.ProgressLine;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
@@ -31,7 +31,7 @@ import java.io.File;
 import java.nio.file.Path;
 
 /** Generates a replica's directory: a log recorded by a real archive, with checksums and a recording log. */
-final class LogGenerator implements AutoCloseable
+public final class LogGenerator implements AutoCloseable
 {
     private static final long BEGIN_MS = 1_800_000_000_000L;
     private static final int ROUNDS_PER_TICK = 100;
@@ -58,14 +58,14 @@ final class LogGenerator implements AutoCloseable
      * @param dir          becomes the directory of a replica.
      * @param segmentBytes the size of each file of the log; a power of two, from 1 MiB.
      */
-    LogGenerator(final Path dir, final int segmentBytes)
+    public LogGenerator(final Path dir, final int segmentBytes)
     {
         this.dir = dir;
         this.segmentBytes = segmentBytes;
     }
 
     /** Generates a log with about this many commands. @return the exact number. */
-    long make(final long commands, final ProgressLine progress)
+    public long make(final long commands, final ProgressLine progress)
     {
         launch();
         record(client.context().aeron().countersReader());
@@ -88,7 +88,7 @@ final class LogGenerator implements AutoCloseable
     }
 
     /** Returns the number of further commands in the log, which {@link #make} does not count. */
-    long operatorCommands()
+    public long operatorCommands()
     {
         return operatorCommands;
     }

@@ -21,10 +21,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The commands of a session node and a game node whose players create, join and leave instances of four seats, {@value
  * #INSTANCES} at a time. An engine applies them as they are generated, since only it knows the events to acknowledge.
  */
-final class Workload
+public final class Workload
 {
     /** Number of players, who take turns. */
-    static final int USERS = 10_000;
+    public static final int USERS = 10_000;
 
     private static final int INSTANCES = 8;
     private static final int SEATS = 4;

@@ -15,7 +15,7 @@ import java.util.Locale;
  * A cursor over a capture: {@link #next} moves to the next captured message, or to the next command or event of a
  * captured batch.
  */
-final class CaptureCursor implements AutoCloseable
+public final class CaptureCursor implements AutoCloseable
 {
     /** Kind of the item at the cursor: a captured message, or a part of one. */
     enum CaptureItemKind
@@ -30,7 +30,7 @@ final class CaptureCursor implements AutoCloseable
     private long messages;
 
     /** @param isSalvaged true to continue after corrupt bytes. */
-    CaptureCursor(final Path dir, final boolean isSalvaged)
+    public CaptureCursor(final Path dir, final boolean isSalvaged)
     {
         reader = new CaptureReader(dir, isSalvaged);
     }
@@ -41,7 +41,7 @@ final class CaptureCursor implements AutoCloseable
      * @return false at the end, or at corrupt bytes.
      * @throws CodedException SCHEMA_TOO_NEW.
      */
-    boolean next()
+    public boolean next()
     {
         if (isBatch && batch.next())
         {
@@ -82,7 +82,7 @@ final class CaptureCursor implements AutoCloseable
     }
 
     /** Returns the reader, which is at the message that contains the item. */
-    CaptureReader reader()
+    public CaptureReader reader()
     {
         return reader;
     }
@@ -124,19 +124,19 @@ final class CaptureCursor implements AutoCloseable
     }
 
     /** Buffer of the message. */
-    DirectBuffer buffer()
+    public DirectBuffer buffer()
     {
         return reader.buffer();
     }
 
     /** Offset of the message, which begins with its header. */
-    int offset()
+    public int offset()
     {
         return isPart() ? batch.offset() : reader.offset();
     }
 
     /** Length of the message in bytes. */
-    int length()
+    public int length()
     {
         return isPart() ? batch.length() : reader.length();
     }
@@ -152,7 +152,7 @@ final class CaptureCursor implements AutoCloseable
     }
 
     /** True if the peer is a player's connection. */
-    boolean isPlayerConnection()
+    public boolean isPlayerConnection()
     {
         return switch (way())
         {

@@ -3,10 +3,10 @@ package io.muster.replay.capture;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserRefusedDecoder;
-import io.muster.console.find.IdOrName;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.find.IdOrName;
 import io.muster.replay.text.MessagePrinter;
 
 import java.io.IOException;

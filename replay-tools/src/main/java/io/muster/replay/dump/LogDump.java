@@ -37,7 +37,7 @@ public final class LogDump
     private boolean isTailMarked;
 
     /** @param committedPosition up to which a quorum is known to have the log; {@link Long#MAX_VALUE}: unknown. */
-    LogDump(final Appendable out, final LogFilter filter, final boolean isJson, final long committedPosition)
+    public LogDump(final Appendable out, final LogFilter filter, final boolean isJson, final long committedPosition)
     {
         text = new DumpWriter(out);
         lines = text.lines();
@@ -62,7 +62,7 @@ public final class LogDump
     }
 
     /** Prints the entries from the reader's position up to another one. */
-    void run(final LogReader reader, final long to)
+    public void run(final LogReader reader, final long to)
     {
         try
         {
@@ -236,19 +236,19 @@ public final class LogDump
     }
 
     /** Number of entries read. */
-    long entries()
+    public long entries()
     {
         return entries;
     }
 
     /** Number of commands in them. */
-    long commands()
+    public long commands()
     {
         return commands;
     }
 
     /** Number of lines printed. */
-    long shown()
+    public long shown()
     {
         return shown;
     }

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param type       a message of the schema or the label of an {@link LogEntryKind}; null: any.
  * @param isAll      true to include ticks, heartbeats and probes.
  */
-record LogFilter(Set<Long> userIds, String userName, long instanceId, int nodeId, String type, boolean isAll)
+public record LogFilter(Set<Long> userIds, String userName, long instanceId, int nodeId, String type, boolean isAll)
 {
     /** True for an entry, other than a batch, that is selected. */
     boolean accepts(final LogEntryKind kind)

@@ -11,14 +11,14 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** Finds the ids of users by name: most messages carry only an id, and only the engine knows which one a name had. */
-final class UserIdLookup
+public final class UserIdLookup
 {
     private UserIdLookup()
     {
     }
 
     /** Returns every id that the name had in the log; more than one if the name was given up and taken again. */
-    static Set<Long> named(final String name, final ReplicaFiles files)
+    public static Set<Long> named(final String name, final ReplicaFiles files)
     {
         final Set<Long> ids = new TreeSet<>();
         final BatchedMessages batch = new BatchedMessages();

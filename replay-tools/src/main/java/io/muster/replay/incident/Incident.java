@@ -1,12 +1,12 @@
 package io.muster.replay.incident;
 
 import io.muster.codecs.ClusterSetting;
-import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.find.Records;
 import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.state.ReplayedMaster;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,9 +2,9 @@ package io.muster.replay.instance;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.JvmCommandLine;
 import org.agrona.IoUtil;
 
 import java.io.BufferedReader;

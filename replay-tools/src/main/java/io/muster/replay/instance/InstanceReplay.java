@@ -80,7 +80,7 @@ public final class InstanceReplay
         this(List.of(capture), instanceId, ReplayTypes.of(types));
     }
 
-    InstanceReplay(final List<Path> captures, final long instanceId, final ReplayTypes choice)
+    public InstanceReplay(final List<Path> captures, final long instanceId, final ReplayTypes choice)
     {
         this.instanceId = instanceId;
         this.choice = choice;
@@ -135,7 +135,7 @@ public final class InstanceReplay
     }
 
     /** Passes each message through a list of moves. */
-    InstanceReplay listing(final MoveList list)
+    public InstanceReplay listing(final MoveList list)
     {
         moves = list;
         return this;
@@ -149,7 +149,7 @@ public final class InstanceReplay
     }
 
     /** Runs this replay on a thread that stops the step which the node has stopped live, and waits for it. */
-    void onGameThread(final Runnable run)
+    public void onGameThread(final Runnable run)
     {
         final CompletableFuture<Void> begun = new CompletableFuture<>();
         final CompletableFuture<Boolean> ended = begun.thenRun(run).thenApply((ignored) -> true);

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** One call of a game with its effects: a move of a player, a join, a leave, a timer or a tick. */
-final class MoveLine
+public final class MoveLine
 {
     /** The text of a line has so many changes and so many events, and counts the others. */
     private static final int SHOWN_MAX = 12;
@@ -33,7 +33,7 @@ final class MoveLine
         }
     }
 
-    final long tick;
+    public final long tick;
     final CallKind kind;
     /** Negative if the call is for no seat. */
     final int seat;
@@ -81,7 +81,7 @@ final class MoveLine
     }
 
     /** Returns the seat, the player and the call. */
-    String subject()
+    public String subject()
     {
         return (seat < 0 ? "" : "seat " + seat + (player == null ? "" : " " + ValueText.of(player, NAME_CHARS_MAX)) +
             "  ") + callText();
@@ -109,7 +109,7 @@ final class MoveLine
     }
 
     /** Returns the line with all its values. */
-    ObjectNode toJson()
+    public ObjectNode toJson()
     {
         final ObjectNode json = call == null ? headJson() : headJson().putPOJO("arguments", call.values());
         final ArrayNode changed = json.putArray("changes");

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * Makes a line of each call of a replay that an author wants to read. The calls and the events are those of the live
  * run. The changes are those of the replayed game, whose state is read after each call.
  */
-final class MoveList
+public final class MoveList
 {
     /** So many lines wait, since later ticks may show that their effects are routine. */
     private static final int WAITING_MAX = 200;
@@ -62,7 +62,7 @@ final class MoveList
     private MoveLine crash;
     private long count;
 
-    MoveList(final long fromTick, final Consumer<MoveLine> receiver)
+    public MoveList(final long fromTick, final Consumer<MoveLine> receiver)
     {
         this.fromTick = fromTick;
         this.receiver = receiver;
@@ -263,7 +263,7 @@ final class MoveList
     }
 
     /** Passes on the remaining lines, with that of a call that has not returned. */
-    void finish()
+    public void finish()
     {
         endLine();
         passOn(0);
@@ -276,13 +276,13 @@ final class MoveList
     }
 
     /** Returns the call in which the game threw, or null. */
-    MoveLine crash()
+    public MoveLine crash()
     {
         return crash;
     }
 
     /** Describes what the lines leave out. */
-    List<String> notes()
+    public List<String> notes()
     {
         final List<String> notes = new ArrayList<>();
         if (game != null && !(game instanceof TypedGame))

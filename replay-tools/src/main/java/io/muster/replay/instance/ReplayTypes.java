@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Chooses the classes with which a journal is replayed: those that the caller has named, or else the bundle of the
  * recorded version from a capture, or else a fallback.
  */
-final class ReplayTypes
+public final class ReplayTypes
 {
     private final List<LoadedTypes> named;
     private final Supplier<List<LoadedTypes>> fallbackLoader;
@@ -52,7 +52,7 @@ final class ReplayTypes
      *
      * @throws CodedException OPTION_INVALID, GAME_JAR_UNUSABLE.
      */
-    static ReplayTypes ofJars(final List<Path> named, final List<Path> fallback)
+    public static ReplayTypes ofJars(final List<Path> named, final List<Path> fallback)
     {
         return new ReplayTypes(named.stream().map(ReplayTypes::load).toList(), () -> Stream.concat(
             fallback.stream().map(ReplayTypes::load),

@@ -1,7 +1,7 @@
 package io.muster.replay.prompt;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.Records;
+import io.muster.operations.find.Records;
 import io.muster.replay.log.EntrySearch;
 import io.muster.replay.state.ReplayedMaster;
 import io.muster.replay.text.SignificantEntries;

@@ -3,8 +3,8 @@ package io.muster.replay.prompt;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.TextTable;
 import io.muster.master.engine.command.ApplyResult;
+import io.muster.operations.find.TextTable;
 import io.muster.replay.log.LogEntry;
 import io.muster.replay.state.ReplayedMaster;
 
@@ -17,12 +17,12 @@ import java.util.Locale;
 import static io.muster.node.text.PlainJson.JSON;
 
 /** Prints the output of the prompt, as text or as a JSON object per line. */
-final class ReplayPrinter
+public final class ReplayPrinter
 {
     private final PrintWriter out;
     private final boolean isJson;
 
-    ReplayPrinter(final PrintWriter out, final boolean isJson)
+    public ReplayPrinter(final PrintWriter out, final boolean isJson)
     {
         this.out = out;
         this.isJson = isJson;

@@ -1,10 +1,10 @@
 package io.muster.replay.prompt;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.find.Records;
 import io.muster.replay.state.ReplayedMaster;
 
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Executes the commands of the prompt, or those of {@code --command}. */
-final class ReplayPrompt
+public final class ReplayPrompt
 {
     static final String HELP = """
         step [N] [EXPRESSION]      apply entries until N match, and show them with their commands and events;
@@ -34,8 +34,9 @@ final class ReplayPrompt
         Fields: \
         """ + EntryExpression.FIELDS + "\n";
 
-    static final List<String> COMPLETIONS = List.of("step", "back", "goto", "until", "break", "run", "clear", "show",
-        "find", "watch", "why not join", "state", "state --tree", "diff", "where", "help", "quit");
+    public static final List<String> COMPLETIONS = List.of(
+        "step", "back", "goto", "until", "break", "run", "clear", "show", "find", "watch", "why not join", "state",
+        "state --tree", "diff", "where", "help", "quit");
 
     private static final int DIFFERENCES_MAX = 50;
     private static final int TREE_MAX = 50;
@@ -47,7 +48,7 @@ final class ReplayPrompt
     private final ReplayPrinter printer;
     private final LogNavigator navigator;
 
-    ReplayPrompt(final ReplayedMaster master, final ReplayPrinter printer)
+    public ReplayPrompt(final ReplayedMaster master, final ReplayPrinter printer)
     {
         this.master = master;
         this.printer = printer;
@@ -60,7 +61,7 @@ final class ReplayPrompt
      * @return false if it was {@code quit}.
      * @throws CodedException OPTION_INVALID or QUERY_REFUSED, with nothing changed; or an error of the log.
      */
-    boolean execute(final String line)
+    public boolean execute(final String line)
     {
         final String[] words = line.strip().split("\\s+", 2);
         final String arguments = words.length > 1 ? words[1].strip() : "";

@@ -1,7 +1,7 @@
 package io.muster.replay.prompt;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.Records;
+import io.muster.operations.find.Records;
 
 import java.util.ArrayList;
 import java.util.List;

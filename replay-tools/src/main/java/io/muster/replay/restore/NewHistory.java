@@ -15,14 +15,14 @@ import java.security.SecureRandom;
  * @param termId   leadership term of the first snapshot.
  * @param timeMs   time of the log.
  */
-record NewHistory(long id, long position, long termId, long timeMs)
+public record NewHistory(long id, long position, long termId, long timeMs)
 {
     /** More than a cluster writes between a backup and its end: a tebibyte of log, and a thousand elections. */
     private static final long POSITION_JUMP = 1L << 40;
     private static final long TERM_JUMP = 1_000;
 
     /** Changes the engine's state at a restore point to that at the beginning of a new history. */
-    static NewHistory begin(final RestorePoint point, final RecordingLayout log)
+    public static NewHistory begin(final RestorePoint point, final RecordingLayout log)
     {
         final Engine engine = point.engine();
         final long position = (log.stopPosition() & -log.segmentBytes()) + log.segmentBytes() + POSITION_JUMP;

@@ -7,6 +7,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.CatalogView;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
@@ -19,6 +20,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.RecordingLayout;
+import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.peer.Publications;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -36,7 +38,7 @@ import java.util.function.Consumer;
  * Writes the files of a replica that has a snapshot and an empty log. A real archive records them, so they have the
  * format that a replica expects.
  */
-final class ReplicaWriter implements AutoCloseable
+public final class ReplicaWriter implements AutoCloseable
 {
     private static final String CONTROL_CHANNEL = "aeron:ipc?term-length=64k";
     private static final int SNAPSHOT_TERM_BYTES = 4 << 20;
@@ -57,7 +59,7 @@ final class ReplicaWriter implements AutoCloseable
      * @param dir          becomes the directory of a replica.
      * @param segmentBytes size of the log's files.
      */
-    ReplicaWriter(final Path dir, final int segmentBytes)
+    public ReplicaWriter(final Path dir, final int segmentBytes)
     {
         this.dir = dir;
         final String aeronDir = CommonContext.generateRandomDirName();
@@ -92,7 +94,7 @@ final class ReplicaWriter implements AutoCloseable
      * @param log whose term length the new log has; it is fixed once there is a log.
      * @param mtu of that log.
      */
-    void write(final Engine engine, final NewHistory history, final RecordingLayout log, final int mtu)
+    public void write(final Engine engine, final NewHistory history, final RecordingLayout log, final int mtu)
     {
         final long logId = record(new ChannelUriStringBuilder().media("ipc").mtu(mtu)
             .initialPosition(history.position(), 0, log.termBytes()).build(),
@@ -186,5 +188,16 @@ final class ReplicaWriter implements AutoCloseable
     public void close()
     {
         CloseHelper.closeAll(client, archive, driver);
+    }
+
+    /** Returns the MTU with which the log of a replica was recorded. */
+    public static int mtuOf(final ReplicaFiles files)
+    {
+        final File archiveDir = files.dir().resolve("archive").toFile();
+        final int[] mtu = new int[1];
+        CatalogView.listRecording(archiveDir, files.log().recordingId(), (control, correlation, id, startedMs,
+            stoppedMs, start, stop, initialTermId, segmentBytes, termBytes, mtuBytes, sessionId, streamId, stripped,
+            channel, source) -> mtu[0] = mtuBytes);
+        return mtu[0];
     }
 }

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 
 /** The state of the master at one position of a backup, and what the log contains after it. */
-final class RestorePoint implements AutoCloseable
+public final class RestorePoint implements AutoCloseable
 {
     private final ReplayedMaster replay;
     private final long timeMs;
@@ -44,7 +44,7 @@ final class RestorePoint implements AutoCloseable
      * @param timeMaxMs   last time of the log to restore; {@link Long#MAX_VALUE}: all.
      * @throws io.muster.node.error.CodedException NOT_IN_LOG if the backup begins later.
      */
-    static RestorePoint of(final ReplicaFiles files, final long positionMax, final long timeMaxMs)
+    public static RestorePoint of(final ReplicaFiles files, final long positionMax, final long timeMaxMs)
     {
         final ReplayedMaster replay = new ReplayedMaster(files, UnaryOperator.identity());
         final Ends ends = endsOf(files, replay.position(), positionMax, timeMaxMs);
@@ -85,30 +85,30 @@ final class RestorePoint implements AutoCloseable
         return ends;
     }
 
-    Engine engine()
+    public Engine engine()
     {
         return replay.engine();
     }
 
-    long position()
+    public long position()
     {
         return replay.position();
     }
 
     /** Returns the time of the log at the position. */
-    long timeMs()
+    public long timeMs()
     {
         return timeMs;
     }
 
     /** Returns the number of entries after the position. */
-    long entriesLost()
+    public long entriesLost()
     {
         return entriesLost;
     }
 
     /** Returns the time of the last entry in the backup. */
-    long lastTimeMs()
+    public long lastTimeMs()
     {
         return lastTimeMs;
     }

@@ -1,8 +1,8 @@
 package io.muster.replay.restore;
 
-import io.muster.console.local.FileTrees;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.FileTrees;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * the game nodes continue that newer store: after older databases they would apply late writes without the earlier
  * ones. So they are renamed whenever databases are restored.
  */
-final class StoreTarget
+public final class StoreTarget
 {
     private static final String SPOOLS = "spool";
 
@@ -32,7 +32,7 @@ final class StoreTarget
      * @param isReplaced true if existing databases are to be renamed.
      * @throws CodedException CLUSTER_ALIVE if a process uses a database that is to be replaced; FILE_UNWRITABLE.
      */
-    StoreTarget(final Path backup, final Path into, final boolean isReplaced)
+    public StoreTarget(final Path backup, final Path into, final boolean isReplaced)
     {
         target = StoreFiles.in(into);
         try
@@ -60,7 +60,7 @@ final class StoreTarget
     }
 
     /** Prints what {@link #write} does. */
-    void describe(final PrintWriter out)
+    public void describe(final PrintWriter out)
     {
         if (databases.isEmpty())
         {
@@ -78,7 +78,7 @@ final class StoreTarget
     }
 
     /** Copies the databases. The directory gets its name when it is complete. */
-    void write(final PrintWriter out)
+    public void write(final PrintWriter out)
     {
         if (databases.isEmpty() || isKept)
         {

@@ -1,11 +1,11 @@
 package io.muster.replay.restore;
 
-import io.muster.console.local.FileTrees;
-import io.muster.console.master.MasterPage;
-import io.muster.console.master.MasterPages;
 import io.muster.node.MasterMembers;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.master.MasterPage;
+import io.muster.operations.master.MasterPages;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,14 +20,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The directories of all new replicas. They get the same files. Nothing that exists is changed or deleted. */
-final class TargetDirectories
+public final class TargetDirectories
 {
     private static final String PARTIAL = ".partial";
 
     private final Path into;
     private final MasterMembers members;
 
-    TargetDirectories(final Path into, final MasterMembers members)
+    public TargetDirectories(final Path into, final MasterMembers members)
     {
         this.into = into;
         this.members = members;
@@ -39,7 +39,7 @@ final class TargetDirectories
      * @param isSetAside true if existing directories are to be renamed.
      * @throws io.muster.node.error.CodedException CLUSTER_ALIVE, TARGET_NOT_EMPTY.
      */
-    void check(final boolean isSetAside)
+    public void check(final boolean isSetAside)
     {
         final List<MasterPage> alive = MasterPages.of(members).readAll();
         if (!alive.isEmpty())
@@ -61,7 +61,7 @@ final class TargetDirectories
     }
 
     /** Returns the directories, one for each member. */
-    List<Path> directories()
+    public List<Path> directories()
     {
         return members.all().stream().map((member) -> into.resolve("master-" + member.memberId())).toList();
     }
@@ -102,7 +102,7 @@ final class TargetDirectories
      * @param writer receives the directory to write.
      * @return directories that were renamed because they existed.
      */
-    List<Path> write(final Consumer<Path> writer)
+    public List<Path> write(final Consumer<Path> writer)
     {
         final List<Path> targets = directories();
         final List<Path> partials = targets.stream().map((dir) -> dir.resolveSibling(dir.getFileName() + PARTIAL))

@@ -2,7 +2,7 @@ package io.muster.replay.serve;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.Records;
+import io.muster.operations.find.Records;
 import io.muster.replay.log.EntrySearch;
 import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Serves the replay page and its data: statistics of the log, and the state at a position. */
-final class ReplayServer implements AutoCloseable
+public final class ReplayServer implements AutoCloseable
 {
     private static final String PAGE = "replay.html";
     private static final String JSON = "application/json";
@@ -26,7 +26,7 @@ final class ReplayServer implements AutoCloseable
     private final HttpPageServer pages;
 
     /** @throws CodedException PAGE_PORT_TAKEN. */
-    ReplayServer(final ReplayedMaster master, final int port)
+    public ReplayServer(final ReplayedMaster master, final int port)
     {
         final ReplayQueries queries = new ReplayQueries(master);
         pages = bound(port, token)
@@ -54,7 +54,7 @@ final class ReplayServer implements AutoCloseable
     }
 
     /** Returns the address for a browser. The token is in the fragment, which browsers do not send to any server. */
-    String url()
+    public String url()
     {
         return "http://127.0.0.1:" + pages.port() + "/#" + token.value();
     }

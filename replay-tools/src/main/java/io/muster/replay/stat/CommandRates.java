@@ -57,7 +57,7 @@ public final class CommandRates
         return counts[index] * 1_000.0 / intervalMs;
     }
 
-    double maxPerSecond()
+    public double maxPerSecond()
     {
         double max = 0;
         for (int i = 0; i < used; i++)

@@ -62,12 +62,12 @@ public final class LogStatistics
             return timeMs;
         }
 
-        long entries()
+        public long entries()
         {
             return entries;
         }
 
-        long commands()
+        public long commands()
         {
             return commands;
         }
@@ -155,7 +155,7 @@ public final class LogStatistics
     }
 
     /** Number of commands by message name. */
-    Map<String, Long> commandsByName()
+    public Map<String, Long> commandsByName()
     {
         final Map<String, Long> named = new TreeMap<>();
         templates.forEach((id, count) ->
@@ -163,7 +163,7 @@ public final class LogStatistics
         return named;
     }
 
-    long count(final LogEntryKind kind)
+    public long count(final LogEntryKind kind)
     {
         return kinds.getOrDefault(kind, 0L);
     }
@@ -183,38 +183,38 @@ public final class LogStatistics
         return rates;
     }
 
-    long entries()
+    public long entries()
     {
         return entries;
     }
 
-    long commands()
+    public long commands()
     {
         return commands;
     }
 
-    long heartbeats()
+    public long heartbeats()
     {
         return heartbeats;
     }
 
-    long malformed()
+    public long malformed()
     {
         return malformed;
     }
 
-    long firstMs()
+    public long firstMs()
     {
         return firstMs;
     }
 
-    long lastMs()
+    public long lastMs()
     {
         return lastMs;
     }
 
     /** Number of entries whose time is before that of the entry before. */
-    long clockStepsBack()
+    public long clockStepsBack()
     {
         return clockStepsBack;
     }

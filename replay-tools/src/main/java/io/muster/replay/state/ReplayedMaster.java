@@ -1,7 +1,6 @@
 package io.muster.replay.state;
 
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
@@ -12,6 +11,7 @@ import io.muster.master.recording.ValidSnapshots.SnapshotPair;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.find.Records;
 import io.muster.replay.log.LogEntry;
 import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;

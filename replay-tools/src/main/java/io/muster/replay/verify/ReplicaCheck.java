@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import static io.muster.node.text.PlainJson.JSON;
 
 /** Checks one replica: its frames, its snapshots against its log, and the state after its log. */
-final class ReplicaCheck
+public final class ReplicaCheck
 {
     private final List<String> damages = new ArrayList<>();
     private final List<String> mismatches = new ArrayList<>();
@@ -36,13 +36,13 @@ final class ReplicaCheck
     private int snapshotsRight;
     private boolean hasSchema1;
 
-    ReplicaCheck(final ReplicaFiles files, final Map<String, String> overrides)
+    public ReplicaCheck(final ReplicaFiles files, final Map<String, String> overrides)
     {
         this.files = files;
         this.overrides = overrides;
     }
 
-    ReplicaCheck run(final long from, final long to)
+    public ReplicaCheck run(final long from, final long to)
     {
         hashes = TermHashes.of(files, from, to);
         if (hashes.corruption() != null)
@@ -157,12 +157,12 @@ final class ReplicaCheck
     }
 
     /** True if the log, or a part of it, has schema 1. */
-    boolean hasSchema1()
+    public boolean hasSchema1()
     {
         return hasSchema1;
     }
 
-    boolean isCorrupt()
+    public boolean isCorrupt()
     {
         return !damages.isEmpty();
     }
@@ -173,7 +173,7 @@ final class ReplicaCheck
         return mismatches;
     }
 
-    List<String> lines()
+    public List<String> lines()
     {
         final List<String> lines = new ArrayList<>();
         lines.add(String.format(Locale.ROOT, "%s: terms %s, %,d commands replayed, digest %s; %d of %d snapshots" +
@@ -192,7 +192,7 @@ final class ReplicaCheck
         return digest.isPresent() ? Long.toHexString(digest.getAsLong()) : "unknown";
     }
 
-    ObjectNode json()
+    public ObjectNode json()
     {
         final ObjectNode root = JSON.createObjectNode()
             .put("dir", files.dir().toString())

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * different terms: the one of the older term then has a tail that was never committed, such as that of a leader that
  * was killed or isolated. This is reported as a note, not as a difference.
  */
-final class ReplicaComparison
+public final class ReplicaComparison
 {
     private final List<String> differences = new ArrayList<>();
     private final TreeSet<String> notes = new TreeSet<>();
@@ -29,7 +29,7 @@ final class ReplicaComparison
     private long firstPosition = Long.MAX_VALUE;
     private long commonEnd = Long.MAX_VALUE;
 
-    ReplicaComparison(final List<ReplicaFiles> members)
+    public ReplicaComparison(final List<ReplicaFiles> members)
     {
         this.members = members;
         isDifferent = new boolean[members.size()][members.size()];
@@ -107,7 +107,7 @@ final class ReplicaComparison
     }
 
     /** Compares the states after the last common entry, and adds the differences found within each replica. */
-    void compare(final List<ReplicaCheck> checks)
+    public void compare(final List<ReplicaCheck> checks)
     {
         checks.forEach((check) -> check.mismatches().forEach((it) -> differences.add(check.files().dir() + ": " + it)));
         final Map<Long, List<ReplicaFiles>> byDigest = new HashMap<>();
@@ -122,7 +122,7 @@ final class ReplicaComparison
         }
     }
 
-    static String text(final LogEntry entry)
+    public static String text(final LogEntry entry)
     {
         final StringBuilder text = new StringBuilder("term ").append(entry.termId()).append(", ")
             .append(entry.timestampMs()).append(" ms, ").append(
@@ -141,19 +141,19 @@ final class ReplicaComparison
     }
 
     /** The last position up to which all logs are equal. */
-    long commonEnd()
+    public long commonEnd()
     {
         return commonEnd;
     }
 
     /** Describes the differences; empty if there are none. */
-    List<String> differences()
+    public List<String> differences()
     {
         return differences;
     }
 
     /** Describes what differs and may differ. */
-    TreeSet<String> notes()
+    public TreeSet<String> notes()
     {
         return notes;
     }

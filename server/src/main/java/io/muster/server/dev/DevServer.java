@@ -3,20 +3,20 @@ package io.muster.server.dev;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Capability;
 import io.muster.codecs.RefusalCode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.VersionParts;
-import io.muster.console.create.ClientLanguage;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.node.version.VersionFile;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.VersionParts;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
+import io.muster.server.project.ClientLanguage;
 import io.muster.server.project.PageTools;
 import io.muster.server.project.Project;
 import io.muster.server.release.Release;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A server with a thread that builds the project after each change, and deploys it. */
-final class DevServer implements Node
+public final class DevServer implements Node
 {
     private static final long LOOK_MS = 200;
     private static final long READY_MS = 120_000;
@@ -57,11 +57,11 @@ final class DevServer implements Node
      * @param pagePort     0 if the page is not served.
      * @param cSharpFolder receives the classes for C#; may be null.
      */
-    record Clients(Path pageFolder, int pagePort, Path cSharpFolder)
+    public record Clients(Path pageFolder, int pagePort, Path cSharpFolder)
     {
     }
 
-    DevServer(final Settings settings, final ServerOptions options, final Clients clients)
+    public DevServer(final Settings settings, final ServerOptions options, final Clients clients)
     {
         server = new Server(settings, options);
         project = options.project();

@@ -1,9 +1,9 @@
 package io.muster.server.page;
 
 import io.muster.codecs.Keyword;
-import io.muster.console.cluster.Bundle;
-import io.muster.console.local.FileTrees;
 import io.muster.node.version.VersionFile;
+import io.muster.operations.cluster.Bundle;
+import io.muster.operations.local.FileTrees;
 import io.muster.session.version.PublicFiles;
 
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.muster.server.project;
 
-import io.muster.console.cluster.Bundle;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.disk.DurableFiles.FileContent;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.StrayFiles;
 import io.muster.node.text.TextFile;
 import io.muster.node.version.ZipFiles;
+import io.muster.operations.cluster.Bundle;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -1,10 +1,9 @@
 package io.muster.server.project;
 
-import io.muster.console.cluster.Bundle;
-import io.muster.console.create.ClientLanguage;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
+import io.muster.operations.cluster.Bundle;
 
 import java.io.File;
 import java.io.IOException;

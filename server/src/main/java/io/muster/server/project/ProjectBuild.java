@@ -1,10 +1,10 @@
 package io.muster.server.project;
 
-import io.muster.console.local.FileTrees;
 import io.muster.node.NodeProgram;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.FileTrees;
 import org.w3c.dom.Document;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;

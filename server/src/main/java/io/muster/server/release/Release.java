@@ -2,10 +2,6 @@ package io.muster.server.release;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Keyword;
-import io.muster.console.cluster.BegunOperation;
-import io.muster.console.cluster.Bundle;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
 import io.muster.game.Config;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
@@ -20,6 +16,10 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.thread.DaemonThreads;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
+import io.muster.operations.cluster.BegunOperation;
+import io.muster.operations.cluster.Bundle;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,9 +43,9 @@ public final class Release
 {
     private static final long LOAD_S = 60;
 
-    final Path bundle;
-    final List<Leaderboard> leaderboards = new ArrayList<>();
-    final List<ObjectNode> games = new ArrayList<>();
+    public final Path bundle;
+    public final List<Leaderboard> leaderboards = new ArrayList<>();
+    public final List<ObjectNode> games = new ArrayList<>();
     private final Map<String, GameShape> shapes = new TreeMap<>();
     private final Set<String> readConfigs = new HashSet<>();
     private final String name;
@@ -138,7 +138,7 @@ public final class Release
     }
 
     /** Returns the name of the current version of a cluster. */
-    static Optional<String> currentOf(final Cluster cluster)
+    public static Optional<String> currentOf(final Cluster cluster)
     {
         return cluster.items(ClusterCall.VERSIONS).stream()
             .filter((row) -> row.path("state").asText().equals("current"))
@@ -146,7 +146,8 @@ public final class Release
     }
 
     /** Returns some entries of a file of a version. */
-    static SortedMap<String, byte[]> read(final Cluster cluster, final String file, final Predicate<String> filter)
+    public static SortedMap<String, byte[]> read(
+        final Cluster cluster, final String file, final Predicate<String> filter)
     {
         return VersionFile.withScratch((scratch) ->
         {

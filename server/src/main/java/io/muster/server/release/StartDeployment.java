@@ -1,11 +1,11 @@
 package io.muster.server.release;
 
 import io.muster.codecs.Keyword;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
-import io.muster.console.cluster.VersionParts;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.version.VersionFile;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.cluster.VersionParts;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,5 @@
 /**
- * The commands that release versions of a studio's games, and the deployments of {@code serve} and {@code dev}. They
- * block, and run on the thread of a command or on one of their own.
+ * The release of a version of a studio's games, for {@code deploy}, {@code serve} and {@code dev}. It blocks, and runs
+ * on the thread of a command or on one of its own.
  */
 package io.muster.server.release;

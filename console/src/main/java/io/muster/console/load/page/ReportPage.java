@@ -101,11 +101,10 @@ public final class ReportPage
         }
     }
 
-    /** Embeds the font of the web console. An installation without the console uses the fonts of the system. */
+    /** Embeds the font of the web console. */
     private static String font()
     {
-        return ReportPage.class.getResource(FONT) == null ? "" :
-            "@font-face { font-family: 'Atkinson Hyperlegible Next'; font-weight: 200 800;" +
+        return "@font-face { font-family: 'Atkinson Hyperlegible Next'; font-weight: 200 800;" +
             " src: url(data:font/woff2;base64," +
             Base64.getEncoder().encodeToString(Templates.bytes(ReportPage.class, FONT)) + "); }\n";
     }

@@ -5,7 +5,7 @@ import io.muster.client.simulation.load.ResponseKind;
 import io.muster.console.load.run.LoadTimeline;
 import io.muster.console.load.run.Measurements;
 import io.muster.console.load.run.ServerMetric;
-import io.muster.console.local.ProcessKind;
+import io.muster.operations.local.ProcessKind;
 import org.HdrHistogram.Histogram;
 
 import java.util.Comparator;

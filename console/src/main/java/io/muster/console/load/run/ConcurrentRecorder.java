@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.simulation.load.LoadInterval;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.operate.OperationClient;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.operate.OperationClient;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.muster.console.load.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.muster.console.local.NodeStatus;
+import io.muster.operations.local.NodeStatus;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

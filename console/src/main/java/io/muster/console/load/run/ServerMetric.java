@@ -1,7 +1,7 @@
 package io.muster.console.load.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.local.NodeStatus;
+import io.muster.operations.local.NodeStatus;
 
 import java.util.regex.Pattern;
 

@@ -1,21 +1,24 @@
 package io.muster.console.operate.leader;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.DirectCluster;
-import io.muster.console.command.JsonFileOption;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Confirmation;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationText;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.probe.ControlProbe;
 import io.muster.node.probe.ProbeCommands;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationText;
+import io.muster.operations.operate.leader.LeaderChangeChecks;
+import io.muster.operations.operate.leader.LeaderChangeChecks.Conditions;
+import io.muster.operations.operate.leader.LeaderChangeRequest;
+import io.muster.operations.operate.leader.MasterStates;
 
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -47,7 +50,7 @@ final class LeaderChange
         final DirectCluster direct = options.cluster.direct();
         cluster = direct.processes();
         operations = direct.operations();
-        checks = new LeaderChangeChecks(options, () -> MasterStates.read(cluster), this::runningOperation);
+        checks = new LeaderChangeChecks(() -> MasterStates.read(cluster), this::runningOperation);
     }
 
     /** Makes a master the leader, or any other than the current one. @param target its name, or null. */
@@ -90,7 +93,7 @@ final class LeaderChange
 
     private static String ended(final LeaderChangeOptions options, final Operation change)
     {
-        return options.isJson ? JsonFileOption.pretty(change.row()) : change.text("leader") + " leads.";
+        return options.isJson ? change.row().toPrettyString() : change.text("leader") + " leads.";
     }
 
     private static String begun(final LeaderChangeOptions options, final long id)
@@ -148,7 +151,8 @@ final class LeaderChange
 
     private MasterStates awaitPossible(final String target)
     {
-        return operations.notice().during(checks::obstacle, () -> checks.await(target));
+        return operations.notice().during(checks::obstacle, () -> checks.await(target,
+            new Conditions(options.waitNs, options.isForced, options.expectedLeader, options.expectedTerm)));
     }
 
     private void reportCheck(final MasterStates states)
@@ -221,7 +225,7 @@ final class LeaderChange
         if (options.isJson)
         {
             final ObjectNode restarts = ended.row().deepCopy().retain("restarted", "down");
-            out.println(JsonFileOption.pretty(result.json().setAll(restarts)));
+            out.println(result.json().setAll(restarts).toPrettyString());
             return;
         }
         out.printf(Locale.ROOT, "%s leads (term %d), %.1f s after the request.%n",

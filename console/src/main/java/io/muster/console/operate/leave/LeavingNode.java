@@ -1,20 +1,20 @@
 package io.muster.console.operate.leave;
 
 import io.muster.codecs.TargetKind;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.DrainOptions;
-import io.muster.console.operate.DrainStep;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationProgress;
-import io.muster.console.operate.OperationTarget;
-import io.muster.console.operate.OperationText;
-import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.DrainOptions;
+import io.muster.operations.operate.DrainStep;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationProgress;
+import io.muster.operations.operate.OperationTarget;
+import io.muster.operations.operate.OperationText;
+import io.muster.operations.operate.leader.LeaderChangeRequest;
 
 import java.time.Duration;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.muster.console.operate.node;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.DurationConverter;
-import io.muster.console.operate.DrainOptions;
+import io.muster.operations.operate.DrainOptions;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;

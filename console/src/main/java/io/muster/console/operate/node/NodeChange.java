@@ -1,15 +1,18 @@
 package io.muster.console.operate.node;
 
 import io.muster.codecs.OperationKind;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.DrainOptions;
-import io.muster.console.operate.GameForecast;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationProgress;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.DrainOptions;
+import io.muster.operations.operate.GameForecast;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationProgress;
+import io.muster.operations.operate.node.HostedNodes;
+import io.muster.operations.operate.node.NodeOperation;
+import io.muster.operations.operate.node.NodeSteps;
 
 import java.io.PrintWriter;
 import java.time.Duration;

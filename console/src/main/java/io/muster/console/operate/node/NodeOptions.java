@@ -3,22 +3,23 @@ package io.muster.console.operate.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.BegunOperation;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.command.JsonFileOption;
-import io.muster.console.command.ProgressLine;
-import io.muster.console.host.ClusterFile;
-import io.muster.console.local.BackgroundCluster;
 import io.muster.console.operate.Confirmation;
-import io.muster.console.operate.GameForecast;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationText;
-import io.muster.console.operate.Operations;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.BegunOperation;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.host.ClusterFile;
+import io.muster.operations.local.BackgroundCluster;
+import io.muster.operations.operate.GameForecast;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationText;
+import io.muster.operations.operate.Operations;
+import io.muster.operations.operate.node.HostedNodes;
+import io.muster.operations.operate.node.NodeOperation;
+import io.muster.operations.progress.ProgressLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -70,7 +71,7 @@ public final class NodeOptions
     {
         if (isJson)
         {
-            spec.commandLine().getOut().println(JsonFileOption.pretty(result));
+            spec.commandLine().getOut().println(result.toPrettyString());
         }
         return 0;
     }

@@ -2,12 +2,12 @@ package io.muster.console.operate.node;
 
 import io.muster.codecs.OperationKind;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Confirmation;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

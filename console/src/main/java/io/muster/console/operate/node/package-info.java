@@ -1,9 +1,2 @@
-/**
- * Starts, stops and restarts nodes: one of them, or one after the other in a roll.
- * <pre>
- *   start, stop, restart, roll ──> NodeSteps ──> NodeControl ──> the host agent of the node
- *                                     └────────> status pages and probes: may the next step begin?
- * </pre>
- * Everything runs on the thread of the command.
- */
+/** The commands that start, stop, restart, replace and roll nodes. Each runs on the console's main thread. */
 package io.muster.console.operate.node;

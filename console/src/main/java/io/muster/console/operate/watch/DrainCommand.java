@@ -1,22 +1,21 @@
 package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.command.ArgumentChecks;
 import io.muster.console.command.DurationConverter;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Confirmation;
-import io.muster.console.operate.DrainOptions;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationText;
-import io.muster.console.operate.Operations;
 import io.muster.console.operate.node.NodeChange;
 import io.muster.console.operate.node.NodeOptions;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.DrainOptions;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationText;
+import io.muster.operations.operate.Operations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -140,7 +139,7 @@ public final class DrainCommand implements MusterCommand
         else if (isCancelled)
         {
             final Operation cancelled = client.cancel(lastOf(client, node).id(), OperationRequest.operator());
-            out().println(options.isJson() ? JsonFileOption.pretty(cancelled.row()) :
+            out().println(options.isJson() ? cancelled.row().toPrettyString() :
                 node + " takes players and instances again. Those that were moved stay where they are.");
         }
         else
@@ -199,7 +198,7 @@ public final class DrainCommand implements MusterCommand
     private void print(final Cluster client, final Operation operation, final DrainedNode node)
     {
         OperationText.games(operation).ifPresent(options.text()::println);
-        out().println(options.isJson() ? JsonFileOption.pretty(operation.row()) : DrainText.result(operation, node));
+        out().println(options.isJson() ? operation.row().toPrettyString() : DrainText.result(operation, node));
         if (!options.isJson() && node.kind() == ProcessKind.GAME &&
             (operation.isActive() || operation.state().equals("failed")))
         {

@@ -1,10 +1,10 @@
 package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.local.FrontProcess;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationText;
+import io.muster.operations.local.FrontProcess;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationText;
 
 import java.util.List;
 import java.util.Locale;

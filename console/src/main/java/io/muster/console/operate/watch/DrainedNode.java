@@ -1,10 +1,10 @@
 package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.ClusterCall;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.ClusterCall;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 import java.util.stream.Collectors;

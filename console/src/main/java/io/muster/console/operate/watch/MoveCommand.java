@@ -1,13 +1,12 @@
 package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationText;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,7 +64,7 @@ public final class MoveCommand implements MusterCommand
             throw ErrorCode.MOVE_REFUSED.exception(OperationText.ofMove(ended));
         }
         ended.requireDone();
-        spec.commandLine().getOut().println(isJson ? JsonFileOption.pretty(ended.row()) :
+        spec.commandLine().getOut().println(isJson ? ended.row().toPrettyString() :
             "Instance " + id + " has moved" + (to == null ? "" : " to " + to) + " (" + ended + ").");
         return 0;
     }

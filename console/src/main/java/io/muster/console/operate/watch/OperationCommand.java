@@ -1,13 +1,12 @@
 package io.muster.console.operate.watch;
 
 import io.muster.console.cluster.ClusterOption;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationIdConverter;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationText;
-import io.muster.console.operate.Operations;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationText;
+import io.muster.operations.operate.Operations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,7 +64,7 @@ public final class OperationCommand implements MusterCommand
             operation = new OperationWatch(
                 client, isJson ? new PrintWriter(System.err, true) : out, OperationText::progress).await(operation);
         }
-        out.println(isJson ? JsonFileOption.pretty(operation.row()) : OperationText.describe(operation) + ": " +
+        out.println(isJson ? operation.row().toPrettyString() : OperationText.describe(operation) + ": " +
             OperationText.result(operation));
         OperationText.games(operation).filter((games) -> !isJson).ifPresent(out::println);
         if (!isCancelled && !operation.isActive())

@@ -1,8 +1,8 @@
 package io.muster.console.operate.watch;
 
-import io.muster.console.command.ProgressLine;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.Operations;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.Operations;
+import io.muster.operations.progress.ProgressLine;
 
 import java.io.PrintWriter;
 import java.util.function.Function;

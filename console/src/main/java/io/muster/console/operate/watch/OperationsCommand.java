@@ -3,13 +3,12 @@ package io.muster.console.operate.watch;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.ArgumentChecks;
-import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.find.TextTable;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationText;
-import io.muster.console.operate.Operations;
+import io.muster.operations.find.TextTable;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationText;
+import io.muster.operations.operate.Operations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,7 +65,7 @@ public final class OperationsCommand implements MusterCommand
         {
             final ObjectNode root = JSON.createObjectNode();
             root.putArray("operations").addAll(operations.stream().map(Operation::row).toList());
-            out.println(JsonFileOption.pretty(root));
+            out.println(root.toPrettyString());
         }
         else if (operations.isEmpty())
         {

@@ -1,7 +1,7 @@
 package io.muster.console.load.run;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.muster.console.local.NodeStatus;
+import io.muster.operations.local.NodeStatus;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.muster.console.operate.leave;
 
 import io.muster.console.Muster;
-import io.muster.console.local.PortBlock;
+import io.muster.operations.local.PortBlock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

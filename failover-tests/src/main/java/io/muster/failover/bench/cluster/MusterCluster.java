@@ -2,14 +2,14 @@ package io.muster.failover.bench.cluster;
 
 import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.MasterLoad;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.node.Await;
 import io.muster.node.NodeSettings;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.leader.LeaderChangeRequest;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 

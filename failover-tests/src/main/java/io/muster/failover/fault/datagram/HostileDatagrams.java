@@ -1,13 +1,13 @@
 package io.muster.failover.fault.datagram;
 
 import io.muster.codecs.datagram.UdpEnvelope;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import io.muster.session.ring.ConnectionIds;
 
 import java.io.IOException;

@@ -1,8 +1,5 @@
 package io.muster.failover.fault.disk;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
@@ -10,6 +7,9 @@ import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.Interposer;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.muster.failover.fault.disk;
 
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
-import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalNode;
 
 import java.util.List;
 import java.util.Set;

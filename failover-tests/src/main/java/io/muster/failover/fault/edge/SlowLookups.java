@@ -1,13 +1,13 @@
 package io.muster.failover.fault.edge;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.Interposer;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
 
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.console.local.LocalNode;
+import io.muster.operations.local.LocalNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,15 +1,15 @@
 package io.muster.failover.fault.environment;
 
 import io.muster.client.simulation.phase.FaultPhase;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,14 +1,14 @@
 package io.muster.failover.fault.environment;
 
 import io.muster.console.Muster;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.JvmCommandLine;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.ServerPlan;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.JvmCommandLine;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.PortBlock;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.local.ServerPlan;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.console.local.FileTrees;
-import io.muster.console.local.LocalNode;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.local.LocalNode;
 
 import java.io.IOException;
 import java.io.InputStream;

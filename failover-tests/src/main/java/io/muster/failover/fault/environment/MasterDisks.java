@@ -1,10 +1,10 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

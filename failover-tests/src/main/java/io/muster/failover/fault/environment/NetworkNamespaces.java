@@ -1,7 +1,7 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.console.local.ProcessKind;
-import io.muster.console.local.LocalNode;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.CloseHelper;
 
 import java.util.ArrayList;

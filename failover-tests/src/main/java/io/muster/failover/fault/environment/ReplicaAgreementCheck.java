@@ -1,8 +1,8 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
 
 import java.util.HashMap;
 import java.util.HashSet;

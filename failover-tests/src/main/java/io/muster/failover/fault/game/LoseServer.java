@@ -1,15 +1,15 @@
 package io.muster.failover.fault.game;
 
 import io.muster.client.simulation.PlayerSimulation;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.disk.ExpectedDiskErrors;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.muster.failover.fault.game;
 
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.DirectCluster;
-import io.muster.console.command.WaitNotice;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.error.CodedException;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.progress.WaitNotice;
 
 /** Moves each arena to the other game node. The play gap is the pause of a move, with the wait for a tick. */
 public final class MoveInstances implements Fault

@@ -5,14 +5,14 @@ import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.SessionNode;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.game.GameType;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.muster.failover.fault.hostile;
 
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalNode;
 import org.agrona.CloseHelper;
 
 import java.nio.ByteBuffer;

@@ -1,14 +1,14 @@
 package io.muster.failover.fault.network;
 
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 import java.util.Set;

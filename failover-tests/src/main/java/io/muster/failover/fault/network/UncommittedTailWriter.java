@@ -2,11 +2,11 @@ package io.muster.failover.fault.network;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.muster.benchmarks.LoadClient;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.environment.NetworkNamespaces;
 import io.muster.node.Await;
 import io.muster.node.NodeSettings;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,10 +1,10 @@
 package io.muster.failover.fault.overload;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeStatus;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeStatus;
 
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

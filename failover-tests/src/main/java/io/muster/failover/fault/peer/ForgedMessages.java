@@ -19,8 +19,8 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.StreamIds;
-import io.muster.console.local.NodeSpec;
 import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.operations.local.NodeSpec;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.muster.failover.fault.peer;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeSpec;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.peer.ForgedMessages.ForgedMessage;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.NodeSpec;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

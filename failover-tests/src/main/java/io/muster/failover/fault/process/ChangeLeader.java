@@ -1,10 +1,10 @@
 package io.muster.failover.fault.process;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.operate.leader.LeaderChangeRequest;
 
 import java.util.List;
 

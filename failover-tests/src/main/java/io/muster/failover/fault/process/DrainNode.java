@@ -1,14 +1,14 @@
 package io.muster.failover.fault.process;
 
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.DrainOptions;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationTarget;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.DrainOptions;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationTarget;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.muster.failover.fault.process;
 
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalNode;
 
 /** Suspends the leader for longer than its followers wait. When it is resumed, it still acts as the leader. */
 public final class PauseLeader implements Fault

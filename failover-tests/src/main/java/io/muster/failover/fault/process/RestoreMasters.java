@@ -1,10 +1,10 @@
 package io.muster.failover.fault.process;
 
 import io.muster.console.Muster;
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.operations.local.LocalNode;
 import io.muster.replay.backup.BackupRun;
 
 import java.io.PrintWriter;

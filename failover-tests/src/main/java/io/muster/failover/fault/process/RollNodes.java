@@ -1,19 +1,19 @@
 package io.muster.failover.fault.process;
 
 import io.muster.codecs.OperationKind;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationProgress;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationTarget;
-import io.muster.console.operate.node.NodeControl;
-import io.muster.console.operate.node.Roll;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationClient;
+import io.muster.operations.operate.OperationProgress;
+import io.muster.operations.operate.OperationRequest;
+import io.muster.operations.operate.OperationTarget;
+import io.muster.operations.operate.node.NodeControl;
+import io.muster.operations.operate.node.Roll;
 
 import java.time.Duration;
 import java.util.concurrent.CancellationException;

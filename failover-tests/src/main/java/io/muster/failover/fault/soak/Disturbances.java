@@ -1,10 +1,5 @@
 package io.muster.failover.fault.soak;
 
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.DirectCluster;
-import io.muster.console.command.WaitNotice;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.game.MoveInstances;
@@ -18,6 +13,11 @@ import io.muster.failover.fault.process.PauseNode;
 import io.muster.failover.fault.soak.Disturbance.Part;
 import io.muster.failover.fault.version.DrillVersion;
 import io.muster.node.Await;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.progress.WaitNotice;
 import io.muster.world.sql.LocalPostgres;
 
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.Measurements;
 import io.muster.console.load.run.ServerMetric;
-import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.thread.DaemonThreads;
+import io.muster.operations.local.LocalNode;
 
 import java.io.File;
 import java.time.Instant;

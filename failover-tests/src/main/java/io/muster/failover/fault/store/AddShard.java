@@ -1,18 +1,18 @@
 package io.muster.failover.fault.store;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.muster.console.cluster.world.Requester;
-import io.muster.console.cluster.world.ShardAddition;
-import io.muster.console.cluster.world.WorldCalls;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.cluster.world.Requester;
+import io.muster.operations.cluster.world.ShardAddition;
+import io.muster.operations.cluster.world.WorldCalls;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalCluster;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
+import io.muster.operations.operate.Operation;
+import io.muster.operations.operate.OperationClient;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

@@ -1,12 +1,12 @@
 package io.muster.failover.fault.store;
 
-import io.muster.console.local.ClusterPlan;
 import io.muster.console.report.LedgerCheck;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.SystemTool;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
 
 import java.nio.file.Path;
 import java.util.Set;

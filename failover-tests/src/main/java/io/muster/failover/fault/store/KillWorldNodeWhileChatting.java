@@ -1,8 +1,8 @@
 package io.muster.failover.fault.store;
 
 import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.console.local.ClusterPlan;
 import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.operations.local.ClusterPlan;
 
 /** Kills a world node while players chat in guilds and parties. Each reader must get each message once and in order. */
 public final class KillWorldNodeWhileChatting implements StoreFault

@@ -1,12 +1,12 @@
 package io.muster.failover.fault.store;
 
 import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.Arrays;
 

@@ -1,9 +1,6 @@
 package io.muster.failover.fault.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
@@ -12,6 +9,9 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.LocalNode;
+import io.muster.operations.local.ProcessKind;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.muster.failover.fault.store;
 
 import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import io.muster.operations.local.ProcessKind;
 
 import java.util.List;
 

@@ -1,12 +1,6 @@
 package io.muster.failover.fault.version;
 
 import io.muster.codecs.RefusalCode;
-import io.muster.console.cluster.BegunOperation;
-import io.muster.console.cluster.Cluster;
-import io.muster.console.cluster.DirectCluster;
-import io.muster.console.command.WaitNotice;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.FileTrees;
 import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.game.LoseGameNode;
 import io.muster.failover.fault.process.RollNodes;
@@ -14,6 +8,12 @@ import io.muster.failover.fault.service.MarketRelease;
 import io.muster.failover.fault.service.TradingBots;
 import io.muster.failover.fault.store.StoreFault;
 import io.muster.node.Await;
+import io.muster.operations.cluster.BegunOperation;
+import io.muster.operations.cluster.Cluster;
+import io.muster.operations.cluster.DirectCluster;
+import io.muster.operations.local.ClusterPlan;
+import io.muster.operations.local.FileTrees;
+import io.muster.operations.progress.WaitNotice;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

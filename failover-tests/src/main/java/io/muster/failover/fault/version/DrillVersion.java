@@ -1,11 +1,11 @@
 package io.muster.failover.fault.version;
 
-import io.muster.console.cluster.Cluster;
 import io.muster.game.GameType;
 import io.muster.game.samples.Arena;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.version.VersionFile;
 import io.muster.node.version.ZipFiles;
+import io.muster.operations.cluster.Cluster;
 import io.muster.server.project.Project;
 import io.muster.server.release.Release;
 

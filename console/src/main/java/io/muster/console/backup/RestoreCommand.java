@@ -1,0 +1,189 @@
+package io.muster.console.backup;
+
+import io.muster.console.command.MusterCommand;
+import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.MasterMembers;
+import io.muster.node.error.ErrorCode;
+import io.muster.replay.backup.BackupDamage;
+import io.muster.replay.backup.RatingFiles;
+import io.muster.replay.backup.VersionCopies;
+import io.muster.replay.log.LogDirectory;
+import io.muster.replay.restore.NewHistory;
+import io.muster.replay.restore.ReplicaWriter;
+import io.muster.replay.restore.RestorePoint;
+import io.muster.replay.restore.StoreTarget;
+import io.muster.replay.restore.TargetDirectories;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Restores a backup into the directories of a new cluster. */
+@Command(
+    name = "restore",
+    header = "Start a new cluster from a backup.",
+    description = {
+        "Replays the backup first, and writes nothing if it is damaged. All masters get the same data. Existing" +
+            " directories are never deleted.",
+        "",
+        "The new cluster has a history of its own: players sign in again, games that were running are over, and" +
+            " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +
+            " users and instances continue.",
+        "",
+        "The SQLite databases of the backup become the directory store. A store that exists there is newer, and stays.",
+        "The same holds for the files of ratings in the directory ratings."
+    },
+    exitCodeList = {
+        "0:the directories are ready, or the backup can be restored (--dry-run)",
+        "4:refused, nothing was changed"
+    },
+    footer = {
+        "  ./muster restore backups/2026-12-24T120000Z --into data \\",
+        "      --members \"0=10.0.0.1:20000,1=10.0.0.2:20000,2=10.0.0.3:20000\"",
+        "  ./muster restore ... --to-time 2026-12-24T11:58:00Z --dry-run"
+    })
+public final class RestoreCommand implements MusterCommand
+{
+    /** The end of the restored part. */
+    static final class End
+    {
+        @Option(names = "--to-position", paramLabel = "POSITION", description = "last log position to restore")
+        private Long position;
+
+        @Option(names = "--to-time", paramLabel = "TIME",
+            description = "last time to restore, such as 2026-12-24T11:58:00Z")
+        private String time;
+    }
+
+    /** The treatment of the backup's databases. */
+    static final class StoreChoice
+    {
+        @Option(names = "--replace-store",
+            description = "go back to the databases of the backup; the existing store and spools are renamed")
+        private boolean isReplaced;
+
+        @Option(names = "--without-store", description = "restore only the masters")
+        private boolean isLeftOut;
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "BACKUP", description = "directory of one backup")
+    private Path backup;
+
+    @Option(names = "--into", required = true, paramLabel = "DIRECTORY",
+        description = "receives master-0, master-1 and so on, which become master.dir of the masters")
+    private Path into;
+
+    @Option(names = "--members", required = true, paramLabel = "LIST",
+        description = "id=host:port of all masters, as in master.members")
+    private String memberList;
+
+    @ArgGroup
+    private End end;
+
+    @ArgGroup
+    private StoreChoice storeChoice = new StoreChoice();
+
+    @Option(names = "--set-aside", description = "rename existing directories of masters instead of refusing them")
+    private boolean isSetAside;
+
+    @Option(names = "--dry-run", description = "check and replay everything, and write nothing")
+    private boolean isDryRun;
+
+    @Override
+    public Optional<List<String>> ownJvm()
+    {
+        return Optional.of(List.of());
+    }
+
+    @Override
+    public Integer call()
+    {
+        final PrintWriter out = spec.commandLine().getOut();
+        final long positionMax = end == null || end.position == null ? Long.MAX_VALUE : end.position;
+        final long timeMaxMs = end == null || end.time == null ? Long.MAX_VALUE : timeMs(end.time);
+        final TargetDirectories targets = new TargetDirectories(into, MasterMembers.parse(memberList));
+        targets.check(isSetAside);
+        final BackupDamage damage = BackupDamage.find(backup, !storeChoice.isLeftOut);
+        if (damage != null && !damage.isAfter(positionMax, timeMaxMs))
+        {
+            throw damage.exception(backup);
+        }
+        final Optional<StoreTarget> store = storeChoice.isLeftOut ? Optional.empty() :
+            Optional.of(new StoreTarget(backup, into, storeChoice.isReplaced));
+        final ReplicaFiles files = LogDirectory.open(backup);
+        try (RestorePoint point = RestorePoint.of(files, positionMax, timeMaxMs))
+        {
+            print(out, point);
+            VersionCopies.missing(backup, point.engine().versions().names()).forEach((version) ->
+                out.println("Lacks     the version " + version + "; if it is current, deploy again after the start"));
+            store.ifPresent((target) -> target.describe(out));
+            if (isDryRun)
+            {
+                out.println("Nothing was written.");
+                return 0;
+            }
+            final NewHistory history = NewHistory.begin(point, files.log());
+            final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files));
+            renamed.forEach((dir) -> out.println("Renamed   " + dir));
+            targets.directories().forEach((dir) -> out.println("Restored  " + dir));
+            store.ifPresent((target) -> target.write(out));
+            if (!storeChoice.isLeftOut)
+            {
+                RatingFiles.in(backup).restoreInto(into, out);
+            }
+            out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
+            out.println("Next: make each directory master.dir of its master, and start all masters. " +
+                "In the directory of a server, start muster serve.");
+        }
+        return 0;
+    }
+
+    private static long timeMs(final String text)
+    {
+        try
+        {
+            return Instant.parse(text).toEpochMilli();
+        }
+        catch (final DateTimeException ex)
+        {
+            throw ErrorCode.OPTION_INVALID.exception(
+                "--to-time: '" + text + "' is no time in UTC such as 2026-12-24T11:58:00Z");
+        }
+    }
+
+    private static void print(final PrintWriter out, final RestorePoint point)
+    {
+        out.printf(Locale.ROOT, "Restores  everything until %s, position %,d%n",
+            Instant.ofEpochMilli(point.timeMs()), point.position());
+        if (point.entriesLost() > 0)
+        {
+            out.printf(Locale.ROOT, "Drops     %,d entries of the log after that, until %s%n",
+                point.entriesLost(), Instant.ofEpochMilli(point.lastTimeMs()));
+        }
+        out.printf(Locale.ROOT, "          %,d users were signed in, and %,d instances ran%n",
+            point.engine().users(), point.engine().instances());
+    }
+
+    private static void write(
+        final Path dir, final RestorePoint point, final NewHistory history, final ReplicaFiles files)
+    {
+        try (ReplicaWriter writer = new ReplicaWriter(dir, files.log().segmentBytes()))
+        {
+            writer.write(point.engine(), history, files.log(), ReplicaWriter.mtuOf(files));
+        }
+        VersionCopies.restore(files.dir(), point.engine().versions().names(), dir);
+    }
+}

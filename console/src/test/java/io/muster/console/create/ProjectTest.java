@@ -1,0 +1,67 @@
+package io.muster.console.create;
+
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.version.VersionFile;
+import io.muster.node.version.ZipFiles;
+import io.muster.server.project.JarGameNames;
+import io.muster.server.project.Project;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+class ProjectTest
+{
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldBuildTheSameVersionAgainAndNoFileFromOutsideThePage() throws IOException
+    {
+        final Path root = folder.resolve("my-game");
+        assertEquals(0, new CommandLine(new NewCommand()).execute(root.toString(), "--bytes"));
+        final Path page = Files.createDirectories(root.resolve("web/public"));
+        Files.writeString(page.resolve("index.html"), "first");
+        Files.writeString(Files.createDirectories(root.resolve("config")).resolve("shop.JSON"), "{}\r\n", UTF_16);
+        final Project project = Project.of(root, folder.resolve("build"), true);
+
+        final long version = VersionFile.versionOf(project.build("", project.bundle()));
+
+        assertEquals(List.of("my-game"), JarGameNames.of(project.jars().get(0)));
+        final Map<String, byte[]> files = ZipFiles.read(project.bundle(), (path) -> path.startsWith("muster/"), 99);
+        assertEquals(List.of("muster/config/shop.json", "muster/page/index.html"), List.copyOf(files.keySet()));
+        assertArrayEquals("{}\n".getBytes(StandardCharsets.UTF_8), files.get("muster/config/shop.json"));
+        assertEquals(version,
+            VersionFile.versionOf(Project.of(root, folder.resolve("other"), true).build("", folder.resolve("v.jar"))));
+
+        Files.createSymbolicLink(page.resolve("leak"), root.resolve("pom.xml"));
+        assertEquals(ErrorCode.VERSION_INVALID,
+            assertThrows(CodedException.class, () -> project.build("", project.bundle())).error());
+        assertEquals(version, VersionFile.versionOf(project.bundle()));
+    }
+
+    @Test
+    void shouldUseJarsInPlaceAndRejectAnythingElse() throws IOException
+    {
+        assertThrows(CodedException.class, () -> Project.of(folder, folder, true));
+        assertThrows(CodedException.class, () -> Project.of(folder.resolve("missing.jar"), folder, true));
+        final Path jar = Files.createFile(folder.resolve("game.jar"));
+
+        assertEquals(List.of(jar), Project.of(folder, folder, true).jars());
+        assertEquals(List.of(jar), Project.of(jar, folder, true).jars());
+        assertEquals(Optional.of(""), Project.of(folder, folder, true).queues());
+    }
+}

@@ -1,2 +1,0 @@
-/** Tests that conditions are parsed into queries. */
-package io.muster.console.find;

@@ -1,2 +1,0 @@
-/** Tests of the host agent. */
-package io.muster.console.host;

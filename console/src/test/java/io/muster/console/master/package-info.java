@@ -1,2 +1,0 @@
-/** Tests with the HTTP page of a master, but without its process. */
-package io.muster.console.master;

@@ -1,2 +1,0 @@
-/** Tests of the preconditions and of the measurement of a change of the leader. */
-package io.muster.console.operate.leader;

@@ -1,2 +1,0 @@
-/** Tests of the steps with which nodes restart, without processes. */
-package io.muster.console.operate.node;

@@ -1,2 +1,0 @@
-/** Tests of operations without a cluster. */
-package io.muster.console.operate;

@@ -1,0 +1,2 @@
+/** Tests that conditions are parsed into queries. */
+package io.muster.operations.find;

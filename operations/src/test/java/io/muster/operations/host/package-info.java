@@ -1,0 +1,2 @@
+/** Tests of the host agent. */
+package io.muster.operations.host;

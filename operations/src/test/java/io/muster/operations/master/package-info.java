@@ -1,0 +1,2 @@
+/** Tests with the HTTP page of a master, but without its process. */
+package io.muster.operations.master;

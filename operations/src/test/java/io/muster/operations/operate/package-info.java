@@ -1,0 +1,2 @@
+/** Tests of operations without a cluster. */
+package io.muster.operations.operate;

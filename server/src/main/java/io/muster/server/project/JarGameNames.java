@@ -1,0 +1,112 @@
+package io.muster.server.project;
+
+import io.muster.game.GameType;
+import io.muster.game.jar.CSharpTypes;
+import io.muster.game.jar.MissingClasses;
+import io.muster.game.jar.TypeScriptTypes;
+import io.muster.game.stub.ServiceStubs;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+
+/** The names of the games in an author's jar. */
+public final class JarGameNames
+{
+    private JarGameNames()
+    {
+    }
+
+    /**
+     * Returns the names of the game types that a jar lists as services, as a game node finds them.
+     *
+     * @throws CodedException if the jar is missing, cannot be loaded, or has no game.
+     */
+    public static List<String> of(final Path jar)
+    {
+        return read(jar, GameType::name);
+    }
+
+    /**
+     * Returns the types of each game of {@link #of} as source code; an empty text for a game of bytes.
+     *
+     * @param language TypeScript or CSharp.
+     */
+    public static List<String> types(final Path jar, final String language)
+    {
+        return read(jar, language.equals("CSharp") ? CSharpTypes::of : TypeScriptTypes::of);
+    }
+
+    /** Returns the source code that calls the services of a jar, or an empty text. */
+    public static String serviceStubs(final Path jar, final String language)
+    {
+        try
+        {
+            return ServiceStubs.of(jar, language);
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            throw ex instanceof CodedException coded ? coded :
+                ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex, ex);
+        }
+    }
+
+    /** Returns the classes that the games of a jar use, and that neither the jar nor a game node has. */
+    public static List<String> missingClasses(final Path jar)
+    {
+        final List<String> types = read(jar, (type) -> type.getClass().getName());
+        try
+        {
+            return MissingClasses.of(jar, types);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex, ex);
+        }
+    }
+
+    private static List<String> read(final Path jar, final Function<GameType, String> naming)
+    {
+        requireReadable(jar);
+        final List<String> names = new ArrayList<>();
+        try (URLClassLoader loader =
+            new URLClassLoader(new URL[]{ jar.toUri().toURL() }, JarGameNames.class.getClassLoader()))
+        {
+            for (final GameType type : ServiceLoader.load(GameType.class, loader))
+            {
+                if (type.getClass().getClassLoader() == loader)
+                {
+                    names.add(naming.apply(type));
+                }
+            }
+        }
+        catch (final IOException | RuntimeException | Error ex)
+        {
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex +
+                (ex.getCause() == null ? "" : ", caused by " + ex.getCause()), ex);
+        }
+        if (names.isEmpty())
+        {
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(
+                jar + " cannot be used: it lists no game type in META-INF/services/" + GameType.class.getName());
+        }
+        return names;
+    }
+
+    /** @throws CodedException OPTION_INVALID. */
+    public static void requireReadable(final Path jar)
+    {
+        if (!Files.isReadable(jar))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
+        }
+    }
+}
