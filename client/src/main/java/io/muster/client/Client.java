@@ -2,6 +2,7 @@ package io.muster.client;
 
 import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
+import io.muster.client.wire.NodeList;
 import io.muster.client.wire.UdpPath;
 import org.agrona.CloseHelper;
 
@@ -39,7 +40,7 @@ public final class Client implements AutoCloseable
     };
 
     private final ClientSettings settings;
-    private final KnownNodes nodes;
+    private final NodeList<SessionNode> nodes;
     private final NodeAddresses addresses = new NodeAddresses();
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(RECEIVE_BYTES);
@@ -62,7 +63,7 @@ public final class Client implements AutoCloseable
         settings.check();
         this.settings = settings;
         random = new Random(settings.seed != 0 ? settings.seed : clientIds.nextLong());
-        nodes = new KnownNodes(settings.sessionNodes, settings.checkInEveryNs);
+        nodes = new NodeList<>(settings.sessionNodes, settings.checkInEveryNs);
         nowNs = System.nanoTime();
         timersNs = nowNs;
         try
@@ -191,7 +192,7 @@ public final class Client implements AutoCloseable
         return settings.tls == null && isRequired ? Trust.system() : settings.tls;
     }
 
-    KnownNodes nodes()
+    NodeList<SessionNode> nodes()
     {
         return nodes;
     }

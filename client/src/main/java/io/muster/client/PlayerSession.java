@@ -8,6 +8,7 @@ import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
+import io.muster.client.wire.NodeList;
 import io.muster.client.wire.UdpPath;
 import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.DatagramsOfferedDecoder;
@@ -380,7 +381,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     void onNearerNode(final int nodeId)
     {
         final SessionNode nearer = client.nodes().byId(nodeId);
-        if (state == PlayerState.ATTACHED && !isLeaving && nearer != null && !KnownNodes.isSame(nearer, node))
+        if (state == PlayerState.ATTACHED && !isLeaving && nearer != null && !NodeList.isSame(nearer, node))
         {
             move.begin(nearer);
         }

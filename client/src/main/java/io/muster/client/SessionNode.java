@@ -1,5 +1,7 @@
 package io.muster.client;
 
+import io.muster.client.wire.NodeList;
+
 import java.net.URI;
 
 /**
@@ -10,7 +12,7 @@ import java.net.URI;
  * @param tcpPort port for SBE messages over TCP, or the port of the URL.
  * @param url     the {@code ws://} or {@code wss://} URL for WebSocket; null for messages directly over TCP.
  */
-public record SessionNode(int nodeId, String host, int tcpPort, URI url)
+public record SessionNode(int nodeId, String host, int tcpPort, URI url) implements NodeList.Address
 {
     private static final int PORT_MAX = 65_535;
     private static final int WS_PORT = 80;

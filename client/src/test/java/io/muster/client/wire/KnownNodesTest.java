@@ -1,5 +1,6 @@
-package io.muster.client;
+package io.muster.client.wire;
 
+import io.muster.client.SessionNode;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@SuppressWarnings("deprecation")
 class KnownNodesTest
 {
     private static final int PLAYERS = 3_000;

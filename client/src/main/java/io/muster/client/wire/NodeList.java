@@ -1,19 +1,32 @@
-package io.muster.client;
+package io.muster.client.wire;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
 /** The known session nodes: those of the last check-in, then the initial ones. */
-final class KnownNodes
+public class NodeList<N extends NodeList.Address>
 {
-    private final List<SessionNode> wellKnown;
+    private final List<N> wellKnown;
     private final long validNs;
-    private List<SessionNode> all;
+    private List<N> all;
     private long updatedNs;
     private boolean isUpdated;
 
-    KnownNodes(final List<SessionNode> wellKnown, final long validNs)
+    /** The parts of a session node by which the list tells nodes apart. */
+    public interface Address
+    {
+        int nodeId();
+
+        String host();
+
+        int tcpPort();
+
+        URI url();
+    }
+
+    public NodeList(final List<N> wellKnown, final long validNs)
     {
         this.wellKnown = List.copyOf(wellKnown);
         this.validNs = validNs;
@@ -21,14 +34,14 @@ final class KnownNodes
     }
 
     /** Replaces the list. An empty one is ignored, since the node that sent it must be up. */
-    void update(final List<SessionNode> received, final long nowNs)
+    public void update(final List<N> received, final long nowNs)
     {
         if (received.isEmpty())
         {
             return;
         }
-        final List<SessionNode> merged = new ArrayList<>(received);
-        for (final SessionNode node : wellKnown)
+        final List<N> merged = new ArrayList<>(received);
+        for (final N node : wellKnown)
         {
             if (received.stream().noneMatch((it) -> isSame(it, node)))
             {
@@ -41,17 +54,17 @@ final class KnownNodes
     }
 
     /** True if a node has replied to a check-in. */
-    boolean isUpdated()
+    public boolean isUpdated()
     {
         return isUpdated;
     }
 
-    boolean isStale(final long nowNs)
+    public boolean isStale(final long nowNs)
     {
         return !isUpdated || nowNs - updatedNs >= validNs;
     }
 
-    SessionNode random(final Random random)
+    public N random(final Random random)
     {
         return all.get(random.nextInt(all.size()));
     }
@@ -60,31 +73,31 @@ final class KnownNodes
      * Returns the node to be tried after a failed one: a random other one, so that the players of a node that has
      * stopped spread over all others. If there is no other one, returns the first of the list.
      */
-    SessionNode other(final SessionNode failed, final Random random)
+    public N other(final N failed, final Random random)
     {
-        final List<SessionNode> others = all.stream().filter((it) -> !isSame(it, failed)).toList();
+        final List<N> others = all.stream().filter((it) -> !isSame(it, failed)).toList();
         return others.isEmpty() ? all.get(0) : others.get(random.nextInt(others.size()));
     }
 
     /** Returns the node with an id, or null. The initial nodes have none. */
-    SessionNode byId(final int nodeId)
+    public N byId(final int nodeId)
     {
         return all.stream().filter((it) -> it.nodeId() == nodeId && nodeId != 0).findFirst().orElse(null);
     }
 
-    List<SessionNode> all()
+    public List<N> all()
     {
         return all;
     }
 
     /** True if two nodes have the same address. */
-    static boolean isSame(final SessionNode one, final SessionNode other)
+    public static boolean isSame(final Address one, final Address other)
     {
         return one.host().equals(other.host()) && one.tcpPort() == other.tcpPort() && path(one).equals(path(other));
     }
 
     /** Nodes behind one load balancer may differ only in the path or the query of their URLs. */
-    private static String path(final SessionNode node)
+    private static String path(final Address node)
     {
         return node.url() == null ? "" : node.url().toString().replaceFirst("wss?://[^/?]*/?", "");
     }
