@@ -200,6 +200,7 @@
                 <include>client/csharp/Runtime/**</include>
                 <include>client/typescript/*</include>
                 <include>client/typescript/bundle/*</include>
+                <include>client/typescript/plain/*</include>
                 <include>client/typescript/src/**</include>
                 <!-- What the pages link to. -->
                 <include>benchmarks/results/**</include>
