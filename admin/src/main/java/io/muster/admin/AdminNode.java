@@ -1,7 +1,7 @@
 package io.muster.admin;
 
-import io.muster.node.Node;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.process.Node;
 import io.muster.node.settings.Settings;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;

@@ -1,9 +1,9 @@
 package io.muster.admin;
 
-import io.muster.node.MasterMembers;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.Settings;
-import io.muster.node.status.StatusSettings;
+import io.muster.node.settings.StatusSettings;
 import io.muster.operations.cluster.AdminClient;
 
 import java.net.InetAddress;

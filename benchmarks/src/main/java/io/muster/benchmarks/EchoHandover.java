@@ -3,8 +3,8 @@ package io.muster.benchmarks;
 import io.aeron.Aeron;
 import io.muster.master.handover.ElectionTrigger;
 import io.muster.master.handover.NominationDelay;
-import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.settings.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 

@@ -2,14 +2,14 @@ package io.muster.benchmarks;
 
 import io.muster.master.MasterSettings;
 import io.muster.master.Replica;
-import io.muster.node.AeronLauncher;
-import io.muster.node.Node;
-import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.process.Node;
+import io.muster.node.process.NodeProcess;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
+import io.muster.node.thread.AeronLauncher;
 import org.agrona.ErrorHandler;
 
 /** A member of a raw Aeron Cluster, launched exactly like a replica of the master, with an echo service. */

@@ -2,11 +2,11 @@ package io.muster.benchmarks;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
-import io.muster.node.AeronLauncher;
-import io.muster.node.NodeSettings;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.node.thread.AeronLauncher;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;

@@ -1,10 +1,10 @@
 package io.muster.benchmarks;
 
-import io.muster.node.NodeSettings;
 import io.muster.node.capture.Capture;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.HdrHistogram.Histogram;

@@ -1,8 +1,8 @@
 package io.muster.deploy;
 
 import io.muster.console.Muster;
-import io.muster.node.MasterMembers;
-import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.HostsFile.ListedNode;
 import org.agrona.SystemUtil;

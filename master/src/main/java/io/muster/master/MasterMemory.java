@@ -6,9 +6,9 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.table.Tables;
 import io.muster.master.settings.EngineSettingsParser;
-import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Preflight;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

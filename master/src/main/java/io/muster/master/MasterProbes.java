@@ -1,7 +1,7 @@
 package io.muster.master;
 
 import io.muster.master.recovery.RestoredState;
-import io.muster.node.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.Counters;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.Probes;

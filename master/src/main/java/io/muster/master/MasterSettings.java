@@ -7,13 +7,13 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.outbound.OutboundSettings;
 import io.muster.master.settings.EngineSettingsParser;
-import io.muster.node.MasterMembers;
-import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
-import io.muster.node.NodeSettings;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
-import io.muster.node.status.StatusSettings;
+import io.muster.node.settings.StatusSettings;
 import org.agrona.SystemUtil;
 
 import java.io.File;

@@ -1,12 +1,12 @@
 package io.muster.master;
 
 import io.muster.master.seed.LogCopier;
-import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 

@@ -1,9 +1,2 @@
-/**
- * The parts that every process shares: start and stop, the media driver, and checks of the environment.
- * <pre>
- *   main ──> NodeProcess ──> Settings, Node (session, game, master) ──> AeronLauncher, agents
- * </pre>
- * Receives the command line and signals of the operating system. Prints one {@code ready} line, or one error line with
- * an exit status. The main thread owns everything here and never handles a message.
- */
+/** Small parts that all other packages may use: waits, a clock, and the version and the programs of the build. */
 package io.muster.node;

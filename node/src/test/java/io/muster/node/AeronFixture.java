@@ -4,7 +4,9 @@ import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
+import io.muster.node.thread.AeronLauncher;
 import org.agrona.CloseHelper;
 
 import java.util.List;

@@ -1,8 +1,13 @@
 package io.muster.node;
 
 import io.aeron.driver.MediaDriver;
+import io.muster.node.machine.Preflight;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.process.Node;
+import io.muster.node.process.NodeProcess;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
+import io.muster.node.thread.AeronLauncher;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 

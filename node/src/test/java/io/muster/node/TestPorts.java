@@ -1,6 +1,7 @@
 package io.muster.node;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.Preflight;
 
 /** Finds free ports for tests that run in parallel on one machine. */
 public final class TestPorts

@@ -23,7 +23,7 @@ public record ServerOptions(
     UnaryOperator<List<String>> launcher)
 {
     /**
-     * Returns the arguments of {@link io.muster.node.NodeProcess}.
+     * Returns the arguments of {@link io.muster.node.process.NodeProcess}.
      *
      * @param config the settings file, or null. The file of the project has the settings that it lacks.
      */

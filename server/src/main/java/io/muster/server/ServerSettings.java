@@ -2,7 +2,7 @@ package io.muster.server;
 
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
-import io.muster.node.status.StatusSettings;
+import io.muster.node.settings.StatusSettings;
 import io.muster.node.text.JarList;
 import io.muster.operations.local.HostsFile;
 import io.muster.operations.local.ProcessKind;

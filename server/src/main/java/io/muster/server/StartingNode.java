@@ -1,7 +1,7 @@
 package io.muster.server;
 
 import io.muster.node.Await;
-import io.muster.node.Node;
+import io.muster.node.process.Node;
 import org.agrona.ErrorHandler;
 
 /** A node of a server, which starts on a thread of its own so that all nodes start at the same time. */

@@ -2,8 +2,8 @@ package io.muster.console.backup;
 
 import io.muster.console.command.MusterCommand;
 import io.muster.master.recording.ReplicaFiles;
-import io.muster.node.MasterMembers;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers;
 import io.muster.replay.backup.BackupDamage;
 import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.backup.VersionCopies;

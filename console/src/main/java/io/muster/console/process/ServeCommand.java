@@ -4,7 +4,7 @@ import io.muster.console.Muster;
 import io.muster.console.command.DataFolderOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.node.NodeProcess;
+import io.muster.node.process.NodeProcess;
 import io.muster.server.Server;
 import io.muster.server.ServerOptions;
 import io.muster.server.project.Project;

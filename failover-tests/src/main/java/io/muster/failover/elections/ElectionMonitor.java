@@ -2,7 +2,7 @@ package io.muster.failover.elections;
 
 import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.MasterLoad;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.NodeStatus;

@@ -2,16 +2,16 @@ package io.muster.failover.history;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
-import io.muster.node.AeronLauncher;
-import io.muster.node.NodeSettings;
 import io.muster.node.capture.Capture;
 import io.muster.node.link.LinkListener;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.node.thread.AeronLauncher;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 

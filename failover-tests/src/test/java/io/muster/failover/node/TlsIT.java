@@ -15,7 +15,7 @@ import io.muster.failover.shared.TavernJar;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
 import io.muster.node.Await;
-import io.muster.node.Node;
+import io.muster.node.process.Node;
 import io.muster.node.settings.Settings;
 import io.muster.operations.local.PortBlock;
 import org.agrona.CloseHelper;

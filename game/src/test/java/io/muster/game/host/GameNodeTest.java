@@ -1,8 +1,8 @@
 package io.muster.game.host;
 
 import io.aeron.CommonContext;
-import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.Preflight;
 import io.muster.node.settings.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

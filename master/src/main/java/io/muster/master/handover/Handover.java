@@ -3,8 +3,8 @@ package io.muster.master.handover;
 import io.aeron.Aeron;
 import io.muster.master.engine.operation.LeaderChange;
 import io.muster.master.witness.Witness;
-import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.settings.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
 
 import java.util.concurrent.TimeUnit;
 

@@ -5,10 +5,10 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
-import io.muster.node.MasterMembers;
-import io.muster.node.MasterMembers.Member;
 import io.muster.node.MonotonicEpochClock;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.MasterMembers.Member;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

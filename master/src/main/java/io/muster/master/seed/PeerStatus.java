@@ -1,7 +1,7 @@
 package io.muster.master.seed;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.node.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.Member;
 
 /**
  * The status of another replica.

@@ -1,7 +1,7 @@
 package io.muster.master.seed;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.node.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
 

@@ -5,10 +5,10 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.muster.master.recording.RecordingLayout;
-import io.muster.node.MasterMembers.Member;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers.Member;
 import org.agrona.IoUtil;
 
 import java.io.File;

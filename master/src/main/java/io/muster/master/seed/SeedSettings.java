@@ -1,7 +1,7 @@
 package io.muster.master.seed;
 
-import io.muster.node.MasterMembers;
-import io.muster.node.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.MasterMembers.Member;
 
 import java.io.File;
 import java.nio.file.Path;

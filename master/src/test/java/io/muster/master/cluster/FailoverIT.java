@@ -4,7 +4,7 @@ import io.aeron.cluster.NodeStateFile;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.node.Await;
-import io.muster.node.thread.ThreadMode;
+import io.muster.node.settings.ThreadMode;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

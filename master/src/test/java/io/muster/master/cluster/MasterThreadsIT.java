@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.service.ClusterMarkFile;
 import io.muster.master.MasterNode;
 import io.muster.node.settings.Settings;
-import io.muster.node.thread.ThreadMode;
+import io.muster.node.settings.ThreadMode;
 import org.agrona.concurrent.SystemEpochClock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,7 +2,7 @@ package io.muster.master.seed;
 
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
-import io.muster.node.MasterMembers;
+import io.muster.node.settings.MasterMembers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

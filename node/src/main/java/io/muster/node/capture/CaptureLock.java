@@ -1,8 +1,8 @@
 package io.muster.node.capture;
 
-import io.muster.node.Preflight;
 import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.Preflight;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.muster.node.link;
 
-import io.muster.node.MasterMembers;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 
 /** The settings of the link and of queries. */

@@ -2,8 +2,8 @@ package io.muster.node.metrics;
 
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.node.BuildVersion;
-import io.muster.node.NodeSettings;
 import io.muster.node.name.HostAddresses;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.watch.ThreadWatch;
 
 import java.nio.file.Path;

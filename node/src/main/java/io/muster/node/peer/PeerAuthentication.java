@@ -1,8 +1,8 @@
 package io.muster.node.peer;
 
 import io.aeron.driver.MediaDriver;
-import io.muster.node.NodeSettings;
 import io.muster.node.key.KeyFileWatcher;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.SystemNanoClock;
 

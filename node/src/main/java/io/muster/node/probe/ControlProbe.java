@@ -6,15 +6,15 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
-import io.muster.node.AeronLauncher;
-import io.muster.node.MasterMembers;
-import io.muster.node.NodeSettings;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.node.thread.AeronLauncher;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

@@ -1,8 +1,8 @@
 package io.muster.node.status;
 
 import io.muster.node.Await;
-import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.Preflight;
 import io.muster.node.status.HttpConnection.RequestHandler;
 
 import java.io.IOException;

@@ -5,9 +5,11 @@ import io.muster.node.metrics.CounterNames;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.settings.SettingDescription;
+import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -171,7 +173,9 @@ public final class StatusPage implements AutoCloseable
         {
             return this;
         }
-        pages = new HttpPageServer(settings.host(), settings.port(), settings.token())
+        final AccessToken token = settings.tokenFile().isEmpty() ?
+            null : AccessToken.read(StatusSettings.TOKEN_FILE, Path.of(settings.tokenFile()));
+        pages = new HttpPageServer(settings.host(), settings.port(), token)
             .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
             .get("/settings", (request) ->
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))

@@ -2,9 +2,9 @@ package io.muster.node.thread;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
-import io.muster.node.AeronLauncher;
-import io.muster.node.NodeSettings;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.NodeSettings;
+import io.muster.node.settings.ThreadMode;
 import io.muster.node.watch.ThreadWatch;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;

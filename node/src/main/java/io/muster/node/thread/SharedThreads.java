@@ -1,8 +1,8 @@
 package io.muster.node.thread;
 
 import io.muster.node.NodeResources;
-import io.muster.node.NodeSettings;
 import io.muster.node.play.LocalPeers;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.status.Counters;
 import org.agrona.ErrorHandler;
 

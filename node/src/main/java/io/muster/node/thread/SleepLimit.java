@@ -1,6 +1,6 @@
 package io.muster.node.thread;
 
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.ArrayList;

@@ -2,8 +2,7 @@ package io.muster.node.thread;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
-import io.muster.node.AeronLauncher;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.watch.ThreadWatch;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;

@@ -1,10 +1,9 @@
 package io.muster.node.thread;
 
-import io.muster.node.AeronLauncher;
 import io.muster.node.NodeResources;
-import io.muster.node.NodeSettings;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.play.LocalPeers;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.status.Counters;
 import org.agrona.ErrorHandler;
 

@@ -1,9 +1,9 @@
 package io.muster.node.version;
 
 import io.muster.codecs.Keyword;
-import io.muster.node.MasterMembers.Member;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;

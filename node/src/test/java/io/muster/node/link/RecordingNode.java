@@ -5,7 +5,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserDetachEncoder;
 import io.muster.codecs.UserLeftDecoder;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,8 +1,8 @@
 package io.muster.node.name;
 
-import io.muster.node.AeronLauncher;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
+import io.muster.node.thread.AeronLauncher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

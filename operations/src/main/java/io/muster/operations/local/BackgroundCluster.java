@@ -1,10 +1,10 @@
 package io.muster.operations.local;
 
 import io.muster.node.Await;
-import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.OpenFileLimit;
+import io.muster.node.machine.Preflight;
 import io.muster.operations.host.ClusterFile;
 import io.muster.operations.host.ClusterFile.ProcessEntry;
 import io.muster.operations.host.HostAgent;

@@ -1,8 +1,8 @@
 package io.muster.operations.local;
 
-import io.muster.node.MasterMembers.Member;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers.Member;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.muster.operations.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.Await;
-import io.muster.node.MasterMembers;
 import io.muster.node.ProgressDeadline;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.MasterMembers;
 import io.muster.node.version.VersionTransfer;
 
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.muster.operations.local;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.muster.node.NodeSettings;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.settings.NewClusterLimits;
-import io.muster.node.thread.ThreadMode;
+import io.muster.node.settings.NodeSettings;
+import io.muster.node.settings.ThreadMode;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package io.muster.operations.local;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.muster.node.MasterMembers;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers;
 import io.muster.node.settings.Settings;
 import io.muster.operations.host.ClusterFile;
 import io.muster.operations.host.ClusterFile.ProcessEntry;

@@ -3,7 +3,7 @@ package io.muster.operations.master;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.node.MasterMembers.Member;
+import io.muster.node.settings.MasterMembers.Member;
 
 /** The counters of one master, read from its page for other replicas. */
 public record MasterPage(Member member, JsonNode counters)

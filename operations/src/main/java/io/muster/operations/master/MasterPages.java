@@ -1,11 +1,11 @@
 package io.muster.operations.master;
 
-import io.muster.node.MasterMembers;
-import io.muster.node.MasterMembers.Member;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers;
+import io.muster.node.settings.MasterMembers.Member;
 import io.muster.node.settings.Settings;
+import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.AccessToken;
-import io.muster.node.status.StatusSettings;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;
 import io.muster.operations.local.ProcessKind;

@@ -1,9 +1,9 @@
 package io.muster.operations.master;
 
-import io.muster.node.MasterMembers;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;

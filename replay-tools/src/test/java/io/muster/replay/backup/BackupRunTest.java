@@ -1,9 +1,9 @@
 package io.muster.replay.backup;
 
 import com.sun.net.httpserver.HttpServer;
-import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

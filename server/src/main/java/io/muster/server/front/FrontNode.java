@@ -1,13 +1,13 @@
 package io.muster.server.front;
 
 import io.muster.game.host.GameNode;
-import io.muster.node.Node;
-import io.muster.node.NodeProcess;
-import io.muster.node.NodeSettings;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.OpenFileLimit;
+import io.muster.node.process.Node;
+import io.muster.node.process.NodeProcess;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 import io.muster.node.thread.SharedThreads;
 import io.muster.session.SessionNode;

@@ -1,8 +1,8 @@
 package io.muster.session.address;
 
-import io.muster.node.Preflight;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.Preflight;
 import io.muster.node.settings.Settings;
 
 import java.net.URI;

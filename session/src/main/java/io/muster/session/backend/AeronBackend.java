@@ -2,15 +2,15 @@ package io.muster.session.backend;
 
 import io.aeron.Aeron;
 import io.aeron.logbuffer.FragmentHandler;
-import io.muster.node.NodeSettings;
 import io.muster.node.capture.CaptureRing;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
-import io.muster.node.link.QueryClient;
 import io.muster.node.link.NodeRegistration;
+import io.muster.node.link.QueryClient;
 import io.muster.node.play.LocalPeers;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.play.TickPace;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 

@@ -1,9 +1,9 @@
 package io.muster.session.gateway;
 
-import io.muster.node.Preflight;
 import io.muster.node.capture.Capture;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Preflight;
 import io.muster.node.play.TickPace;
 import io.muster.node.status.Counters;
 import io.muster.node.tls.CertificateWatcher;

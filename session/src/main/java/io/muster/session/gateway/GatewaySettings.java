@@ -1,8 +1,8 @@
 package io.muster.session.gateway;
 
-import io.muster.node.Preflight;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.Preflight;
 import io.muster.node.settings.Settings;
 import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.AdvertisedAddress;

@@ -1,7 +1,7 @@
 package io.muster.world.web;
 
-import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.Preflight;
 import io.muster.node.status.Counters;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;

@@ -2,10 +2,10 @@ package io.muster.world.operator;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.settings.StatusSettings;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
-import io.muster.node.status.StatusSettings;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.muster.failover.bench.cluster;
 import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.MasterLoad;
 import io.muster.node.Await;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;

@@ -4,7 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.muster.benchmarks.LoadClient;
 import io.muster.failover.fault.environment.NetworkNamespaces;
 import io.muster.node.Await;
-import io.muster.node.NodeSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.ProcessKind;
 import org.agrona.CloseHelper;

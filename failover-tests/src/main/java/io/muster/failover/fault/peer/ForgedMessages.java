@@ -19,7 +19,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.StreamIds;
-import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.settings.MasterMembers.ReplicaPort;
 import io.muster.operations.local.NodeSpec;
 import org.agrona.ExpandableArrayBuffer;
 

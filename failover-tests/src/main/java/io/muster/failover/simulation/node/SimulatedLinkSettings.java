@@ -1,7 +1,7 @@
 package io.muster.failover.simulation.node;
 
-import io.muster.node.NodeSettings;
 import io.muster.node.link.LinkSettings;
+import io.muster.node.settings.NodeSettings;
 import io.muster.node.settings.Settings;
 
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.muster.operations.operate.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpServer;
-import io.muster.node.MasterMembers;
 import io.muster.node.error.CodedException;
+import io.muster.node.settings.MasterMembers;
 import io.muster.operations.local.ClusterPlan;
 import io.muster.operations.local.LocalCluster;
 import io.muster.operations.local.LocalNode;

@@ -1,4 +1,4 @@
-package io.muster.node;
+package io.muster.node.process;
 
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;

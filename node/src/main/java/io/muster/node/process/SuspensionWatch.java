@@ -1,5 +1,6 @@
-package io.muster.node;
+package io.muster.node.process;
 
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 

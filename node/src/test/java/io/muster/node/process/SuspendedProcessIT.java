@@ -1,14 +1,15 @@
-package io.muster.node;
+package io.muster.node.process;
 
+import io.muster.node.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.BufferedReader;
 
-import static io.muster.node.ProbeProcesses.errorsOf;
-import static io.muster.node.ProbeProcesses.exitStatus;
-import static io.muster.node.ProbeProcesses.reader;
+import static io.muster.node.process.ProbeProcesses.errorsOf;
+import static io.muster.node.process.ProbeProcesses.exitStatus;
+import static io.muster.node.process.ProbeProcesses.reader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.muster.node;
+package io.muster.node.thread;
 
 import io.aeron.exceptions.AeronException;
 import io.muster.node.error.CodedException;

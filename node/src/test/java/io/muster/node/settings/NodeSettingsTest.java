@@ -1,7 +1,6 @@
-package io.muster.node;
+package io.muster.node.settings;
 
 import io.muster.node.error.CodedException;
-import io.muster.node.settings.Settings;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;

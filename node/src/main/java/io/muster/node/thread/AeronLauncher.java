@@ -1,19 +1,22 @@
-package io.muster.node;
+package io.muster.node.thread;
 
 import io.aeron.Aeron;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.StorageSpaceException;
+import io.muster.node.MonotonicEpochClock;
 import io.muster.node.disk.OpenFileWatch;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.DriverDirectory;
 import io.muster.node.machine.DriverMemory;
+import io.muster.node.machine.Preflight;
 import io.muster.node.name.DriverNameResolver;
 import io.muster.node.name.HostAddresses;
 import io.muster.node.peer.PeerAuthentication;
-import io.muster.node.thread.ThreadMode;
+import io.muster.node.settings.NodeSettings;
+import io.muster.node.settings.ThreadMode;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;

@@ -1,4 +1,4 @@
-package io.muster.node;
+package io.muster.node.settings;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;

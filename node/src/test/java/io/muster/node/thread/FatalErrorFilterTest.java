@@ -1,4 +1,4 @@
-package io.muster.node;
+package io.muster.node.thread;
 
 import io.aeron.driver.exceptions.InvalidChannelException;
 import org.junit.jupiter.api.Assertions;

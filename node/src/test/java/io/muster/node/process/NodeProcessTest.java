@@ -1,4 +1,4 @@
-package io.muster.node;
+package io.muster.node.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,9 +14,9 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
 
-import static io.muster.node.ProbeProcesses.errorsOf;
-import static io.muster.node.ProbeProcesses.exitStatus;
-import static io.muster.node.ProbeProcesses.reader;
+import static io.muster.node.process.ProbeProcesses.errorsOf;
+import static io.muster.node.process.ProbeProcesses.exitStatus;
+import static io.muster.node.process.ProbeProcesses.reader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

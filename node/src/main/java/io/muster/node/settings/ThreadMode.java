@@ -1,4 +1,4 @@
-package io.muster.node.thread;
+package io.muster.node.settings;
 
 import java.util.Locale;
 

@@ -1,6 +1,8 @@
-package io.muster.node;
+package io.muster.node.process;
 
 import io.aeron.CommonContext;
+import io.muster.node.Await;
+import io.muster.node.ProbeNode;
 import org.agrona.IoUtil;
 
 import java.io.BufferedReader;

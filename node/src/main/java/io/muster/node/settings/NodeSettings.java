@@ -1,9 +1,7 @@
-package io.muster.node;
+package io.muster.node.settings;
 
 import io.muster.node.machine.Endpoint;
-import io.muster.node.settings.Settings;
-import io.muster.node.status.StatusSettings;
-import io.muster.node.thread.ThreadMode;
+import io.muster.node.machine.Preflight;
 import org.agrona.SystemUtil;
 
 import java.io.File;
@@ -84,7 +82,7 @@ public final class NodeSettings
      * Returns the beginning of the names that the default directories of this node have. After a restart the node may
      * get another one, since they end with the process id.
      */
-    String abandonedDirPrefix()
+    public String abandonedDirPrefix()
     {
         return "muster-" + System.getProperty("user.name") + "-" + kind + "-" + nodeId + "-";
     }

@@ -1,9 +1,7 @@
-package io.muster.node;
+package io.muster.node.machine;
 
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
-import io.muster.node.machine.Endpoint;
-import io.muster.node.machine.MemoryLimit;
 import io.muster.node.name.HostAddresses;
 
 import java.io.IOException;

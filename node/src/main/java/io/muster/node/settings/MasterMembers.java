@@ -1,9 +1,9 @@
-package io.muster.node;
+package io.muster.node.settings;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.Preflight;
 import io.muster.node.name.HostAddresses;
-import io.muster.node.settings.Settings;
 
 import java.net.UnknownHostException;
 import java.util.ArrayList;

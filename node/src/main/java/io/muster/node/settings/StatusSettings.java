@@ -1,9 +1,6 @@
-package io.muster.node.status;
+package io.muster.node.settings;
 
 import io.muster.node.machine.Endpoint;
-import io.muster.node.settings.Settings;
-
-import java.nio.file.Path;
 
 /**
  * The address of a status page and its token.
@@ -13,7 +10,8 @@ import java.nio.file.Path;
  */
 public record StatusSettings(String host, int port, String tokenFile)
 {
-    private static final String TOKEN_FILE = "node.statusTokenFile";
+    /** The name of the setting for {@link #tokenFile}. */
+    public static final String TOKEN_FILE = "node.statusTokenFile";
 
     /** Reads the settings of a session or game node. */
     public static StatusSettings of(final Settings settings)
@@ -30,11 +28,5 @@ public record StatusSettings(String host, int port, String tokenFile)
     {
         return settings.file(TOKEN_FILE, "",
             "contains the token for all pages but the probes; empty: no token, and these pages on loopback only");
-    }
-
-    /** Returns the token, or null if there is none. */
-    AccessToken token()
-    {
-        return tokenFile.isEmpty() ? null : AccessToken.read(TOKEN_FILE, Path.of(tokenFile));
     }
 }

@@ -1,5 +1,6 @@
-package io.muster.node;
+package io.muster.node.process;
 
+import io.muster.node.ExitCall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
