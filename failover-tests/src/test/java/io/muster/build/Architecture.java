@@ -7,6 +7,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +52,10 @@ final class Architecture
     /** Services use these annotations too, but their package is released. They depend on nothing. */
     private static final DescribedPredicate<JavaClass> VALUE_LIMITS =
         describe("@Range and @Max", (type) -> type.getName().matches("io\\.muster\\.game\\.typed\\.(Range|Max)"));
+
+    /** The rehearsals and two deprecated bridges are above the packages that their released names put them in. */
+    private static final Pattern RELEASED_PLACE =
+        Pattern.compile("io\\.muster\\.(?:game|client\\.wire)\\.\\w*(Rehears|GameNode|KnownNodes).*");
 
     /** The generated codecs are slow to import, and use only each other and Agrona. */
     private static final Pattern GENERATED =
@@ -101,8 +108,8 @@ final class Architecture
             only("io.netty..", "session", "world.web", "server.page", "benchmarks.play"),
             only("com.typesafe.config..", "node"),
             only("com.sun.net.httpserver..", "benchmarks.calls", "benchmarks.play"),
-            only("picocli..", "console", "admin", "server", "replay", "benchmarks", "failover"),
-            only("org.jline..", "replay"),
+            only("picocli..", "console", "benchmarks", "failover"),
+            only("org.jline..", "console.replay"),
             only("io.vertx..", "admin", "server.page"),
             only("org.yaml.snakeyaml..", "admin"),
             only("uk.co.real_logic.."),
@@ -115,7 +122,8 @@ final class Architecture
             only("com.nimbusds..", "world"),
             only("org.bouncycastle..", "world", "node.tls"),
             only("io.aeron..",
-                "node", "master", "session", "game", "match", "world", "benchmarks", "replay", "failover"),
+                "node", "master", "session", "game", "match", "world", "benchmarks", "replay", "console.replay",
+                "failover"),
             only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"))
             .flatMap((errors) -> errors).toList();
     }
@@ -146,29 +154,35 @@ final class Architecture
                 .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
                     "io.muster.game", "io.muster.game.runner", "io.muster.game.service", JSON, LIMITS,
-                    "org.agrona..", "java..")
+                    "io.muster.game.spi", "org.agrona..", "java..")
                     .or(describe("arrays", JavaClass::isArray)).or(VALUE_LIMITS)),
             noClasses().that().resideInAPackage("io.muster.game.samples..")
                 .should().dependOnClassesThat(resideInAnyPackage("io.aeron..", "io.muster.node..")))
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
-    /** The admin API serves the cluster that commands call. Only the command that starts it knows of commands. */
-    List<String> commandsInAdmin()
-    {
-        final DescribedPredicate<JavaClass> command = describe("commands or their options", (type) ->
-            type.getDirectDependenciesFromSelf().stream()
-                .anyMatch((it) -> it.getTargetClass().getPackageName().equals("picocli")));
-        return violations(noClasses()
-            .that().resideInAPackage("io.muster.admin..").and().doNotHaveSimpleName("AdminCommand")
-            .should().dependOnClassesThat(command));
-    }
-
-    /** Packages of a module have no cyclic dependencies; the module's root package composes them. */
+    /** Packages have no cyclic dependencies. The root package of a module is no exception. */
     List<String> packageCycles()
     {
-        return violations(slices().matching("io.muster.(*).(**)").should().beFreeOfCycles()
+        return violations(slices().assignedFrom(new Packages()).should().beFreeOfCycles()
             .ignoreDependency(resideInAPackage("io.muster.game.runner"), VALUE_LIMITS));
+    }
+
+    private static final class Packages implements SliceAssignment
+    {
+        @Override
+        public SliceIdentifier getIdentifierOf(final JavaClass type)
+        {
+            final Matcher apart = RELEASED_PLACE.matcher(type.getBaseComponentType().getName());
+            return type.getPackageName().startsWith("io.muster.") ?
+                SliceIdentifier.of(apart.matches() ? apart.group(1) : type.getPackageName()) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription()
+        {
+            return "packages";
+        }
     }
 
     private Stream<String> only(final String library, final String... modules)

@@ -36,12 +36,6 @@ class ArchitectureTest
     }
 
     @Test
-    void shouldKeepTheAdminApiIndependentOfCommands()
-    {
-        expectNone(ARCHITECTURE.commandsInAdmin());
-    }
-
-    @Test
     void shouldHaveNoCyclesBetweenPackages()
     {
         expectNone(ARCHITECTURE.packageCycles());

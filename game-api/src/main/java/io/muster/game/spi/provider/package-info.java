@@ -1,2 +1,2 @@
-/** Connects {@code io.muster.game.spi} to the runner. This package is no part of the API for authors. */
+/** Connects {@code io.muster.game.spi} to the runner, on the thread of the caller. No part of the API for authors. */
 package io.muster.game.spi.provider;
