@@ -17,6 +17,12 @@ final class TypeScriptSource
     private static final Pattern NUMBER = Pattern.compile("(?i).*(seq|ms|ns|number|version|revision|tick|position|" +
         "callId|queryId|epoch|amount)|last|seen|reached|missed");
 
+    /** Many messages have these fields. A constant for each field makes the bundle smaller, also after gzip. */
+    private static final List<String> COMMON_FIELDS = List.of(
+        "['requestSeq', 8, 'int']", "['eventSeq', 8, 'int']", "['callId', 8, 'int']", "['attempt', 1, 'uint']",
+        "['queryId', 8, 'int']", "['position', 8, 'int']", "['userId', 8, 'id']", "['number', 8, 'int']",
+        "['accountId', 8, 'id']", "['instanceId', 8, 'id']", "['guildId', 8, 'id']", "['gameType', 16, 'chars']");
+
     private TypeScriptSource()
     {
     }
@@ -26,7 +32,7 @@ final class TypeScriptSource
         final StringBuilder out = new StringBuilder("""
             // Generated from codecs/src/main/sbe/muster.xml. Do not edit.
 
-            import type { Declaration } from '../layout.js';
+            import type { Declaration, Field } from '../layout.js';
 
             export const SCHEMA_ID = %d;
             export const SCHEMA_VERSION = %d;
@@ -42,7 +48,9 @@ final class TypeScriptSource
         protocol.messages().forEach((it) -> out.append("    %s: %s;\n".formatted(it.name(), typeOf(it.block()))));
         out.append("}\n\nexport interface PlainReplies {\n").append(repliesOf(protocol, true));
         out.append("}\n\nexport interface Replies extends PlainReplies {\n").append(repliesOf(protocol, false));
-        out.append("}\n\nexport const LAYOUTS: Record<keyof Messages, Declaration> = {\n");
+        out.append("}\n\n");
+        COMMON_FIELDS.forEach((it) -> out.append("const %s: Field = %s;\n".formatted(it.split("'")[1], it)));
+        out.append("\nexport const LAYOUTS: Record<keyof Messages, Declaration> = {\n");
         protocol.messages().forEach((it) -> out.append("    %s: [%d, %s%s],\n".formatted(
             it.name(), it.templateId(), layoutOf(it.block(), protocol.version()), ruleOf(protocol, it))));
         out.append("};\n\nexport const hasClass = (code: string, values: number[]): boolean =>\n" +
@@ -139,13 +147,18 @@ final class TypeScriptSource
         }
         SchemaModel.require(offset == block.lengthIn(version), typeOf(block) + " does not end with its last field");
         return "[[%s], [%s], [%s]]".formatted(
-            join(block.fields().stream().map((it) ->
-            "['%s', %d, %s]".formatted(it.name(), it.type().encodedLength(), kindOf(it)))),
+            join(block.fields().stream().map(TypeScriptSource::layoutOf)),
             join(block.groups().stream().map((it) ->
             "['%s', %d, %s]".formatted(it.name(), it.entriesMax(), layoutOf(it.block(), version)))),
             join(block.data().stream().map(PlayerProtocol::checked).map((it) ->
             "['%s', %d, %d]".formatted(it.name(), it.bytesMax(), isText(it) ? 1 : 0))))
             .replaceFirst("(, \\[])+]$", "]");
+    }
+
+    private static String layoutOf(final SchemaModel.Field field)
+    {
+        final String layout = "['%s', %d, %s]".formatted(field.name(), field.type().encodedLength(), kindOf(field));
+        return COMMON_FIELDS.contains(layout) ? field.name() : layout;
     }
 
     private static boolean isText(final SchemaModel.Data data)
