@@ -39,6 +39,10 @@ public record ClientRules(Map<String, Rule> messages, Map<String, List<String>> 
 
     /** The fields by which an SDK recognises an event, or finds the request of a reply. */
     private static final List<String> NUMBERS = List.of("requestSeq", "eventSeq", "queryId", "callId");
+
+    /** The members that a message has in TypeScript or C#. SBE itself refuses the keywords of the languages. */
+    private static final List<String> RESERVED = List.of("message", "length", "read", "write", "encode", "decode",
+        "templateId", "schemaVersion", "sinceVersion", "retryRule", "unknownAfter");
     private static final Pattern ATTRIBUTE = Pattern.compile("(\\w+)=\"([^\"]+)\"");
 
     /**
@@ -142,6 +146,8 @@ public record ClientRules(Map<String, Rule> messages, Map<String, List<String>> 
 
     private static List<String> fieldsOf(final Node message)
     {
+        namesIn(message).forEach((it) ->
+            require(!RESERVED.contains(it), message, "needs another name for " + it + ", which the SDKs reserve"));
         children(message, "field").forEach((it) ->
         {
             final String type = NUMBERS.contains(nameOf(it)) ? "int64" : nameOf(it).equals("attempt") ? "uint8" : null;
@@ -149,6 +155,12 @@ public record ClientRules(Map<String, Rule> messages, Map<String, List<String>> 
                 "needs the type " + type + " for " + nameOf(it));
         });
         return children(message, "field").map(ClientRules::nameOf).toList();
+    }
+
+    private static Stream<String> namesIn(final Node block)
+    {
+        return Stream.of("field", "group", "data").flatMap((kind) -> children(block, kind))
+            .flatMap((it) -> Stream.concat(Stream.of(nameOf(it)), namesIn(it)));
     }
 
     private static boolean flows(final Node message, final String pattern)

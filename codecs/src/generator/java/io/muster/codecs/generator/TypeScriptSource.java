@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 final class TypeScriptSource
 {
     /** The 64-bit fields that stay below 2^53, and so are numbers. The others, such as ids, are decimal strings. */
-    private static final Pattern NUMBER = Pattern.compile("(?i).*(seq|ms|ns|number|version|revision|tick|position|" +
-        "callId|queryId|epoch|amount)|last|seen|reached|missed");
+    private static final Pattern NUMBER = Pattern.compile(".*(Seq|Ms|Ns|Number|Version|Epoch)|" +
+        "number|version|revision|tick|position|callId|queryId|amount|last|seen|reached|missed");
 
     /** Many messages have these fields. A constant for each field makes the bundle smaller, also after gzip. */
     private static final List<String> COMMON_FIELDS = List.of(
@@ -132,7 +132,8 @@ final class TypeScriptSource
             case INT64 -> NUMBER.matcher(field.name()).matches() ? "'int'" : "'id'";
             case INT32 -> "'int'";
             case UINT8, UINT16 -> "'uint'";
-            default -> throw new IllegalArgumentException(field.name() + " has a type that the SDK lacks");
+            default -> throw new IllegalArgumentException(
+                field.name() + " has a type that the SDKs lack; use uint8, uint16, int32, int64 or double");
         };
     }
 

@@ -52,7 +52,7 @@ class AddedRequestTest
         grown = schema.substring(0, schema.indexOf("<sbe:message name=\"Closing\"")) +
             pair("Wave", 9_000, "master", "request", "requestSeq", "requestSeq eventSeq") +
             pair("Peek", 9_002, "replica", "query", "queryId position userId nodeId", "queryId position") +
-            pair("Knock", 9_004, "world", "call", "callId attempt", "callId") +
+            pair("Knock", 9_004, "world", "call", "callId attempt", "callId gems coins dueMs") +
             pair("Carve", 9_006, "world", "write", "callId attempt writer number", "callId") + "</sbe:messageSchema>";
         final Path file = Files.writeString(directory.resolve("grown.xml"), grown);
         final Ir ir = FrameGenerator.read(file);
@@ -113,6 +113,8 @@ class AddedRequestTest
         retry="write"         | retry="call"                  | Carve must have the rule write
         name="attempt"        | name="trial"                  | Knock must begin with the fields [callId, attempt]
         name="attempt"        | name="queryId"                | Knock needs the type int64 for queryId
+        name="mood"           | name="message"                | WaveDone needs another name for message
+        name="host"           | name="length"                 | SessionNodes needs another name for length
         reply="KnockDone"     | reply="Knock"                 | Knock has a reply that no player receives
         reply="KnockDone"     | reply="WaveDone"              | Knock needs one reply, which begins with
         reply="KnockDone"     | reply="KnockDone CarveDone"   | Knock needs one reply
@@ -128,6 +130,12 @@ class AddedRequestTest
         final String message = assertThrows(IllegalArgumentException.class, () -> ClientRules.read(file)).getMessage();
 
         assertTrue(message.startsWith(error), message);
+    }
+
+    @Test
+    void shouldTakeNoPluralForAUnitOfTime()
+    {
+        assertHas(TypeScriptSource.of(protocol), " gems: string, coins: string, dueMs: number,");
     }
 
     /** Users may run SBE's tool with {@code sbe.validation.xsd}. */
