@@ -587,6 +587,8 @@
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
                             <muster.root>${maven.multiModuleProjectDirectory}</muster.root>
+                            <!-- A busy machine must not look like a node that is down. -->
+                            <muster.replyTimeoutMs>60000</muster.replyTimeoutMs>
                         </systemPropertyVariables>
                         <properties>
                             <configurationParameters>${test.parameters}</configurationParameters>

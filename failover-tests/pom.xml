@@ -159,9 +159,6 @@
                         <exclude>io/muster/failover/shared/*</exclude>
                         <exclude>**/*$*</exclude>
                     </excludes>
-                    <systemPropertyVariables>
-                        <muster.replyTimeoutMs>60000</muster.replyTimeoutMs>
-                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
