@@ -1,2 +1,2 @@
-/** Small parts that all other packages may use: waits, a clock, and the version and the programs of the build. */
+/** Small parts for any package and any thread: waits, a clock, and the version and the programs of the build. */
 package io.muster.node;
