@@ -39,6 +39,11 @@
             <fileMode>0755</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/../client/conversations/run</source>
+            <outputDirectory>client/conversations</outputDirectory>
+            <fileMode>0755</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/../muster</source>
             <fileMode>0755</fileMode>
         </file>
@@ -202,6 +207,12 @@
                 <include>client/typescript/bundle/*</include>
                 <include>client/typescript/plain/*</include>
                 <include>client/typescript/src/**</include>
+                <!-- For the author of a client: the conversations, their drivers and runner, and the schema. -->
+                <include>client/conversations/*.*</include>
+                <include>client/scenarios.txt</include>
+                <include>client/typescript/test/conversation-*</include>
+                <include>codecs/src/main/sbe/muster.xml</include>
+                <include>failover-tests/src/test/java/io/muster/failover/conversation/runner/*</include>
                 <!-- What the pages link to. -->
                 <include>benchmarks/results/**</include>
                 <include>client/src/main/java/io/muster/client/package-info.java</include>
