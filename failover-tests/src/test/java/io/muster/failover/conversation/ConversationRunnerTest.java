@@ -26,6 +26,7 @@ class ConversationRunnerTest
                 features*) echo features visitor say;;
                 'app visitor') echo connect 0 7001;;
                 'app say') eval "$argument";;
+                advance*) eval "$tick";;
                 opened*) echo send 0 HEADER0500000000000000;;
             esac
             echo done
@@ -41,6 +42,21 @@ class ConversationRunnerTest
     void shouldReadAByteOrderMarkAndCarriageReturns() throws IOException
     {
         play("\uFEFF" + (START + "A > EventAck eventSeq=4|5\n").replace("\n", "\r\n")).assertAllPassed();
+    }
+
+    @Test
+    void shouldIgnoreAnEmptyLineOfTheDriver() throws IOException
+    {
+        play(START + "app say echo").assertAllPassed();
+    }
+
+    @Test
+    void shouldKeepPaceWithAClientThatActsOnceInEachStep() throws IOException
+    {
+        final String counting = START + "ignore count\napp say 'tick=\"echo sees count \\$((n += 1))\"'\n";
+
+        play(counting + "sees count 30").assertAllPassed();
+        play(counting + "sees count 31").assertHas(1, "only [sees count 28, sees count 29, sees count 30], after");
     }
 
     @Test
@@ -61,6 +77,8 @@ class ConversationRunnerTest
         app say 'echo sees surprise';     came:     sees surprise
         app say 'echo close 0';           came:     A closes
         app say 'echo send 0 0800';       the message ends too early
+        app say 'echo send 0 0x08';       hexadecimal digits
+        app say 'echo send 0 0000000eeb50'; the six bytes of TCP
         app say 'echo hello';             the driver wrote 'hello'
         A < Welcome heartbeatMs=1000;     every 1000 ms
         """)

@@ -17,9 +17,10 @@ final class ConversationRun
 {
     /** The quiet time after the last step, which is longer than any pause before a repeat. */
     private static final int END_MS = 3_200;
-    /** The clock takes short steps at the start of a wait, where the short pauses are, and then long ones. */
+    /** The clock takes short steps where the short pauses are: at the start of a wait, and while the client acts. */
     private static final int SHORT_STEP_MS = 10;
     private static final int LONG_STEP_MS = 100;
+    private static final int ACTIONS_SHOWN_MAX = 3;
 
     private final Set<String> ignored = new HashSet<>(Set.of("CheckIn", "PlayerHeartbeat", "EventAck", "OutputAck"));
     private final List<ClientAction> unmatched = new ArrayList<>();
@@ -128,14 +129,21 @@ final class ConversationRun
         {
             throw new IllegalArgumentException(difference(
                 variables.show(step) + ", in " + minMs + ".." + maxMs + " ms",
-                action != null ? action.phrase + ", after " + afterMs + " ms" :
-                    actions.isEmpty() ? "nothing" : "only " + actions.stream().map(ClientAction::phrase).toList()));
+                action != null ? action.phrase + ", after " + afterMs + " ms" : summaryOf(actions)));
         }
         actions.remove(action);
         if (isConnect)
         {
             nodes.name(step.word(0));
         }
+    }
+
+    private static String summaryOf(final List<ClientAction> actions)
+    {
+        final int earlier = Math.max(0, actions.size() - ACTIONS_SHOWN_MAX);
+        return actions.isEmpty() ? "nothing" :
+            "only " + actions.stream().skip(earlier).map(ClientAction::phrase).toList() +
+            (earlier == 0 ? "" : ", after " + earlier + " more that --trace shows");
     }
 
     /** A client may continue on its connection, or replace the connection by one to any node. */
@@ -173,7 +181,8 @@ final class ConversationRun
             {
                 return found.orElse(null);
             }
-            nodes.advance(Math.min(maxMs - waitedMs, waitedMs < LONG_STEP_MS ? SHORT_STEP_MS : LONG_STEP_MS));
+            final boolean isBusy = actions.stream().anyMatch((it) -> it.timeMs == nodes.nowMs());
+            nodes.advance(Math.min(maxMs - waitedMs, isBusy || waitedMs < LONG_STEP_MS ? SHORT_STEP_MS : LONG_STEP_MS));
         }
     }
 

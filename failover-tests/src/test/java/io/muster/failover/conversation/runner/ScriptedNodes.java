@@ -167,9 +167,12 @@ final class ScriptedNodes
             case "send" ->
             {
                 Phrase.require(socket != null && socket.isOpen, "that socket is not open");
+                Phrase.require(line.word(2).matches("\\p{XDigit}+"), "a message is one word of hexadecimal digits");
+                Phrase.require(!line.word(2).matches("(?i).{8}eb50.*"), "a driver leaves out the six bytes of TCP");
                 onMessage(socket, codec.decode(HexFormat.of().parseHex(line.word(2))), answers);
             }
-            default -> throw new IllegalArgumentException("a line begins with connect, send, close, sees or done");
+            default -> Phrase.require(line.word(0).isEmpty(),
+                "a line begins with connect, send, close, sees or done; write logs to standard error");
         }
     }
 
