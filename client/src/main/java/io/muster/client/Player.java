@@ -108,7 +108,10 @@ public final class Player
         session.login(bytes);
     }
 
-    /** Deletes the user and frees its seat after the game has got all inputs; the listener's onClosed follows. */
+    /**
+     * Deletes the user and frees its seat after the game has got all inputs; the listener's onClosed follows. A player
+     * without a connection tries for 30 seconds to get one.
+     */
     public void logout()
     {
         session.logout();

@@ -32,6 +32,9 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private static final int SILENT_HEARTBEATS_MAX = 3;
     private static final int KEY_BYTES_MAX = 1_024;
     private static final int DOUBLINGS_MAX = 16;
+
+    /** Longer than the default grace time, so that the last inputs arrive as long as the seat is kept. */
+    private static final long LOGOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /** Holds a CheckIn and a login with the longest credential. */
     private static final int SEND_BYTES_MIN = 9 * 1_024;
 
@@ -62,6 +65,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private RefusalCode resumeRefusalCode = RefusalCode.NONE;
     private String resumeRefusalSentence = "";
     private boolean isLeaving;
+    private long logoutNs;
     /** True if the application has not had a Welcome since it started the login, and so waits for the result. */
     private boolean isFirstEntry;
     /** True while the player logs in again only to learn the reason and the end of its ban. */
@@ -236,6 +240,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
 
     void logout()
     {
+        logoutNs = isLeaving ? logoutNs : client.nowNs();
         isLeaving = true;
         if (state == PlayerState.IDLE || state == PlayerState.CLOSED)
         {
@@ -261,6 +266,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     void close()
     {
         close(RefusalCode.NOT_LOGGED_IN);
+        player.facets().guild.onClosed(RefusalCode.NOT_LOGGED_IN);
     }
 
     private void close(final RefusalCode codeOfCalls)
@@ -559,6 +565,11 @@ final class PlayerSession implements ConnectionListener, AccountChannel
 
     private void awaitPause(final long nowNs)
     {
+        if (isLeaving && failures > 0 && nowNs - logoutNs >= LOGOUT_NS)
+        {
+            end(RefusalCode.LOGGED_OUT, "no session node has confirmed the logout");
+            return;
+        }
         final InetSocketAddress address = nowNs - stateNs < pauseNs ? null : client.addresses().poll(node, nowNs);
         if (address != null)
         {

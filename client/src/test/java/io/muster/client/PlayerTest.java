@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -218,6 +219,32 @@ class PlayerTest
 
         assertEquals(servers.user().userId, player.userId());
         assertEquals(servers.user().instance.instanceId(), player.instanceId());
+    }
+
+    @Test
+    void shouldEndALogoutThatReachesNoNode()
+    {
+        fixture.login();
+        servers.nodes.forEach(FakeSessionNode::close);
+        fixture.await(() -> player.state() != PlayerState.ATTACHED);
+
+        player.logout();
+        fixture.idle(20);
+        assertNotEquals(PlayerState.CLOSED, player.state());
+        fixture.idle(20);
+
+        assertEquals(PlayerState.CLOSED, player.state());
+    }
+
+    @Test
+    void shouldFailARequestOfTheGuildWhenThePlayerIsClosed()
+    {
+        fixture.loginToAccount();
+        final CompletableFuture<Void> applied = player.guild().apply(5);
+
+        player.close();
+
+        assertTrue(fixture.refusalOf(applied).isOutcomeUnknown());
     }
 
     @Test

@@ -451,6 +451,12 @@ public final class GuildSession implements PlayerGuild, Facet
     public void onUserGone(final RefusalCode code)
     {
         membership = null;
+        onClosed(code);
+    }
+
+    /** Fails the requests and the transfers that wait. */
+    public void onClosed(final RefusalCode code)
+    {
         giveUpTo(Long.MAX_VALUE, code);
         while (!transfers.isEmpty())
         {
