@@ -34,6 +34,7 @@ namespace Muster
                 loop.Post(() => Seated?.Invoke(granted));
             };
             _session.StateChanged += (state, cause) => loop.Post(() => StateChanged?.Invoke(state, cause));
+            _session.TransferFailed += closed => loop.Post(() => TransferFailed?.Invoke(closed));
             _session.Received += message =>
             {
                 // A new connection begins without outages, and no message says so.
@@ -61,6 +62,9 @@ namespace Muster
         /// Raised for each new seat, also one without a request: from a party, a ticket, or a transfer.
         /// </summary>
         public event Action<NewSeat>? Seated;
+
+        /// <summary>Raised if no seat follows the reason Transferred: both games are gone, or the user is.</summary>
+        public event Action<SeatClosed>? TransferFailed;
 
         public event Action<Outages>? OutagesChanged;
 
@@ -137,14 +141,14 @@ namespace Muster
         public Task<string> ConfigAsync<TState>(Game<TState> game, string name) where TState : class =>
             _session.Versions.ConfigAsync(_session.Versions.Use(game), name);
 
-        /// <summary>Sends a copy of a plain message of docs/reference/protocol.md by its retry rule.</summary>
+        /// <summary>Sends a plain message of docs/reference/protocol.md by its retry rule, after the login.</summary>
         public async Task<TReply> RequestAsync<TReply>(IPlainRequest<TReply> request) where TReply : Message
         {
-            Message copy = Message.Decode(((Message)request).Encode())!;
-            // An older node would refuse the message without its number.
-            return copy.SinceVersion > _session.SchemaVersion ?
+            // An older node would refuse the message without its number. The first Welcome has the node's version.
+            return UserId == 0 ? throw new RefusalException(RefusalCode.NotLoggedIn) :
+                ((Message)request).SinceVersion > _session.SchemaVersion ?
                 throw new RefusalException(RefusalCode.TemplateUnknown) :
-                await _session.RequestAsync((IRequest<TReply>)copy);
+                await _session.RequestAsync((IRequest<TReply>)request);
         }
 
         /// <summary>Drops the connection as a failing network would, to test a game.</summary>

@@ -94,6 +94,7 @@ namespace Muster.Driver
                 _ => cause!.Code == RefusalCode.ConnectionsFull ? "full" : "lost",
             });
             Client.Seated += seat => _ = TakeAsync(seat);
+            Client.TransferFailed += closed => See("seat closed", closed.Reason);
             Client.Outdated += it => See("outdated", it.Version);
             Client.Tickets.Ended += refusal => See("ticket ended", refusal.Code);
             Client.Tickets.StatusChanged += status =>

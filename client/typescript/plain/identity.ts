@@ -1,6 +1,8 @@
 import { bytesOf, type Bytes } from '../src/codec.js';
 import { Login } from '../src/login.js';
 
+const NAME_BYTES_MAX = 256;
+
 /** All that a page must store to continue after a reload. The key and the token are in Base64. */
 export interface Identity {
     name: string;
@@ -24,12 +26,14 @@ export class PlainLogin extends Login {
         const id = new DataView(new ArrayBuffer(8));
         id.setBigInt64(0, BigInt(clientId));
         const secret = btoa(String.fromCharCode(...bytesOf(deviceSecret || new Uint8Array(id.buffer))));
+        // A page gets NAME_TOO_LONG from the node, also for a name that no message can hold.
+        const sent = bytesOf(name).length > NAME_BYTES_MAX ? 'x'.repeat(NAME_BYTES_MAX) : name;
         const storage = {
-            item: JSON.stringify({ ...proofs, who: hasAccount ? 'guest' : `visitor ${name}`, secret }),
+            item: JSON.stringify({ ...proofs, who: hasAccount ? 'guest' : `visitor ${sent}`, secret }),
             getItem: (): string => storage.item,
             setItem: (_: string, item: string): string => storage.item = item
         };
-        super(hasAccount ? { guest: name } : { visitor: name }, storage, '');
+        super(hasAccount ? { guest: sent } : { visitor: sent }, storage, '');
         this.#storage = storage;
         this.#user = { name, clientId };
     }

@@ -19,6 +19,11 @@ export function toSdk<N extends Name>(schema: Schema, name: N, values: object = 
     return decode(schema.encode(name, values)) as unknown as Message<N> & Values<N>;
 }
 
+/** Returns the id that a call or a query shares with its reply, or an empty text for other messages. */
+export function idOf(message: Message): string {
+    return 'callId' in message ? `call ${message.callId}` : 'queryId' in message ? `query ${message.queryId}` : '';
+}
+
 /** Returns the number of a word. Throws a RangeError if the word is empty, too long, or has other characters. */
 export function keywordOf(word: string): bigint {
     if (typeof word !== 'string' || !word) {

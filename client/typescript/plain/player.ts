@@ -10,7 +10,7 @@ import { Store } from '../src/store.js';
 import { Versions } from '../src/versions.js';
 import { Callbacks } from './callbacks.js';
 import { PlainLogin, type Identity } from './identity.js';
-import { toSdk, withoutTimeout, type PlainMessage, type Schema } from './messages.js';
+import { idOf, toSdk, withoutTimeout, type PlainMessage, type Schema } from './messages.js';
 import { Rooms } from './rooms.js';
 import { viewOf, type PlainSeat } from './seat.js';
 import { Sockets } from './sockets.js';
@@ -20,6 +20,9 @@ export { Refusal };
 export { keywordOf, wordOf } from './messages.js';
 
 const NO_EVENT = { requestSeq: 0n, eventSeq: 0n };
+
+/** The ids of the SDK begin above those that a page gives to its own queries and calls. */
+const PAGE_ID_MAX = 2 ** 50;
 
 type RequestName = Parameters<Session['request']>[0];
 
@@ -64,6 +67,8 @@ export class Player {
     readonly #callbacks = new Callbacks();
     readonly #replies = new WeakMap<object, Received>();
     readonly #leaves = new Set<Values<'Leave'>>();
+    /** The queries and calls from `request` that each new connection repeats. */
+    #unanswered: Message[] = [];
     #received?: Received;
     #interruption?: ReturnType<typeof setTimeout>;
     #hasInsecureNodes = false;
@@ -84,7 +89,7 @@ export class Player {
             onFrame: (frame, apply) => this.#callbacks.after(() => this.#onFrame(frame, apply)),
             onTlsMismatch: sentence => session.end('TLS_MISMATCH', sentence)
         });
-        const session = this.#session = new Session([String(url)], this.#sockets.Socket, this.#login);
+        const session = this.#session = new Session([String(url)], this.#sockets.Socket, this.#login, PAGE_ID_MAX);
         session.isReturn = true;
         session.connection.takesDatagrams = false;
         (Object.keys(LAYOUTS) as Name[]).forEach(name => session.on(name, (it: Message) => this.#onAccepted(it)));
@@ -114,7 +119,7 @@ export class Player {
     request(name: RequestName, values?: object): void {
         const converted = toSdk(this.#schema, name, values);
         const [, , retry] = LAYOUTS[name];
-        const sent = retry === 'request' ? this.#send(name, converted) : this.#pass(name, converted);
+        const sent = retry === 'request' ? this.#send(name, converted) : this.#pass(converted);
         // The SDK rejects what a session node would refuse as malformed.
         sent.catch((error: Error) => error instanceof Refusal || this.#emit(
             { message: 'Refused', ...NO_EVENT, queryId: 0n, code: 'FRAME_MALFORMED', sentence: error.message }));
@@ -203,13 +208,16 @@ export class Player {
     }
 
     /** Sends a query or a call with the id that the page has chosen, by which the page knows the reply. */
-    async #pass(name: RequestName, values: Values<RequestName>): Promise<void> {
+    async #pass(message: Message): Promise<void> {
         while (!this.#session.connection.isAttached) {
             await new Promise(resolve => {
                 const stop = this.#session.on('Welcome', () => resolve(stop()));
             });
         }
-        this.#session.send(name, values);
+        this.#session.send(message.message, message);
+        if (idOf(message)) {
+            this.#unanswered.push(message);
+        }
     }
 
     /** The SDK marks a seat that is being left. A page names the instance instead, perhaps before it has the seat. */
@@ -237,10 +245,12 @@ export class Player {
 
     /** Returns a test that is false for a message which the SDK ignores after this call, such as a repeated output. */
     #newsFilter(): (message: Message) => boolean {
-        const { seat, eventSeq } = this.#session;
+        const { seat, eventSeq, connection: { isAttached } } = this.#session;
         const [outputSeq, stateSeq, hadTicket] = [seat?.outputSeq, seat?.stateSeq, this.tickets.isOpen];
         return message => {
             switch (message.message) {
+                // A page learns nothing of a move to a nearer node. Its stored key stays valid.
+                case 'Welcome': return !isAttached;
                 case 'Attached': return message.instanceId === seat?.instanceId;
                 case 'Output': return seat?.outputSeq !== outputSeq;
                 case 'State': return seat?.stateSeq !== stateSeq;
@@ -256,9 +266,11 @@ export class Player {
 
     #onAccepted(message: Message): void {
         this.#replies.set(message, Object.assign(this.#received as Received, { accepted: message }));
+        this.#unanswered = this.#unanswered.filter(it => idOf(it) !== idOf(message));
         if (message.message === 'Welcome') {
             this.userId = BigInt(message.userId);
             this.state = this.state === 'closed' ? 'closed' : 'attached';
+            this.#unanswered.forEach(it => this.#session.send(it.message, it));
         } else if (message.message === 'AccountAccepted') {
             this.accountId = BigInt(message.accountId);
         }

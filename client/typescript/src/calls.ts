@@ -32,13 +32,13 @@ export function isTemporary({ code, untilMs }: { code: Code, untilMs?: number })
 }
 
 export class Calls {
+    lastId = 0;
     #pending: Call[] = [];
-    #lastId = 0;
 
     constructor(private readonly transmit: (name: Name, values: Values<Name>) => boolean) {}
 
     nextId(): number {
-        return ++this.#lastId;
+        return ++this.lastId;
     }
 
     add(name: Name, parts: object[], isWrite: boolean): Promise<Message> {

@@ -11,7 +11,7 @@ import { Leaderboards } from './leaderboards.js';
 import { leaveCopiedTab, Login, type Auth, type Storage } from './login.js';
 import { Party } from './party.js';
 import { Refusal } from './refusal.js';
-import { Room, type Game } from './room.js';
+import { Room, type Closing, type Game } from './room.js';
 import { RoomList } from './room-lists.js';
 import { Services } from './services.js';
 import { Session, type ConnectionState } from './session.js';
@@ -55,6 +55,9 @@ export interface ClientEvents {
     /** Each new seat, also one without a request: from a party, a ticket, or a transfer. Call its method `as`. */
     room: [room: Room];
     outages: [outages: Messages['Outages']];
+
+    /** A room has closed with TRANSFERRED, and no room follows: both games are gone, or the user is. */
+    transferFailed: [closing: Closing];
 
     /** The client cannot read a version of a game. With a listener, `room(game)` keeps a seat that does not fit. */
     outdated: [outdated: Outdated];
@@ -134,6 +137,7 @@ export class Client extends Entries {
         this.closed = session.ended.promise;
         session.on('seat', seat => this.#events.emit('room', rooms.latest = new Room(session, seat)));
         session.on('connection', (state, cause) => this.#events.emit('connection', state, cause));
+        session.on('transferFailed', closed => events.emit('transferFailed', closed));
         let hasOutages = false;
         session.on('Outages', outages => {
             hasOutages = Object.values(outages).includes(true);

@@ -48,6 +48,14 @@ export function encode<N extends Name>(name: N, values: Values<N>): Uint8Array {
     return concat(parts);
 }
 
+/** Copies values with their lists and bytes, which the application may change while a message waits. */
+export function copyOf([, groups = [], data = []]: Layout, values: Fields): Fields {
+    const copy = { ...values };
+    groups.forEach(([name, , entry]) => copy[name] = ((values[name] ?? []) as Fields[]).map(it => copyOf(entry, it)));
+    data.forEach(([name]) => copy[name] = new Uint8Array(bytesOf((values[name] ?? '') as Bytes)));
+    return copy;
+}
+
 function shorts(...values: number[]): Uint8Array {
     return Uint8Array.from(values.flatMap(value => [value & 0xFF, value >> 8]));
 }

@@ -1,7 +1,7 @@
 // The user of a player, over one connection after another. No request, input or output is lost or applied twice.
 
 import { Calls, isTemporary } from './calls.js';
-import { encode, type Message, type Name, type Reply, type Values } from './codec.js';
+import { copyOf, encode, type Message, type Name, type Reply, type Values } from './codec.js';
 import { Connection } from './connection.js';
 import { Emitter } from './emitter.js';
 import { ENDS_SESSION, hasClass, LAYOUTS, SCHEMA_VERSION, type Replies } from './generated/protocol.js';
@@ -24,6 +24,7 @@ type SessionEvents = { [N in Name]: [Message<N>] } & {
     retry: [Code, sentence: string],
     seat: [Seat],
     second: [],
+    transferFailed: [Message<'SeatClosed'>],
     userGone: [Refusal]
 };
 
@@ -60,12 +61,15 @@ export class Session extends Emitter<SessionEvents> {
     /** The last event in the Welcome from which the seat was taken. Events up to it do not change the seat. */
     #restoredSeq = 0;
     #isSeatUnknown = true;
+    #isInTransfer = false;
     /** True while a login with the token fetches the reason and the end of a ban, which Closing lacks. */
     #isBanned = false;
     #logout?: { isSent: boolean, untilMs: number };
 
-    constructor(urls: string[], Socket: typeof WebSocket, readonly login: Login) {
+    /** @param lastId the ids of calls and queries begin above this number. */
+    constructor(urls: string[], Socket: typeof WebSocket, readonly login: Login, lastId = 0) {
         super();
+        this.#calls.lastId = lastId;
         this.connection = new Connection(urls, Socket, {
             onOpen: () => void this.#enter(),
             resumeFrame: () => login.frame(this.#eventSeq, 0),
@@ -87,20 +91,21 @@ export class Session extends Emitter<SessionEvents> {
 
     /** Sends a message by its retry rule, and returns its reply. Only a write may have several parts. */
     async request<N extends keyof Replies>(name: N, ...parts: Values<N>[]): Promise<Reply<N>> {
-        const [, , retry, , replyId] = LAYOUTS[name];
+        const [, layout, retry, , replyId] = LAYOUTS[name];
         if (this.state === 'closed' || this.#logout) {
             throw new Refusal('NOT_LOGGED_IN');
         }
         // Wrong values throw here, and not when the message is due.
         parts.forEach(values => encode(name, values));
+        const copies = parts.map(values => copyOf(layout, values));
         if (retry === 'request') {
-            return await this.#requests.add(name, { ...parts[0] }) as unknown as Reply<N>;
+            return await this.#requests.add(name, copies[0]) as unknown as Reply<N>;
         }
         if (retry === 'write' && !this.login.accountId) {
             throw new Refusal('ACCOUNT_REQUIRED');
         }
         const id = retry === 'write' && { writer: this.#writer, number: ++this.#lastWrite };
-        const reply = await this.#calls.add(name, parts.map(part => ({ ...part, ...id })), retry === 'write');
+        const reply = await this.#calls.add(name, copies.map(part => ({ ...part, ...id })), retry === 'write');
         if (LAYOUTS[reply.message][0] !== replyId) {
             throw new Refusal('FRAME_MALFORMED', `The reply to ${name} is ${reply.message}`);
         }
@@ -264,6 +269,7 @@ export class Session extends Emitter<SessionEvents> {
     }
 
     #take(grant: Message<'SeatGranted' | 'Welcome'>): void {
+        this.#isInTransfer &&= grant.instanceId === '0';
         this.#dropSeat();
         if (grant.instanceId !== '0') {
             this.seat = new Seat(this, grant);
@@ -276,7 +282,11 @@ export class Session extends Emitter<SessionEvents> {
         if (seat?.instanceId === closed.instanceId) {
             this.seat = undefined;
             seat.isLeaving = true;
+            this.#isInTransfer = closed.reason === 'TRANSFERRED';
             seat.emit('closed', closed);
+        } else if (this.#isInTransfer) {
+            this.#isInTransfer = false;
+            this.emit('transferFailed', closed);
         }
     }
 

@@ -7,11 +7,11 @@ import { connect, Refusal } from '../dist/index.js';
 import { leaveCopiedTab } from '../dist/login.js';
 
 /** Returns a class of sockets that reach only the addresses in `open`, and lists each attempt in `tried`. */
-const socketsOf = (open, tried) => function WebSocket(url) {
+const socketsOf = (open, tried, onSent) => function WebSocket(url) {
     const reply = (name, values) => socket.onmessage?.({ data: encode(name, values).buffer });
     const socket = {
         close() {},
-        send: frame => /^(Login|Resume)$/.test(decode(frame).message) && queueMicrotask(() => {
+        send: frame => !/^(Login|Resume)$/.test(decode(frame).message) ? onSent?.(frame) : queueMicrotask(() => {
             reply('Welcome', { userId: '1', heartbeatMs: 60_000, key: 'k' });
             reply('SessionNodes', { nodes: [{ nodeId: 1, host: 'old', webSocketPort: 81 }] });
         })
@@ -35,6 +35,21 @@ test('a client returns to the address of the application when all listed nodes a
 
     deepEqual([...new Set(tried)], ['ws://balancer/', 'ws://old:81/']);
     equal(tried.at(-1), 'ws://balancer/');
+});
+
+test('a request that waits keeps its lists and bytes', async t => {
+    const sent = new Map();
+    const WebSocket = socketsOf(new Set(['ws://play/']), [], frame => sent.set(decode(frame).message, decode(frame)));
+    const client = await connect('ws://play/', { auth: { visitor: 'ada' }, WebSocket });
+    t.after(() => client.close());
+    const [accounts, shared] = [[{ accountId: '1' }], Uint8Array.of(1)];
+
+    client.interrupt();
+    Promise.allSettled([client.request('ReadProfiles', { accounts }), client.request('ShareWithParty', { shared })]);
+    [accounts[0].accountId, shared[0]] = ['2', 2];
+    await new Promise(resolve => client.on('connection', resolve));
+
+    deepEqual([sent.get('ReadProfiles').accounts, sent.get('ShareWithParty').shared[0]], [[{ accountId: '1' }], 1]);
 });
 
 test('an address with https means TLS', async t => {

@@ -12,7 +12,7 @@ const idsOf = rooms => rooms.map(({ instanceId }) => instanceId);
 function newVerbs() {
     /** @type {import('../plain/player.js').Player} */
     let player;
-    let watch, isOnline, isSeated;
+    let watch, isOnline, isSeated, isInTransfer;
 
     /** @param {import('../plain/messages.js').PlainMessage} message */
     function listen({ message, code, reason, instanceId, key, payload, state }) {
@@ -22,11 +22,17 @@ function newVerbs() {
             see('seat closed', reason ?? 'USER_GONE');
         }
         switch (message) {
+            case 'SeatClosed':
+                if (isInTransfer) {
+                    see('seat closed', reason);
+                }
+                return isInTransfer = reason === 'TRANSFERRED';
             case 'Welcome': return setOnline(true);
             case 'Disconnected': return player.state === 'closed' ? see('connection ended', code) :
                 code === 'CONNECTIONS_FULL' ? see('connection full') : setOnline(false);
             case 'SeatGranted':
                 isSeated = true;
+                isInTransfer = false;
                 return see('seat taken', instanceId);
             case 'Output': return see('seat output', textOf(payload));
             case 'State': return see('seat state', key, textOf(payload));

@@ -32,6 +32,7 @@ namespace Muster
                     new WatchRoomsConditionsEntry { Field = it.Field, Test = it.Test, Low = it.Low, High = it.High }),
             };
             _ = _query.Encode();
+            session.Watches.Add(_query.CallId);
             Subscribe();
             session.Received += Receive;
             session.SecondPassed += Subscribe;
@@ -48,6 +49,7 @@ namespace Muster
         public void Dispose()
         {
             _isDisposed = true;
+            _session.Watches.Remove(_query.CallId);
             _session.Received -= Receive;
             _session.SecondPassed -= Subscribe;
             _session.Connection.Send(new UnwatchRooms { CallId = _query.CallId });

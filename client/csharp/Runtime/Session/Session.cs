@@ -28,6 +28,7 @@ namespace Muster
         /// <summary>The last event in the Welcome that gave the seat. Events up to it do not change the seat.</summary>
         private long _restoredSeq;
         private bool _isSeatUnknown = true;
+        private bool _isInTransfer;
         private double? _logoutUntilMs;
 
         /// <summary>True while a login with the token fetches the details of a ban, which Closing lacks.</summary>
@@ -49,6 +50,8 @@ namespace Muster
 
         internal event Action<Seat>? Seated;
 
+        internal event Action<SeatClosed>? TransferFailed;
+
         internal event Action? SecondPassed;
 
         /// <summary>Precedes the closing, and a new user of the player.</summary>
@@ -63,6 +66,9 @@ namespace Muster
         internal Calls Calls { get; }
 
         internal Versions Versions { get; }
+
+        /// <summary>The ids of the open watches of rooms.</summary>
+        internal HashSet<long> Watches { get; } = new();
 
         internal Deferred<bool> Welcomed { get; }
 
@@ -239,12 +245,12 @@ namespace Muster
             }
         }
 
-        /// <summary>Wrong values throw here, and not when the message is due.</summary>
+        /// <summary>Returns a copy, since the application may change its lists and bytes. Wrong values throw.</summary>
         private Message Checked(Message message)
         {
-            _ = message.Encode();
+            Message copy = Message.Decode(message.Encode())!;
             return State == ConnectionState.Closed || _logoutUntilMs != null ?
-                throw new RefusalException(RefusalCode.NotLoggedIn) : message;
+                throw new RefusalException(RefusalCode.NotLoggedIn) : copy;
         }
 
         private async Task EnterAsync()
@@ -302,8 +308,13 @@ namespace Muster
                 case NameChanged changed: Login.OnRenamed(changed.Name); break;
                 case CallRefused refused when refused.CallId == Login.Call?.CallId: OnLoginRefused(refused); break;
                 case SeatGranted grant when grant.EventSeq > _restoredSeq: Take(grant, true); break;
-                case SeatClosed closed when closed.EventSeq > _restoredSeq && closed.InstanceId == seatId:
+                case SeatClosed closed
+                    when closed.EventSeq > _restoredSeq && (closed.InstanceId == seatId || _isInTransfer):
                     CloseSeat(closed);
+                    break;
+                case RoomsChanged when !Watches.Contains(message.CallId):
+                    // The rate limit may have dropped the first UnwatchRooms.
+                    Connection.Send(new UnwatchRooms { CallId = message.CallId });
                     break;
                 case Attached attached when attached.InstanceId == seatId: Seat!.OnAttached(attached); break;
                 case Output output when output.InstanceId == seatId: Seat!.OnOutput(output); break;
@@ -349,6 +360,7 @@ namespace Muster
 
         private void Take(SeatGranted grant, bool isNew)
         {
+            _isInTransfer &= grant.InstanceId == 0;
             CloseSeat(new SeatClosed { Reason = SeatReason.UserGone });
             if (grant.InstanceId != 0)
             {
@@ -359,8 +371,12 @@ namespace Muster
 
         private void CloseSeat(SeatClosed closed)
         {
+            if (_isInTransfer)
+            {
+                TransferFailed?.Invoke(closed);
+            }
             Seat? seat = Seat;
-            Seat = null;
+            (Seat, _isInTransfer) = (null, closed.Reason == SeatReason.Transferred);
             seat?.OnClosed(closed);
         }
 

@@ -310,6 +310,46 @@ test('sends a query with the id of the page, after Welcome', async () =>
     assert.deepEqual(node.sent.at(-1), { message: 'DescribeUser', queryId: 77n });
 });
 
+test('repeats a query of the page on each connection until it has a reply', async () =>
+{
+    const node = await (await connect('Ada')).welcome();
+    [1, 2].forEach(queryId => ada.player.request('DescribeUser', { queryId }));
+    node.reply('UserDescribed', { queryId: 1 });
+    ada.player.interrupt(0);
+    const next = await (await nextSocket()).welcome();
+
+    assert.deepEqual(next.sent.filter(sent => sent.queryId), [{ message: 'DescribeUser', queryId: 2n }]);
+});
+
+test('does not take the reply to a query of the page for that of a method', async () =>
+{
+    const node = await (await connect('Ada')).welcome();
+    const balances = ada.player.balances();
+    const { callId } = node.sent.at(-1);
+    [1, 2, 3].forEach(queryId => node.reply('UserDescribed', { queryId }));
+    node.reply('BalancesRead', { callId });
+
+    assert.deepEqual(await balances, new Map());
+});
+
+test('shows no Welcome for a move to a nearer node', async () =>
+{
+    const node = await (await connect('Ada')).welcome();
+    const nearer = nextSocket();
+    node.reply('SessionNodes', { nodes: [{ nodeId: 2, host: '127.0.0.1', webSocketPort: 81 }] });
+    node.reply('NearerNode', { nodeId: 2 });
+    await (await nearer).welcome({ key: 'moved' });
+
+    assert.deepEqual([ada.all('Welcome').length, ada.player.identity.key], [1, btoa('moved')]);
+});
+
+test('lets the node refuse a name that fits into no message', async () =>
+{
+    const { message, name } = await (await connect('a'.repeat(300))).open();
+
+    assert.deepEqual([message, name.length], ['Login', 256]);
+});
+
 for (const release of ['25af58f2', '93ca4c75'])
 {
     test(`continues the identities that ${release} has stored`, async () =>
