@@ -67,7 +67,7 @@ final class MessageFlow
     private static final Pattern USE = Pattern.compile(
         "^ +io\\.muster\\.(\\w+)\\.(\\S+) +-> (io\\.muster\\.codecs\\.(?:\\w+\\.)*\\w+(?:En|De)coder)\\b.*");
 
-    private static final String SDK_MESSAGES = "target/generated-sources/sbe/io/muster/codecs/player/Messages.java";
+    static final String SDK_MESSAGES = "target/generated-sources/sbe/io/muster/codecs/player/Messages.java";
     private static final Pattern CODEC = Pattern.compile("(\\w+(?:En|De)coder)\\.TEMPLATE_ID");
     private static final Pattern IMPORT = Pattern.compile("import (io\\.muster\\.codecs\\.[\\w.]+(?:En|De)coder);");
 

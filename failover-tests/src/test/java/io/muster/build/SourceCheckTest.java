@@ -25,7 +25,7 @@ class SourceCheckTest
     @BeforeEach
     void makeRepository()
     {
-        planted = new SampleRepository(root);
+        planted = new SampleRepository(root).write("codecs/" + MessageFlow.SDK_MESSAGES, "");
     }
 
     @Test
@@ -100,6 +100,16 @@ class SourceCheckTest
         planted.compile();
 
         assertFound("io.muster.client.Wire", new Architecture(planted.tree()).misplacedLibraries());
+    }
+
+    @Test
+    void shouldFindACycleThroughARootPackage()
+    {
+        planted.java("game", "Stage", "package io.muster.game;\npublic class Stage { io.muster.game.b.B b; }\n");
+        planted.java("game", "B", "package io.muster.game.b;\npublic class B { io.muster.game.Stage stage; }\n");
+        planted.compile();
+
+        assertFound("Cycle detected", new Architecture(planted.tree()).packageCycles());
     }
 
     @Test

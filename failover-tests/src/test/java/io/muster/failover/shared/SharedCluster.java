@@ -39,7 +39,15 @@ final class SharedCluster implements AutoCloseable
     {
         operator = new Operator(Files.createTempDirectory("muster-shared-"));
         puppetJar = PuppetJar.writeTo(operator.folder());
-        operator.up(ports, SETTINGS, puppetJar, TavernJar.writeTo(operator.folder()));
+        try
+        {
+            operator.up(ports, SETTINGS, puppetJar, TavernJar.writeTo(operator.folder()));
+        }
+        catch (final RuntimeException ex)
+        {
+            operator.downIfUp();
+            throw ex;
+        }
         players = new TestCluster(operator.cluster());
     }
 
