@@ -60,8 +60,10 @@ namespace Muster.Driver
                 var value => new[] { value },
             };
 
+        /// <summary>A field with the name of its message is a property that ends in Value.</summary>
         private static PropertyInfo PropertyOf(object target, string name) =>
             target.GetType().GetProperty(char.ToUpperInvariant(name[0]) + name[1..]) ??
+            target.GetType().GetProperty(char.ToUpperInvariant(name[0]) + name[1..] + "Value") ??
             throw new InvalidOperationException("no field " + name);
     }
 }
