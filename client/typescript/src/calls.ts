@@ -91,6 +91,11 @@ export class Calls {
         this.send();
     }
 
+    /** Ends some of the calls that were sent. */
+    giveUp(isEnded: (call: Call) => boolean, refusal: Refusal): void {
+        this.#pending.filter(it => it.attempts > 0 && isEnded(it)).forEach(it => this.#take(it).reject(refusal));
+    }
+
     onWelcome(): void {
         this.#pending.forEach(call => call.dueMs = 0);
     }

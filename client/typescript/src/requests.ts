@@ -73,8 +73,13 @@ export class Requests {
 
     /** Ends the requests whose replies a full mailbox has dropped. */
     onResync(appliedSeq: number): void {
-        const isLost = ({ requestSeq }: Request): boolean => requestSeq > 0 && requestSeq <= appliedSeq;
         const refusal = withUnknownOutcome(new Refusal('REPLY_LOST', 'The request was applied, but its reply is lost'));
+        this.giveUp(({ requestSeq }) => requestSeq <= appliedSeq, refusal);
+    }
+
+    /** Ends some of the requests that were sent. */
+    giveUp(isEnded: (request: Request) => boolean, refusal: Refusal): void {
+        const isLost = (it: Request): boolean => it.requestSeq > 0 && isEnded(it);
         this.#pending.filter(isLost).forEach(({ reply }) => reply.reject(refusal));
         this.#pending = this.#pending.filter(it => !isLost(it));
     }

@@ -6,7 +6,7 @@ import { Connection } from './connection.js';
 import { Emitter } from './emitter.js';
 import { ENDS_SESSION, hasClass, LAYOUTS, SCHEMA_VERSION, type Replies } from './generated/protocol.js';
 import { randomId, type Login } from './login.js';
-import { Deferred, Refusal, type Code } from './refusal.js';
+import { Deferred, Refusal, withUnknownOutcome, type Code } from './refusal.js';
 import { Requests } from './requests.js';
 import { Seat } from './seat.js';
 
@@ -222,7 +222,8 @@ export class Session extends Emitter<SessionEvents> {
             case 'Resync': return this.#onResync(message);
             case 'Closing': return this.#onLoss(message.code, message.sentence);
             case 'Refused':
-                return this.connection.isAttached ? undefined : this.#onLoss(message.code, message.sentence);
+                return this.connection.isAttached ? this.#onRefused(message) :
+                    this.#onLoss(message.code, message.sentence);
             case 'AccountAccepted': return this.login.onAccepted(message);
             case 'NameChanged': return this.login.onRenamed(message.name);
             case 'CallRefused': return this.#onCallRefused(message);
@@ -310,6 +311,20 @@ export class Session extends Emitter<SessionEvents> {
         if (eventSeq > this.#restoredSeq) {
             this.#isSeatUnknown = true;
             this.interrupt();
+        }
+    }
+
+    /**
+     * A node refuses an unknown message without its number, so all plain messages end that the node may lack. A node
+     * of this version lacks some if it was built before the release.
+     */
+    #onRefused({ code, sentence, requestSeq, queryId }: Message<'Refused'>): void {
+        if (code === 'TEMPLATE_UNKNOWN' && !requestSeq && !queryId) {
+            const refusal = withUnknownOutcome(new Refusal(code, sentence));
+            const known = Math.min(this.schemaVersion, SCHEMA_VERSION - 1);
+            const isNewer = ({ name }: { name: Name }): boolean => (LAYOUTS[name][3] ?? 0) > known;
+            this.#requests.giveUp(isNewer, refusal);
+            this.#calls.giveUp(isNewer, refusal);
         }
     }
 

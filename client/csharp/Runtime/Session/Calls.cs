@@ -104,6 +104,10 @@ namespace Muster
             Send();
         }
 
+        internal void GiveUpNewerThan(int version) =>
+            _pending.FindAll(call => call.Attempts > 0 && call.Parts[0].SinceVersion > version).ForEach(call =>
+                Take(call).Reject(new RefusalException(RefusalCode.TemplateUnknown).WithUnknownOutcome()));
+
         internal void OnWelcome() => _pending.ForEach(call => call.DueMs = 0);
 
         internal void OnClosed(RefusalException refusal) => _pending.ToList()

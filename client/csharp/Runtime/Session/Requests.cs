@@ -81,6 +81,9 @@ namespace Muster
         internal void OnResync(long appliedSeq) => Reject(request => request.Seq > 0 && request.Seq <= appliedSeq,
             new RefusalException(RefusalCode.ReplyLost, "The request was applied, but its reply is lost"));
 
+        internal void GiveUpNewerThan(int version) => Reject(it => it.Seq > 0 && it.Message.SinceVersion > version,
+            new RefusalException(RefusalCode.TemplateUnknown));
+
         internal void OnUserGone(RefusalException refusal)
         {
             _lastSeq = 0;

@@ -304,6 +304,7 @@ namespace Muster
                 case Resync resync: OnResync(resync); break;
                 case Closing closing: OnLoss(closing.Code, closing.Sentence); break;
                 case Refused refused when !Connection.IsAttached: OnLoss(refused.Code, refused.Sentence); break;
+                case Refused { Code: RefusalCode.TemplateUnknown, RequestSeq: 0, CallId: 0 }: OnUnknown(); break;
                 case AccountAccepted accepted: Login.OnAccepted(accepted); break;
                 case NameChanged changed: Login.OnRenamed(changed.Name); break;
                 case CallRefused refused when refused.CallId == Login.Call?.CallId: OnLoginRefused(refused); break;
@@ -320,6 +321,17 @@ namespace Muster
                 case Output output when output.InstanceId == seatId: Seat!.OnOutput(output); break;
                 case Protocol.State state when state.InstanceId == seatId: Seat!.OnState(state); break;
             }
+        }
+
+        /// <summary>
+        /// A node refuses an unknown message without its number, so all messages end that the node may lack. A node of
+        /// this version lacks some if it was built before the release.
+        /// </summary>
+        private void OnUnknown()
+        {
+            int known = Math.Min(SchemaVersion, Schema.Version - 1);
+            _requests.GiveUpNewerThan(known);
+            Calls.GiveUpNewerThan(known);
         }
 
         private void OnWelcome(Welcome welcome)

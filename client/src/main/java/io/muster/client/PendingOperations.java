@@ -16,6 +16,7 @@ import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.concurrent.TimeUnit;
 
 /** The requests and the query of a player without a reply. They are sent again if they may be lost. */
@@ -155,6 +156,25 @@ final class PendingOperations implements FacetChannel, CallChannel
         if (query.isPending() && !isKnown(query.templateId()))
         {
             onQueryRefused(query.seq(), RefusalCode.TEMPLATE_UNKNOWN, NODE_TOO_OLD);
+        }
+    }
+
+    /**
+     * A node refuses an unknown message without its number, so all futures fail whose messages the node may lack. A
+     * node of this version lacks some if it was built before the release.
+     */
+    void onFrameRefused(final RefusalCode code)
+    {
+        if (code == RefusalCode.TEMPLATE_UNKNOWN)
+        {
+            final int known = Math.min(nodeVersion, MessageHeaderEncoder.SCHEMA_VERSION - 1);
+            final Predicate<DirectBuffer> isNewer =
+                (message) -> MusterFrames.FRAMES.sinceVersion(FrameSchema.templateId(message, 0)) > known;
+            for (final long requestSeq : requests.sentSeqs(isNewer))
+            {
+                player.facets().plain.awaited.giveUp(requestSeq, code, requests::onReply);
+            }
+            player.facets().calls.giveUp(isNewer, code);
         }
     }
 

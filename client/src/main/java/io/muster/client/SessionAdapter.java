@@ -229,6 +229,7 @@ final class SessionAdapter
         }
         else
         {
+            player.pending().onFrameRefused(code);
             session.onRefused(code, message.sentence());
         }
     }

@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /** Requests to the master whose replies and refusals complete futures, instead of going to the player's listener. */
 public final class AwaitedRequests
@@ -48,6 +49,16 @@ public final class AwaitedRequests
     {
         return replies.containsKey(requestSeq) &&
             replies.remove(requestSeq).completeExceptionally(new CallRefusedException(code));
+    }
+
+    /** Fails a request with an unknown outcome, if it is one of these. @param drop runs before the callbacks. */
+    public void giveUp(final long requestSeq, final RefusalCode code, final LongConsumer drop)
+    {
+        if (replies.containsKey(requestSeq))
+        {
+            drop.accept(requestSeq);
+            replies.remove(requestSeq).completeExceptionally(CallRefusedException.ofUnknownOutcome(code));
+        }
     }
 
     /** Fails the requests up to a number, whose replies are lost. */

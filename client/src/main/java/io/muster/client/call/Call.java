@@ -27,7 +27,7 @@ final class Call
     /** True if a replica's refusal is temporary. The calls of released facets pass it to the application. */
     boolean outlastsReplicas;
 
-    private List<UnsafeBuffer> messages;
+    List<UnsafeBuffer> messages;
     private int nextMessage;
     private boolean isContinued;
 

@@ -221,6 +221,15 @@ public final class PendingCalls implements Facet
         }
     }
 
+    /** Fails the sent calls whose messages pass a test. */
+    public void giveUp(final Predicate<DirectBuffer> test, final RefusalCode code)
+    {
+        final List<Call> ended =
+            calls.stream().filter((call) -> call.attempts.isSent() && test.test(call.messages.get(0))).toList();
+        calls.removeAll(ended);
+        ended.forEach((call) -> call.giveUp(code));
+    }
+
     /** Fails all calls, since the player is closed. */
     public void onClosed(final RefusalCode code)
     {

@@ -1,5 +1,10 @@
 package io.muster.client.request;
 
+import org.agrona.DirectBuffer;
+
+import java.util.Arrays;
+import java.util.function.Predicate;
+
 /**
  * The requests of a player without a reply, at most eight. They are sent in order, and again with the same number until
  * there is a reply, so that each is applied once. Allocates only for the first requests.
@@ -113,6 +118,13 @@ public final class RequestWindow
     {
         final int index = indexOf(seq);
         return index < count ? requests[index].firstSeq : seq;
+    }
+
+    /** Returns the numbers of the sent requests whose messages pass a test. */
+    public long[] sentSeqs(final Predicate<DirectBuffer> test)
+    {
+        return Arrays.stream(requests, 0, count).filter((it) -> it.isSent && test.test(it.buffer()))
+            .mapToLong(Request::seq).toArray();
     }
 
     /** Drops applied requests whose replies are lost. */

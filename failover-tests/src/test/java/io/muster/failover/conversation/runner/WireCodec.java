@@ -23,10 +23,11 @@ record WireCodec(WireSchema schema)
      */
     byte[] encode(final Phrase message, final boolean isLater, final UnaryOperator<String> values)
     {
-        final WireSchema.WireBlock block = schema.message(message.word(0));
+        final int version = Integer.parseInt(message.fields().getOrDefault("schemaVersion", schema.version).toString());
+        final WireSchema.WireBlock block = schema.message(message.word(0)).withFieldsOf(version);
         final byte[] added = isLater ? LATER : new byte[0];
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        putShorts(out, block.length() + added.length, block.id(), schema.id, schema.version + (isLater ? 1 : 0));
+        putShorts(out, block.length() + added.length, block.id(), schema.id, version + (isLater ? 1 : 0));
         write(out, block, message.from(1), added, values);
         out.writeBytes(added);
         return out.toByteArray();
@@ -41,6 +42,7 @@ record WireCodec(WireSchema schema)
     {
         Phrase.require(phrase.words().isEmpty(), phrase.word(0) + " is no field=value");
         final Map<String, Object> rest = new HashMap<>(phrase.fields());
+        rest.remove("schemaVersion");
         block.fields().forEach((it) -> out.writeBytes(bytesOf(it, rest.remove(it.name()), values)));
         out.writeBytes(added);
         for (final WireSchema.WireBlock group : block.groups())

@@ -16,7 +16,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * @param bytes     0 for data of variable length.
  * @param constants of an enum, by their names.
  */
-record WireField(String name, String type, int bytes, Map<String, String> constants)
+record WireField(String name, String type, int bytes, Map<String, String> constants, int since)
 {
     private static final String KEYWORD_DIGITS = " -.0123456789_abcdefghijklmnopqrstuvwxyz";
     private static final int BASE = KEYWORD_DIGITS.length();

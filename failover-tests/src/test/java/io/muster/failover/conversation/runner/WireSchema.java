@@ -31,6 +31,12 @@ final class WireSchema
         {
             return fields.stream().mapToInt(WireField::bytes).sum();
         }
+
+        WireBlock withFieldsOf(final int version)
+        {
+            return new WireBlock(
+                name, id, flow, fields.stream().filter((it) -> it.since() <= version).toList(), groups, data);
+        }
     }
 
     WireSchema(final Path file) throws IOException
@@ -74,7 +80,8 @@ final class WireSchema
             block.getAttribute("semanticType"),
             children(block, "field").map(this::fieldOf).toList(),
             children(block, "group").map(this::blockOf).toList(),
-            children(block, "data").map((it) -> new WireField(it.getAttribute("name"), "char", 0, Map.of())).toList());
+            children(block, "data")
+                .map((it) -> new WireField(it.getAttribute("name"), "char", 0, Map.of(), 0)).toList());
     }
 
     private WireField fieldOf(final Element field)
@@ -91,7 +98,8 @@ final class WireSchema
         };
         return new WireField(field.getAttribute("name"), name.equals("Keyword") ? name : primitive, bytes,
             children(type, "validValue")
-                .collect(Collectors.toMap((it) -> it.getAttribute("name"), (it) -> it.getTextContent().strip())));
+                .collect(Collectors.toMap((it) -> it.getAttribute("name"), (it) -> it.getTextContent().strip())),
+            Integer.parseInt("0" + field.getAttribute("sinceVersion")));
     }
 
     private static Stream<Element> children(final Element parent, final String endOfTag)
