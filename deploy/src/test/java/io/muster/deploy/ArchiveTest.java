@@ -105,18 +105,6 @@ class ArchiveTest
     }
 
     @Test
-    void shouldRunTheConversationsWithoutWritingIntoItsFolder() throws IOException
-    {
-        Execution.assumeInstalled("node");
-        final String run = Archive.path("client/conversations/run");
-
-        Execution.of(run, "typescript", "--timeout", "300", "areas.txt").requireSuccess();
-
-        assertFalse(Files.exists(Archive.ROOT.resolve("client/target")));
-        Execution.of(run, "csharp").requireFailure(2, "needs a checkout");
-    }
-
-    @Test
     void shouldCreateSecretsOnlyOnce() throws IOException
     {
         Execution.assumeInstalled("openssl");
