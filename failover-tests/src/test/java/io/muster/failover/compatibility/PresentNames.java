@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.AdminServer;
 import io.muster.console.Muster;
+import io.muster.node.Await;
 import io.muster.node.NodeProgram;
 import io.muster.node.log.LogFormat;
 import io.muster.node.process.Node;
@@ -35,6 +36,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /**
  * Collects the names that this build offers to operators. It starts one node of each kind in this process and reads
@@ -180,6 +183,10 @@ final class PresentNames
             .getConstructor(Settings.class).newInstance(settings);
         nodes.add(0, node);
         node.start(Throwable::printStackTrace);
+        // A master starts its consensus module on another thread, and lacks that module's metrics until then.
+        Await.until(240, () -> "a leader", () -> kind != ProcessKind.MASTER ||
+            assertDoesNotThrow(() -> JSON.readTree(call(port, "GET", "/status")))
+            .get("role").asText().equals("leader"));
 
         settings.describe().forEach((setting) -> names.add("setting " + kind.word(), setting.name()));
         JSON.readTree(call(port, "GET", "/status")).fieldNames()
