@@ -18,14 +18,27 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The archive has all that a new game and its page need. */
+/** The archive has all that a new game, its page and a new client need. */
 @Tag("packages")
 class ArchiveDevIT
 {
     @TempDir
     private Path folder;
+
+    @Test
+    void shouldRunTheConversationsWithoutWritingIntoItsFolder() throws IOException
+    {
+        Execution.assumeInstalled("node");
+        final String run = Archive.path("client/conversations/run");
+
+        Execution.of(run, "typescript", "--timeout", "300", "areas.txt").requireSuccess();
+
+        assertFalse(Files.exists(Archive.ROOT.resolve("client/target")));
+        Execution.of(run, "csharp").requireFailure(2, "needs a checkout");
+    }
 
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
