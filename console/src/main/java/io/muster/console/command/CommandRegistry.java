@@ -60,7 +60,9 @@ public final class CommandRegistry
                 byParent.computeIfAbsent(listed.firstWord(), (parent) -> new TreeMap<>()).put(name, command);
             }
         }
-        byParent.forEach((parent, below) -> below.values().forEach(main.getSubcommands().get(parent)::addSubcommand));
+        // A method reference would link CommandLine while the class cache is made, which then leaves that class out.
+        byParent.forEach((parent, below) ->
+            below.values().forEach((command) -> main.getSubcommands().get(parent).addSubcommand(command)));
     }
 
     private static void complete(final CommandLine command)
