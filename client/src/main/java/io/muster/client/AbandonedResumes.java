@@ -2,7 +2,7 @@ package io.muster.client;
 
 import java.util.concurrent.TimeUnit;
 
-/** The Resumes that got no reply in time. A busy node may still apply each, and so close a later connection. */
+/** The Resumes and logins without a reply. A busy node may still apply each, and so close a later connection. */
 final class AbandonedResumes
 {
     /** TCP repeats the data of a closed connection for nearly so long, if the queue of the listener was full. */
@@ -17,7 +17,7 @@ final class AbandonedResumes
         lastNs = nowNs;
     }
 
-    /** True once for each recent Resume. */
+    /** True once for each recent attempt. */
     boolean explainUserMoved(final long nowNs)
     {
         final boolean explain = count > 0 && nowNs - lastNs < DOUBT_NS;

@@ -16,8 +16,8 @@ import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.ByteOrder;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The requests and the query of a player without a reply. They are sent again if they may be lost. */
 final class PendingOperations implements FacetChannel, CallChannel

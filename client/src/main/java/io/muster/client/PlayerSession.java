@@ -350,7 +350,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
             return;
         }
         final boolean wasAttached = state == PlayerState.ATTACHED;
-        if (state == PlayerState.ENTERING && key != null)
+        if (state == PlayerState.ENTERING)
         {
             abandonedResumes.add(client.nowNs());
         }
