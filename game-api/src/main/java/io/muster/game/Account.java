@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 
 /**
@@ -24,10 +23,7 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
     /** The account of a visitor. */
     public static final Account NONE = new Account(0);
 
-    @SuppressWarnings("unchecked")
-    static final RecordMapping<Account, Change> RECORDS =
-        ServiceLoader.load(RecordMapping.class, Account.class.getClassLoader()).findFirst().orElseThrow(
-            () -> new IllegalStateException("the class path lacks META-INF/services of muster-game-api"));
+    static final RecordMapping<Account, Change> RECORDS = RecordMapping.ofRunner();
 
     /** Copies and sorts the balances and documents, so that a game visits them in the same order on every machine. */
     public Account

@@ -10,6 +10,21 @@ import java.util.Map;
  */
 public interface RecordMapping<A, C>
 {
+    /** Finds the mapping by its class name, because a repacked jar often loses {@code META-INF/services}. */
+    @SuppressWarnings("unchecked")
+    static <A, C> RecordMapping<A, C> ofRunner()
+    {
+        try
+        {
+            return (RecordMapping<A, C>)Class.forName("io.muster.game.spi.provider.JsonRecords")
+                .getConstructor().newInstance();
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw new IllegalStateException("the class path lacks a part of muster-game-api", ex);
+        }
+    }
+
     String collectionOf(Class<?> record);
 
     <T> T load(A account, Class<T> record, String name);

@@ -9,7 +9,7 @@ import io.muster.game.spi.RecordMapping;
 
 import java.util.Map;
 
-/** The mapping that {@code META-INF/services} names. */
+/** The mapping that {@link RecordMapping#ofRunner} returns. */
 public final class JsonRecords implements RecordMapping<Account, Change>
 {
     @Override
