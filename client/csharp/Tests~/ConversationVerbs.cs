@@ -50,6 +50,13 @@ namespace Muster.Driver
             _verbs["accept"] = _ => Client.Tickets.Answer(true);
             _verbs["party"] = _ => Client.Party.Changed += party =>
                 See("party", party.Members.Select(it => Client.Party.Member(it.UserId)?.Name));
+            Call("share", text =>
+            {
+                byte[] shared = Encoding.UTF8.GetBytes(text);
+                Task reply = Client.RequestAsync(new ShareWithParty { Shared = shared });
+                Array.Clear(shared);
+                return reply;
+            });
             _verbs["announce"] = shape =>
                 _ = Client.Rooms.CurrentAsync(new Game<object>(Arena.Name, 20, shape, (_, _) => "", (_, _) => null));
             Read("config", name => Client.ConfigAsync(Arena, name));

@@ -64,6 +64,11 @@ function newVerbs() {
         cancel: () => client.tickets.cancel(),
         accept: () => client.tickets.answer(true),
         party: () => client.party.on('change', party => see('party', party?.members.map(({ name }) => name))),
+        share(text) {
+            const shared = new TextEncoder().encode(text);
+            report('share', client.request('ShareWithParty', { shared }));
+            shared.fill(0);
+        },
         announce: shape => client.room({ name: GAME, ticksPerSecond: 20, shape }),
         config: name => report('config', client.config(GAME, name), JSON.stringify),
         read: name => report('read', client.store.read('notes', name), document => document?.text),

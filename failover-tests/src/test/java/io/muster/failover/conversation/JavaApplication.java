@@ -20,10 +20,12 @@ import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.codecs.player.Messages;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -93,6 +95,13 @@ final class JavaApplication implements PlayerListener
         {
             player.party().listen(results);
             player.party().prepareTicket(new PlayerAttributes(), results);
+        });
+        call("share", (text) ->
+        {
+            final byte[] shared = text.getBytes(UTF_8);
+            final CompletableFuture<?> reply = player.request(new Messages.ShareWithParty().shared(shared));
+            Arrays.fill(shared, (byte)0);
+            return reply.thenApply((it) -> "");
         });
         verbs.put("announce", (shape) ->
         {
