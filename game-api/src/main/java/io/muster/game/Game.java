@@ -49,7 +49,8 @@ public interface Game extends LegacyGame
     void init(Stage stage);
 
     /**
-     * Decides if a player may take a free seat. Must not change the state of the game.
+     * Decides if a player may take a free seat. Must not change the state of the game. The members of a group that
+     * arrives together are all asked before the first joins, and none joins if one is declined.
      *
      * @param seat from 0 to {@link Stage#seatsMax()} - 1.
      * @return false to decline; the player receives a refusal. {@link Stage#decline} adds a reason to it.
@@ -83,6 +84,9 @@ public interface Game extends LegacyGame
      * The next game gets the state as {@link Player#joinData}, and the documents with all writes up to the end of
      * {@code leave}. If that game declines or fails, the player joins this seat again as {@link Arrival#RETURNED}. A
      * lock and the result of {@link #joinAttempt} do not count then.
+     * <p>
+     * The members of a group are asked one after the other, and all stay if the game keeps one of them. So change the
+     * state in {@code leave}, and not here. {@link Player#joinDataOf} makes a state of a record.
      *
      * @return the state as a whole buffer of at most {@link Player#JOIN_BYTES_MAX} bytes, which are copied; or null to
      *     keep the player.
@@ -93,8 +97,9 @@ public interface Game extends LegacyGame
     }
 
     /**
-     * Handles a {@link Stage#transfer} for which there is no seat. The player stays. Not called if the game node fails
-     * meanwhile.
+     * Handles a {@link Stage#transfer} for which there is no seat. The player stays. For a group it is called for each
+     * member after any failure; for a member that had left, right after its {@link #join} as {@link Arrival#RETURNED}.
+     * Below feature level 7 the call can be lost if the game node fails meanwhile.
      *
      * @param code the name of a refusal code of the protocol, such as {@code AREA_FULL}.
      */

@@ -9,7 +9,8 @@ import java.util.Map;
 
 /**
  * The parameters of one instance, from the request that created it: words and numbers by name, and opaque bytes. They
- * come from a player, so a game must validate them. Immutable and thread-safe.
+ * come from a player unless the type forbids {@link GameType#playersMayCreate that}, so a game must validate them.
+ * Immutable and thread-safe.
  * <pre>
  *   final String map = stage.parameters().word("map", "forest");
  *   final long rounds = stage.parameters().number("rounds", 3);
@@ -33,6 +34,24 @@ public final class GameParameters
     {
         this.attributes = attributes;
         this.bytes = bytes;
+    }
+
+    /**
+     * Returns parameters whose bytes are the JSON of a record, which {@link #as} reads.
+     *
+     * @param value may have the fields that a {@link Saved} record may have.
+     * @throws IllegalArgumentException when the JSON is longer than {@link #BYTES_MAX}.
+     */
+    public static GameParameters of(final Record value)
+    {
+        final DirectBuffer json = Account.RECORDS.bytesOf(value);
+        return NONE.withBytes(json, 0, json.capacity());
+    }
+
+    /** Returns the record that {@link #of} has written, as {@link Player#joinData(Class)} does; or null. */
+    public <T extends Record> T as(final Class<T> record)
+    {
+        return Account.RECORDS.read(bytes, record);
     }
 
     /**

@@ -68,6 +68,27 @@ public record Player(
         this(userId, name, 0, 0, new UnsafeBuffer(new byte[0]));
     }
 
+    /**
+     * Returns a record as the state for {@link Game#handOver}, which the next game reads with {@link #joinData(Class)}.
+     *
+     * @param value may have the fields that a {@link Saved} record may have. Its JSON must fit {@link #JOIN_BYTES_MAX}.
+     */
+    public static DirectBuffer joinDataOf(final Record value)
+    {
+        return Account.RECORDS.bytesOf(value);
+    }
+
+    /**
+     * Returns the join data as a record. A missing field has its default, and an unknown field is passed over, so the
+     * data may be from another version. A player can send such JSON too: see {@link #arrival}.
+     *
+     * @return null if the data is empty, is no JSON of that record, or violates a {@code Range} or a {@code Max}.
+     */
+    public <T extends Record> T joinData(final Class<T> record)
+    {
+        return Account.RECORDS.read(joinData, record);
+    }
+
     /** Returns the permanent id of the player's account; 0 for a visitor. */
     public long accountId()
     {

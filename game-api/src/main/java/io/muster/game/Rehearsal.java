@@ -5,6 +5,7 @@ import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.game.runner.GameWrite;
+import io.muster.game.runner.GroupCalls;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
@@ -66,7 +67,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final Map<Long, Long> fences = new HashMap<>();
     private final List<QueuedInput> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
-    private final Map<Integer, Destination> transfers = new HashMap<>();
+    private final RehearsedTransfers transfers = new RehearsedTransfers();
     private final List<Score> scores = new ArrayList<>();
     private final DirectBuffer[][] states;
     private final DirectBuffer[] broadcastStates = new DirectBuffer[GameShape.KEYS_MAX];
@@ -167,7 +168,7 @@ public final class Rehearsal extends LegacyRehearsal
      */
     public boolean join(final int seat, final Player player)
     {
-        check(!isOver() && !isTaken(seat), "the game is over, or the seat is taken");
+        check(!isOver() && !runner.isEnding() && !isTaken(seat), "the game is over, or the seat is taken");
         return admit(seat, player.hasAccount() && (!room().isLocked() || player.arrival() == Arrival.RETURNED) ?
             load(player) : player);
     }
@@ -417,7 +418,7 @@ public final class Rehearsal extends LegacyRehearsal
         return runner.stage().player(seat) != null;
     }
 
-    /** True if the game has ended. */
+    /** True if the game has ended. An end in the tick of a transfer waits for the reply, or for the next tick. */
     public boolean isOver()
     {
         return runner.isOver();
@@ -541,7 +542,22 @@ public final class Rehearsal extends LegacyRehearsal
     /** Returns the destination of the last {@link Stage#transfer} for the player of a seat, or null. */
     public Destination transferOf(final int seat)
     {
-        return transfers.get(seat);
+        return targetOf(seat) instanceof final Destination destination ? destination : null;
+    }
+
+    /** Returns the target of the last transfer for the player of a seat, which may be a new instance; or null. */
+    public TransferTarget targetOf(final int seat)
+    {
+        return transfers.targetOf(seat);
+    }
+
+    /**
+     * Returns the seats of the last transfer for the player of a seat; none without a transfer. A party is the players
+     * that have joined with the same {@link Player#partyId}.
+     */
+    public int[] groupOf(final int seat)
+    {
+        return transfers.groupOf(seat);
     }
 
     /**
@@ -557,20 +573,97 @@ public final class Rehearsal extends LegacyRehearsal
         final DirectBuffer state = runner.handOver(seat, destination);
         if (state == null)
         {
+            if (runner.isEnding())
+            {
+                transfers.close(seat);
+            }
             applyEffects();
             return null;
         }
 
         leave(seat);
+        return transferred(player, state);
+    }
+
+    /**
+     * Asks the game to let a group go. If the game has asked and keeps a member, it gets TRANSFER_DECLINED for each.
+     *
+     * @param destination for a new instance any {@link Destination#instance}.
+     * @return the players as the next game gets them, to {@link #arrive} in another rehearsal with the same store;
+     *     none if the game keeps a member.
+     */
+    public List<Player> handOver(final int[] seats, final Destination destination)
+    {
+        check(seats.length > 0 && Arrays.stream(seats).allMatch(this::isTaken), "there is no seat, or one is free");
+        final List<Player> members = Arrays.stream(seats).mapToObj(runner.stage()::player).toList();
+        final boolean isAsked = targetOf(seats[0]) != null;
+        transfers.close(seats);
+        final List<DirectBuffer> handed = GroupCalls.handOver(runner, seats, destination);
+        if (handed.size() < seats.length && isAsked)
+        {
+            GroupCalls.refuse(runner, seats, destination, "TRANSFER_DECLINED");
+        }
+        final List<Player> players = new ArrayList<>();
+        for (int i = 0; handed.size() == seats.length && i < seats.length; i++)
+        {
+            vacate(seats[i]);
+            GroupCalls.leave(runner, seats[i]);
+            transfers.onDeparted(members.get(i), seats[i], destination);
+            players.add(transferred(members.get(i), handed.get(i)));
+        }
+        applyEffects();
+        return players;
+    }
+
+    /** Requests the first free seats for a group. Returns true if all have joined, and false if none has. */
+    public boolean arrive(final List<Player> group)
+    {
+        final int[] seats = IntStream.range(0, seatsMax()).filter((it) -> !isTaken(it)).limit(group.size()).toArray();
+        check(!isOver() && !runner.isEnding() && seats.length == group.size(), "the game is over, or lacks seats");
+        declineText = "";
+        if (room().isLocked() || setup.type().requiresAccount() && !group.stream().allMatch(Player::hasAccount))
+        {
+            return false;
+        }
+        final List<Player> members = group.stream().map((it) -> it.hasAccount() ? load(it) : it).toList();
+        final boolean isGranted = GroupCalls.joinAttempt(runner, seats, members) < 0;
+        declineText = isGranted ? "" : runner.declineText();
+        for (int i = 0; isGranted && i < seats.length; i++)
+        {
+            releaseTexts[seats[i]] = null;
+            runner.join(seats[i], members.get(i));
+        }
+        applyEffects();
+        return isGranted;
+    }
+
+    /** Brings a group from {@link #handOver(int[], Destination)} back to its seats, with a code: SEAT_DECLINED, say. */
+    public void returnGroup(final List<Player> group, final String code)
+    {
+        for (final Player player : group)
+        {
+            final RehearsedTransfers.Departure departure = transfers.departureOf(player);
+            check(departure != null, "the player has not left this game in a group");
+            join(departure.seat(), player.withArrival(Arrival.RETURNED));
+            runner.transferRefused(departure.seat(), departure.destination(), code);
+            applyEffects();
+        }
+    }
+
+    private static Player transferred(final Player player, final DirectBuffer state)
+    {
         return new Player(player.userId(), player.name(), player.partyId(), 0, state, new Account(player.accountId()))
             .withGuild(player.guild()).withArrival(Arrival.TRANSFERRED);
     }
 
-    /** Refuses the {@link #transferOf transfer} that the game has asked for, with a code such as AREA_FULL. */
+    /** Refuses the {@link #targetOf transfer} of a seat and its whole group, with a code such as AREA_FULL. */
     public void refuseTransfer(final int seat, final String code)
     {
-        check(transfers.containsKey(seat), "the game has asked for no transfer");
-        runner.transferRefused(seat, transfers.remove(seat), code);
+        check(targetOf(seat) != null, "the game has asked for no transfer");
+        final Destination destination = transferOf(seat) == null ? Destination.instance(0) : transferOf(seat);
+        final int[] seats = groupOf(seat);
+        transfers.close(seats);
+        GroupCalls.refuse(runner, seats, destination, code);
         applyEffects();
     }
 
@@ -578,7 +671,7 @@ public final class Rehearsal extends LegacyRehearsal
     {
         inputs.removeIf((input) -> input.seat == seat);
         Arrays.fill(states[seat], null);
-        transfers.remove(seat);
+        transfers.close(seat);
     }
 
     private static void rethrow(final Throwable failure)
@@ -645,7 +738,19 @@ public final class Rehearsal extends LegacyRehearsal
         @Override
         public void onTransferAsked(final int seat, final Destination destination)
         {
-            transfers.put(seat, destination);
+            onGroupAsked(new int[]{ seat }, false, destination);
+        }
+
+        @Override
+        public void onGroupAsked(final int[] seats, final boolean isParty, final TransferTarget target)
+        {
+            transfers.ask(runner.stage(), seats, isParty, target);
+        }
+
+        @Override
+        public boolean awaitsTransfers()
+        {
+            return transfers.isAwaited(runner);
         }
 
         @Override

@@ -34,6 +34,9 @@ public interface Stage extends LegacyStage
     /** Maximum number of calls of {@link #transfer} in one tick. */
     int TRANSFERS_PER_TICK_MAX = 1_024;
 
+    /** Maximum number of seats that are {@link #transfer(int[], TransferTarget) transferred} as one group. */
+    int GROUP_SEATS_MAX = 32;
+
     /** Maximum length of all documents and reasons of one {@link #write} together, in bytes. */
     int WRITE_BYTES_MAX = 116 * 1024;
 
@@ -96,11 +99,40 @@ public interface Stage extends LegacyStage
     /**
      * Asks for the transfer of a player; does nothing when the seat is free. The player plays on until
      * {@link Game#handOver} or {@link Game#transferRefused} is called. Before feature level 5 nothing happens.
+     * The players of a match can be transferred once the game has reported its {@link #result(int...) result}.
      *
      * @throws IllegalArgumentException when there is no such seat.
      * @throws IllegalStateException    beyond {@link #TRANSFERS_PER_TICK_MAX}.
      */
     default void transfer(final int seat, final Destination destination)
+    {
+        throw new IllegalStateException("this stage takes no transfers");
+    }
+
+    /**
+     * Asks for the transfer of a group, all or none. Free seats are left out.
+     * <pre>
+     *   stage.transfer(new int[]{ 0, 3 }, Destination.create("dungeon", GameParameters.of(new Level(2))));
+     * </pre>
+     * The players play on until the target runs and has a seat for each. Then {@link Game#handOver} is called for each
+     * member, and only after that {@link Game#leave} for each. After any failure all members are in their seats, and
+     * {@link Game#transferRefused} is called for each. A member without a connection is such a failure, and so is a
+     * cluster below feature level 7.
+     *
+     * @throws IllegalArgumentException when there is no such seat, or more than {@link #GROUP_SEATS_MAX} are taken.
+     * @throws IllegalStateException    beyond {@link #TRANSFERS_PER_TICK_MAX}.
+     */
+    default void transfer(final int[] seats, final TransferTarget target)
+    {
+        throw new IllegalStateException("this stage takes no transfers");
+    }
+
+    /**
+     * Asks for the transfer of a player with its party, as {@link #transfer(int[], TransferTarget)} does for seats. The
+     * party counts as it is now, whatever {@link Player#partyId} says, and includes members in other layers. A player
+     * without a party is a group of one. A member that does not lead its party gets {@code NOT_PARTY_LEADER}.
+     */
+    default void transferParty(final int seat, final TransferTarget target)
     {
         throw new IllegalStateException("this stage takes no transfers");
     }
@@ -296,6 +328,9 @@ public interface Stage extends LegacyStage
     /**
      * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players
      * still receive what was sent to them.
+     * <p>
+     * From feature level 7 on, {@code terminate} waits for the replies to the game's transfers. Meanwhile the game gets
+     * {@link Game#handOver} and {@link Game#leave}, but no input, timer, tick or new player.
      */
     void end();
 

@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Destination;
 import io.muster.game.GameEvent;
+import io.muster.game.TransferTarget;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 
@@ -37,6 +38,22 @@ public interface GameListener
     /** The game has asked for the transfer of a player. */
     default void onTransferAsked(final int seat, final Destination destination)
     {
+    }
+
+    /** The game has asked for the transfer of some taken seats, or of the party of one seat. The array is a copy. */
+    default void onGroupAsked(final int[] seats, final boolean isParty, final TransferTarget target)
+    {
+    }
+
+    /** The game has accepted a member of an arriving group, who joins only if the game accepts all members. */
+    default void onMemberAccepted()
+    {
+    }
+
+    /** True if a game that has ended must not be terminated yet, since it has players to hand over. */
+    default boolean awaitsTransfers()
+    {
+        return false;
     }
 
     /** The game has let a player go, with a state that is a whole buffer. */

@@ -36,10 +36,10 @@ import java.util.function.ObjLongConsumer;
  */
 public final class GameRunner
 {
+    final GameListener listener;
     private final GameSetup setup;
     private final Game game;
     private final ClassLoader loader;
-    private final GameListener listener;
     private final GameStage stage;
     private final StepValues values;
     private boolean isOver;
@@ -146,7 +146,7 @@ public final class GameRunner
     public DirectBuffer handOver(final int seat, final Destination destination)
     {
         final DirectBuffer[] state = new DirectBuffer[1];
-        if (isPlaying() && stage.canReceive(seat))
+        if (stage.canReceive(seat))
         {
             call(() -> state[0] = copyOfState(game.handOver(seat, destination)));
         }
@@ -450,7 +450,7 @@ public final class GameRunner
     public void applyEffects()
     {
         vacateSeats();
-        if (stage.isEnding() && !isOver)
+        if (isEnding() && !listener.awaitsTransfers())
         {
             terminate();
             vacateSeats();
@@ -578,6 +578,12 @@ public final class GameRunner
     public boolean isRunning()
     {
         return failure == null && !isOver;
+    }
+
+    /** True from {@link Stage#end} until the game is terminated, which waits for its transfers. */
+    public boolean isEnding()
+    {
+        return stage.isEnding() && !isOver;
     }
 
     /** True if the game was terminated. */

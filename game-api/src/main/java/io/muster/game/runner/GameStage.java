@@ -12,6 +12,7 @@ import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Room;
 import io.muster.game.Stage;
+import io.muster.game.TransferTarget;
 import io.muster.game.typed.wire.GameShape;
 import org.agrona.DirectBuffer;
 
@@ -204,15 +205,47 @@ final class GameStage implements Stage
     public void transfer(final int seat, final Destination destination)
     {
         checkSeat(seat);
+        countTransfer(destination);
+        if (canReceive(seat))
+        {
+            listener.onTransferAsked(seat, destination);
+        }
+    }
+
+    @Override
+    public void transfer(final int[] seats, final TransferTarget target)
+    {
+        askForGroup(seats, false, target);
+    }
+
+    @Override
+    public void transferParty(final int seat, final TransferTarget target)
+    {
+        askForGroup(new int[]{ seat }, true, target);
+    }
+
+    private void askForGroup(final int[] seats, final boolean isParty, final TransferTarget target)
+    {
+        Arrays.stream(seats).forEach(this::checkSeat);
+        countTransfer(target);
+        final int[] taken = Arrays.stream(seats).filter(this::canReceive).distinct().toArray();
+        if (taken.length > GROUP_SEATS_MAX)
+        {
+            throw new IllegalArgumentException("a group has at most " + GROUP_SEATS_MAX + " players");
+        }
+
+        if (taken.length > 0)
+        {
+            listener.onGroupAsked(taken, isParty, target);
+        }
+    }
+
+    private void countTransfer(final TransferTarget destination)
+    {
         Objects.requireNonNull(destination, "destination");
         if (++transfersOfTick > TRANSFERS_PER_TICK_MAX)
         {
             throw new IllegalStateException("a tick has at most " + TRANSFERS_PER_TICK_MAX + " transfers");
-        }
-
-        if (canReceive(seat))
-        {
-            listener.onTransferAsked(seat, destination);
         }
     }
 

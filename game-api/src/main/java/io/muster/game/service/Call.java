@@ -4,6 +4,7 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.game.Document;
 import io.muster.game.GameEvent;
 import io.muster.game.GameRandom;
+import io.muster.game.NewInstance;
 import io.muster.game.Saved;
 import org.agrona.DirectBuffer;
 
@@ -150,4 +151,29 @@ public interface Call
 
     /** Passes a value to the method with {@link Hook#TIMER} for its record, as a later call for any account. */
     void send(long accountId, Record value);
+
+    /**
+     * Creates a private instance after the commit, and gives this account's player a seat in it. The player must be
+     * logged in, and have no seat or a seat in an area. Needs feature level 7.
+     * <pre>
+     *   call.spend("key", 1);
+     *   call.createInstance(Destination.create("dungeon", GameParameters.of(new Level(2))), new Refund("key", 1));
+     * </pre>
+     *
+     * @param ifFailed is {@link #send sent} to this account, once, unless the player gets the seat. Its method gives
+     *                 back what this call has taken.
+     */
+    default void createInstance(final NewInstance instance, final Record ifFailed)
+    {
+        throw new UnsupportedOperationException("this call creates no instances");
+    }
+
+    /**
+     * Creates an instance as {@link #createInstance} does, for the whole party that this account's player leads: all
+     * get a seat, or none. A player without a party goes alone.
+     */
+    default void createPartyInstance(final NewInstance instance, final Record ifFailed)
+    {
+        throw new UnsupportedOperationException("this call creates no instances");
+    }
 }

@@ -1,5 +1,7 @@
 package io.muster.game.spi;
 
+import org.agrona.DirectBuffer;
+
 import java.util.Map;
 
 /**
@@ -34,4 +36,8 @@ public interface RecordMapping<A, C>
     C[] trade(Map<String, Long> given, long otherAccountId, Map<String, Long> wanted, String reason);
 
     <T extends Record> T config(Class<T> record);
+
+    DirectBuffer bytesOf(Record value);
+
+    <T extends Record> T read(DirectBuffer bytes, Class<T> record);
 }

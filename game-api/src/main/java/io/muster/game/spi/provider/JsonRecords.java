@@ -2,10 +2,12 @@ package io.muster.game.spi.provider;
 
 import io.muster.game.Account;
 import io.muster.game.Change;
+import io.muster.game.runner.CarriedRecords;
 import io.muster.game.runner.ConfigFiles;
 import io.muster.game.runner.GameTrade;
 import io.muster.game.runner.SavedDocuments;
 import io.muster.game.spi.RecordMapping;
+import org.agrona.DirectBuffer;
 
 import java.util.Map;
 
@@ -41,5 +43,17 @@ public final class JsonRecords implements RecordMapping<Account, Change>
     public <T extends Record> T config(final Class<T> record)
     {
         return ConfigFiles.valueOf(record);
+    }
+
+    @Override
+    public DirectBuffer bytesOf(final Record value)
+    {
+        return CarriedRecords.bytesOf(value);
+    }
+
+    @Override
+    public <T extends Record> T read(final DirectBuffer bytes, final Class<T> record)
+    {
+        return CarriedRecords.read(bytes, record);
     }
 }
