@@ -33,6 +33,7 @@ namespace Muster.Driver
             }
             CheckSeveralPlayers(Recorded(releases, "25af58f2"));
             CheckRefusals(Recorded(releases, "25af58f2"));
+            CheckLosses(Recorded(releases, "93ca4c75"));
         }
 
         private static Dictionary<string, ReleasedStorage> Recorded(string releases, string release) =>
@@ -92,6 +93,18 @@ namespace Muster.Driver
             string item = named.Keys.Single();
             named.Open(Auth.With(Credential.Name(named.Subject, "right"))).OnAccepted(new() { AccountId = 1 });
             Require(named[item].Length == 0, "an accepted credential removes its earlier token");
+        }
+
+        private static void CheckLosses(Dictionary<string, ReleasedStorage> recorded)
+        {
+            (ReleasedStorage email, ReleasedStorage guest) = (recorded["email"], recorded["guest"]);
+            email.Open(Auth.With(Credential.Name("Eve", "wrong"))).OnLoss(RefusalCode.LoggedOut);
+            Require(email.Open(Auth.Stored()).HasToken, "the last login outlasts a refused credential");
+
+            string secret = guest.Parts[0];
+            guest[guest.Keys.Single()] = guest.Values.Single()[..(secret.Length + 3)];
+            guest.Open(Auth.Guest());
+            Require(guest.Parts[0] == secret, "a guest keeps its secret if the rest of its item is damaged");
         }
 
         private Login Open(Auth auth) => new(new ClientOptions(auth) { Storage = this });

@@ -1,4 +1,5 @@
 import { Account, Profiles } from './account.js';
+import { prepareStorage } from './browser-storage.js';
 import { Chat } from './chat.js';
 import type { Reply, Values } from './codec.js';
 import type { SessionNode } from './connection.js';
@@ -8,7 +9,7 @@ import { Friends } from './friends.js';
 import { LAYOUTS, type Messages, type PlainReplies } from './generated/protocol.js';
 import { Guild } from './guild.js';
 import { Leaderboards } from './leaderboards.js';
-import { leaveCopiedTab, Login, type Auth, type Storage } from './login.js';
+import { Login, type Auth, type Storage } from './login.js';
 import { Party } from './party.js';
 import { Refusal } from './refusal.js';
 import { Room, type Closing, type Game } from './room.js';
@@ -70,8 +71,8 @@ export interface ClientEvents {
  */
 export async function connect(urls: string | string[], options: ConnectOptions): Promise<Client> {
     const { auth, storage, storageKey = 'muster' } = options;
-    if (storage && globalThis.navigator?.locks && storage === globalThis.sessionStorage) {
-        await leaveCopiedTab(storageKey);
+    if (storage && globalThis.navigator) {
+        await prepareStorage(storage, storageKey, 'guest' in auth);
     }
     const session = open(urls, options, new Login(auth, storage, storageKey));
     session.connection.takesDatagrams = options.datagrams ?? true;

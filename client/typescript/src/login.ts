@@ -39,8 +39,6 @@ interface Identity {
     name?: string;
 }
 
-const TAB_MS = 1_000;
-
 const toBase64 = (bytes: Uint8Array): string => btoa(String.fromCharCode(...bytes));
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), character => character.charCodeAt(0));
 
@@ -61,32 +59,19 @@ export async function proofOf(credential: Credential): Promise<Values<'LoginAcco
         { kind: 'NAME', name: credential.name, secret: credential.password };
 }
 
-const tabChecks: Record<string, Promise<void>> = {};
-
-/**
- * A browser copies `sessionStorage` into a duplicated tab, which would then end the first tab. So each tab holds a lock
- * with a name from its storage, and a tab that cannot get that lock forgets its logins.
- */
-export function leaveCopiedTab(item: string): Promise<void> {
-    const key = `${item} tab`;
-    const hold = (): Promise<void> => new Promise((resolve, reject) => {
-        sessionStorage[key] ??= randomId();
-        // After a reload the earlier page may hold the lock a moment longer.
-        navigator.locks.request(key + sessionStorage[key], { signal: AbortSignal.timeout(TAB_MS) },
-            () => new Promise(() => resolve())).catch(reject);
-    });
-    return tabChecks[item] ??= hold().catch((error: Error) => {
-        if (error.name !== 'SecurityError') {
-            Object.keys(sessionStorage).forEach(it => it.startsWith(`${item} `) && sessionStorage.removeItem(it));
-            return hold();
-        }
-    });
+/** Returns undefined if the storage cannot be read. */
+function textOf(storage: Storage | undefined, item: string): string | undefined {
+    try {
+        return storage?.getItem(item) ?? '';
+    } catch {
+        return undefined;
+    }
 }
 
 /** Returns undefined if there is no identity, or a damaged one. */
-function load(storage: Storage | undefined, item: string): Identity | undefined {
+function parse(text = ''): Identity | undefined {
     try {
-        const stored = JSON.parse(storage?.getItem(item) ?? '') as Identity;
+        const stored = JSON.parse(text) as Identity;
         [stored.secret, stored.key ?? '', stored.token ?? ''].forEach(fromBase64);
         return stored;
     } catch {
@@ -101,10 +86,10 @@ function load(storage: Storage | undefined, item: string): Identity | undefined 
  * login, but without `tokenExpiresMs`. Returns true if the hint names another account than a newer login.
  */
 function migrate(storage: Storage, item: string, hint: string | undefined): boolean {
-    const last = load(storage, `${item} account`);
+    const last = parse(textOf(storage, `${item} account`));
     const keys = hint ? [`${item} email ${hint}`, `${item} name ${hint}`] : last?.key ? [] : Object.keys(storage);
     const logins = keys.flatMap(key => {
-        const stored = load(storage, key);
+        const stored = parse(textOf(storage, key));
         return stored?.key && key === `${item} ${stored.who}` && /^(email|name) /.test(stored.who) ? [stored] : [];
     });
     // A logout leaves the item, so that the next start does not continue the older login of another player.
@@ -134,10 +119,15 @@ export class Login {
         const who = 'visitor' in auth ? `visitor ${auth.visitor}` : 'guest' in auth ? 'guest' : 'account';
         const hasCredential = who === 'account' && !('stored' in auth);
         const isOther = 'stored' in auth && storage && migrate(storage, item, auth.hint);
-        const stored = load(storage, `${item} ${who}`);
+        const key = `${item} ${who}`;
+        // A new secret would replace that of a guest for good. So a storage that fails to read ends the login.
+        const text = who === 'guest' ? storage?.getItem(key) ?? '' : textOf(storage, key);
+        const stored = parse(text);
+        // The secret of a guest also outlasts damage to the rest of its item.
+        const secret = who === 'guest' && /"secret":"([A-Za-z\d+/]{43}=)"/.exec(text ?? '')?.[1];
         this.#auth = auth;
         this.#identity = !hasCredential && stored?.who === who ? stored :
-            { who, secret: toBase64(crypto.getRandomValues(new Uint8Array(32))) };
+            { who, secret: secret || toBase64(crypto.getRandomValues(new Uint8Array(32))) };
         if ('stored' in auth && (isOther || !this.#identity.token)) {
             throw new Refusal('TOKEN_EXPIRED', 'The storage has no login');
         }
@@ -145,15 +135,18 @@ export class Login {
         // Earlier versions keep a token for each address and each name, which no logout would remove.
         const earlier = 'email' in auth ? `${item} email ${auth.email}` : 'name' in auth && `${item} name ${auth.name}`;
         this.#save = identity => {
-            storage?.setItem(`${item} ${who}`, JSON.stringify(identity));
+            // The last login stays until a node has accepted the credential.
+            if (!hasCredential || this.accountId) {
+                storage?.setItem(key, JSON.stringify(identity));
+            }
             if (identity.token && earlier && storage?.getItem(earlier)) {
                 storage.setItem(earlier, '');
             }
         };
         this.#save(this.#identity);
-        if (hasCredential && !stored) {
-            // A refused credential must not look like a logout.
-            storage?.setItem(`${item} ${who}`, '');
+        if (hasCredential && text !== undefined) {
+            // A storage that cannot be written fails here, and not in the middle of the login.
+            storage?.setItem(key, text);
         }
     }
 

@@ -1,10 +1,9 @@
-// Tests the choice of addresses, the time to retry, and duplicated tabs, against fake sockets and a fake browser.
+// Tests the choice of addresses and the time to retry, against fake sockets.
 
-import { deepEqual, equal, notEqual } from 'node:assert/strict';
+import { deepEqual, equal } from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode, encode } from '../dist/codec.js';
 import { connect, Refusal } from '../dist/index.js';
-import { leaveCopiedTab } from '../dist/login.js';
 
 /** Returns a class of sockets that reach only the addresses in `open`, and lists each attempt in `tried`. */
 const socketsOf = (open, tried, onSent) => function WebSocket(url) {
@@ -66,24 +65,6 @@ test('a refusal for an overload has the time to retry', t => {
 
     deepEqual(['OVERLOADED', 'CONNECTIONS_FULL', 'QUEUE_FULL'].map(code => new Refusal(code).untilMs),
         [6_000, 6_000, 0]);
-});
-
-test('a duplicated tab forgets the login of the first tab, and a reloaded tab keeps it', async () => {
-    const held = new Set(['copy tabfirst']);
-    const locks = {
-        request: async (name, options, hold) =>
-            held.has(name) ? Promise.reject(new DOMException('', 'TimeoutError')) : held.add(name) && hold()
-    };
-    Object.defineProperty(globalThis, 'navigator', { value: { locks }, configurable: true });
-    const storage = globalThis.sessionStorage = Object.assign(
-        Object.create({ removeItem: key => delete storage[key] }),
-        { 'copy tab': 'first', 'copy ada': 'login', 'reload tab': 'own', 'reload ada': 'login' });
-
-    await leaveCopiedTab('copy');
-    await leaveCopiedTab('reload');
-
-    deepEqual(Object.keys(storage).sort(), ['copy tab', 'reload ada', 'reload tab']);
-    notEqual(storage['copy tab'], 'first');
 });
 
 test('a player that returns too late to a full server learns of its seat and of the cause', async t => {

@@ -1,6 +1,6 @@
-// Continues the logins that the SDK of each release has stored: node storage.mjs FOLDER_OF_RELEASES
+// Tests that no stored login is lost, also none of a release: node storage.mjs FOLDER_OF_RELEASES
 
-import { deepEqual, equal, rejects } from 'node:assert/strict';
+import { deepEqual, equal, notEqual, rejects } from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { decode, encode } from '../dist/codec.js';
@@ -14,7 +14,8 @@ const loginOf = items => JSON.parse(Object.values(items)[0]);
 /** Like `localStorage`, whose items are its properties. */
 const storageOf = (...items) => Object.assign(Object.create({
     getItem(key) { return this[key] ?? null; },
-    setItem(key, value) { this[key] = value; }
+    setItem(key, value) { this[key] = value; },
+    removeItem(key) { delete this[key]; }
 }), ...items);
 
 /** Connects to a node that knows no key, and returns the secrets that the client has shown, in Base64. */
@@ -119,4 +120,93 @@ test('the hint of a second player of 0.3 does not continue the first player', as
 
     await rejects(proofs({ stored: true, hint: loginOf(name).name }, storage), NO_LOGIN);
     equal((await proofs(STORED, storage))[1], loginOf(email).token);
+});
+
+const present = recorded('93ca4c75');
+const GUEST = { guest: '' };
+
+test('a login outlasts a refused credential, and one that reaches no node', async () => {
+    const storage = storageOf(present.email);
+    function WebSocket() {
+        throw new Error('offline');
+    }
+
+    await rejects(proofs({ name: 'eve', password: 'refused' }, storage), { code: 'CREDENTIAL_WRONG' });
+    await rejects(connect('ws://play/', { auth: { name: 'eve', password: 'right' }, storage, WebSocket }));
+
+    deepEqual({ ...storage }, present.email);
+});
+
+test('a guest keeps its secret while the storage cannot be read', async () => {
+    const storage = storageOf(present.guest);
+    const locked = { getItem() { throw new Error('locked'); }, setItem: storage.setItem.bind(storage) };
+
+    await rejects(proofs(GUEST, locked), { message: 'locked' });
+
+    deepEqual({ ...storage }, present.guest);
+});
+
+test('a guest keeps its secret if the rest of its item is damaged', async () => {
+    const [[key, text]] = Object.entries(present.guest);
+
+    for (const damaged of [text.slice(0, -9), JSON.stringify({ ...JSON.parse(text), token: '%' })]) {
+        deepEqual(await proofs(GUEST, storageOf({ [key]: damaged })), [JSON.parse(text).secret]);
+    }
+});
+
+const heldLocks = new Set();
+let pages = 0;
+
+/** Loads a page with the SDK's own state into a fake browser. `hide` ends the page, but does not free its lock. */
+async function load(tab, request = async (name, { ifAvailable }, hold) =>
+    heldLocks.has(name) ? ifAvailable && hold(null) : hold(heldLocks.add(name))) {
+    const events = new EventTarget();
+    Object.defineProperty(globalThis, 'navigator', { value: { locks: { request } }, configurable: true });
+    Object.assign(globalThis, { sessionStorage: tab, addEventListener: events.addEventListener.bind(events) });
+    await (await import(`../dist/browser-storage.js?${pages++}`)).prepareStorage(tab, 'muster', true);
+    return { hide: () => events.dispatchEvent(new Event('pagehide')) };
+}
+
+test('a reloaded tab keeps its guest, however long the earlier page holds its lock', async () => {
+    const tab = storageOf(present.guest);
+    (await load(tab)).hide();
+
+    await load(tab);
+
+    equal(tab['muster guest'], present.guest['muster guest']);
+});
+
+test('a tab keeps its guest after a crash, and if the browser refuses the lock', async () => {
+    const tab = storageOf(present.guest);
+    await load(tab);
+    heldLocks.clear();
+
+    await load(tab);
+    await load(tab, () => Promise.reject(new DOMException('', 'TimeoutError')));
+
+    equal(tab['muster guest'], present.guest['muster guest']);
+});
+
+test('a duplicated tab forgets the login of the first tab', async () => {
+    const first = storageOf(present.guest, { theme: 'dark' });
+    await load(first);
+    const copy = storageOf(first);
+
+    await load(copy);
+
+    deepEqual(Object.keys(copy).sort(), ['muster page', 'theme']);
+    notEqual(copy['muster page'], first['muster page']);
+});
+
+test('only a guest in localStorage asks for persistent storage, and does not wait for the answer', async () => {
+    let asked = 0;
+    const persist = () => new Promise(() => asked++);
+    Object.defineProperty(globalThis, 'navigator', { value: { storage: { persist } }, configurable: true });
+    Object.defineProperty(globalThis, 'localStorage', { value: storageOf(), configurable: true });
+
+    await proofs({ visitor: 'ada' }, globalThis.localStorage);
+    await proofs(GUEST, storageOf());
+    await proofs(GUEST, globalThis.localStorage);
+
+    equal(asked, 1);
 });

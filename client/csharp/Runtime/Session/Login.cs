@@ -45,16 +45,14 @@ namespace Muster
             }
             else if (_auth.Credential == null)
             {
+                _secret = SecretOf(_item) ?? _secret;
                 Restore(last);
                 Save();
             }
-            else if (!isUnused)
-            {
-                WriteLogout();
-            }
             else
             {
-                // A storage that cannot be written fails here, and not in the middle of the login.
+                // The last login stays until a node has accepted the credential. A storage that cannot be written
+                // fails here, and not in the middle of the login.
                 Write(last ?? Array.Empty<byte[]>());
             }
         }
@@ -226,6 +224,14 @@ namespace Muster
             {
                 return null;
             }
+        }
+
+        /// <summary>Returns the secret of an item, even if the other parts are damaged; or null.</summary>
+        private byte[]? SecretOf(string item)
+        {
+            byte[] secret = new byte[SecretBytes];
+            string first = (_storage?.Load(item) ?? "").Split(' ')[0];
+            return Convert.TryFromBase64String(first, secret, out int bytes) && bytes == SecretBytes ? secret : null;
         }
 
         private void Restore(byte[][]? parts)

@@ -72,6 +72,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
     private final ClientSettings settings;
     private Client client;
     private Player player;
+    private Identity stored;
     private JavaFacetVerbs facets;
     private Mirror mirror = new Mirror();
     private CompletableFuture<Object> firstState = new CompletableFuture<>();
@@ -136,7 +137,7 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
             case "sendVerification" -> player.account().sendVerification();
             case "verifyEmail" -> player.account().verifyEmail(a);
             case "verified" -> player.account().isEmailVerified();
-            case "stored" -> logIn(client.identity(player), () ->
+            case "stored" -> logIn(storedIdentity(), () ->
             {
                 if (!player.account().resume())
                 {
@@ -302,8 +303,15 @@ final class JavaPlayer implements PlayerListener, PartyListener, TicketListener
         return player.input(input, 0, input.capacity());
     }
 
+    /** An application stores only the identity of a player that had a Welcome. */
+    private Identity storedIdentity()
+    {
+        return player == null || reply(0).isCompletedExceptionally() ? stored : client.identity(player);
+    }
+
     private CompletableFuture<Object> logIn(final Identity identity, final Runnable login)
     {
+        stored = storedIdentity();
         close();
         onSeatGranted(null, 0);
         replies.clear();
