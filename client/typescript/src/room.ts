@@ -8,6 +8,7 @@ import { compare } from './typed/entities.js';
 import { Mirror } from './typed/mirror.js';
 import { gameMismatch, parseGame } from './typed/shape.js';
 import { Timeline } from './typed/timeline.js';
+import { fieldOf } from './typed/values.js';
 
 const INPUT_BYTES_MAX = 4_096;
 const ACK_MS = 250;
@@ -215,7 +216,7 @@ export class Room<S = undefined, I = object, E = object> extends Emitter<RoomEve
         T | undefined {
         return this.#seat.inputs.reduce((entity, { note }) => {
             const { name, values } = (note ?? {}) as { name: keyof I, values: never };
-            return entity === undefined ? entity : steps[name]?.(entity, values) ?? entity;
+            return entity === undefined ? entity : fieldOf(steps, name)?.call(steps, entity, values) ?? entity;
         }, select(this.state));
     }
 

@@ -43,11 +43,20 @@ function readFields(fields: Fields, shape: Shape, slots: Slots, at: number, earl
     shape.members.forEach((member, name) => {
         const value = read(member.shape, slots, at + member.offset,
             earlier && Object.hasOwn(earlier, name) ? earlier[name] : undefined);
-        if (value !== undefined) {
+        if (name in fields) {
+            // An assignment to `__proto__` sets the prototype, and a hidden `toString` must not read as the method.
+            Object.defineProperty(
+                fields, name, { value, enumerable: value !== undefined, writable: true, configurable: true });
+        } else if (value !== undefined) {
             fields[name] = value;
         }
     });
     return fields;
+}
+
+/** Returns a property of an object or of its class, but none that every object has, such as `constructor`. */
+export function fieldOf<T extends object, K extends keyof T>(fields: T, name: K): T[K] | undefined {
+    return name in Object.prototype && !Object.hasOwn(fields, name) ? undefined : fields[name];
 }
 
 function readUnion(shape: Shape, slots: Slots, at: number, earlier?: Fields): Fields {
@@ -146,7 +155,8 @@ export function write(shape: Shape, value: unknown, slots: Int32Array, at: numbe
         const fields = (value ?? {}) as Fields;
         require(typeof fields === 'object' && Object.keys(fields).every(name => shape.members.has(name)),
             `an object with ${[...shape.members.keys()].join(', ') || 'no fields'}`);
-        shape.members.forEach((it, name) => write(it.shape, fields[name], slots, at + it.offset, `${path}.${name}`));
+        shape.members.forEach((it, name) =>
+            write(it.shape, fieldOf(fields, name), slots, at + it.offset, `${path}.${name}`));
     } else if (element) {
         const list = (value ?? []) as unknown[];
         require(Array.isArray(list) && list.length <= max, `an array of at most ${max}`);

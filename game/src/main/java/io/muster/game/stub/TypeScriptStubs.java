@@ -35,7 +35,9 @@ record TypeScriptStubs(ServiceStubs all)
     {
         final String values = ServiceStubs.join(
             method.parameters(), ", ", (name, type) -> name.matches(RESERVED) ? name + ": " + name + "_" : name);
-        return "    " + method.method().getName() + ": (" + ServiceStubs.join(method.parameters(), ", ", (name, type) ->
+        // Without the brackets, this key would set the prototype of the object.
+        final String key = method.method().getName().replaceFirst("^__proto__$", "['$0']");
+        return "    " + key + ": (" + ServiceStubs.join(method.parameters(), ", ", (name, type) ->
             name + (name.matches(RESERVED) ? "_: " : ": ") + typeOf(type) +
                 (all.kindOf(type).equals("long") && !all.keepsDigits ? " | string" : "")) +
             ") => call<" + typeOf(method.method().getGenericReturnType()) + ">('" + method.label() + "'" +
