@@ -4,11 +4,10 @@ import io.muster.node.NodeProgram;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.version.ZipFiles;
 import io.muster.operations.local.FileTrees;
-import org.w3c.dom.Document;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,26 +16,26 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.xpath.XPathExpressionException;
-import javax.xml.xpath.XPathFactory;
 
-/** Builds the jar of a project of {@code muster new}. Maven takes seconds to start, so only libraries require it. */
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Builds the jar of a project of {@code muster new}. Maven takes seconds to start, so it only collects the libraries,
+ * once for each change of the pom. A project with libraries and a build of its own is always built by Maven.
+ */
 final class ProjectBuild
 {
-    private static final String PROCESSOR = "io.muster.game.typed.processor.RulesCompiler";
-    private static final String HAS_LIBRARIES =
-        "boolean(/project/dependencies/dependency[not(scope) or scope='compile' or scope='runtime'])";
+    private static final String SERVICES = "META-INF/services/";
 
     private final Path root;
     private final Path pom;
@@ -78,7 +77,7 @@ final class ProjectBuild
     }
 
     /**
-     * Builds the jar, unless it is of these sources and of this build of the game API. Returns the jar.
+     * Builds the jar, unless it is of these sources, this Java and this build of the game API. Returns the jar.
      *
      * @throws CodedException BUILD_FAILED, after the compiler has printed its errors. The jar is then unchanged.
      */
@@ -86,23 +85,22 @@ final class ProjectBuild
     {
         final Path jar = work.resolve("game.jar");
         final Path stamp = work.resolve("sources.txt");
-        final String sources = fingerprint() + describe(Stream.of(classPath.split(File.pathSeparator)).map(Path::of));
+        final String sources = fingerprint() + Runtime.version().feature() + "\n" +
+            describe(Stream.of(classPath.split(File.pathSeparator)).map(Path::of));
         if (Files.exists(jar) && Files.exists(stamp) && Files.readString(stamp).equals(sources))
         {
             return jar;
         }
         Files.createDirectories(work);
-        if (Boolean.parseBoolean(readPom(HAS_LIBRARIES)))
+        final ProjectPom model = new ProjectPom(pom);
+        if (model.hasLibraries() && model.needsMaven())
         {
-            require(new ProcessBuilder("sh", "mvnw", "-q", "-B", "package", "-Dmaven.test.skip")
-                .directory(root.toFile()).inheritIO().start().onExit().join().exitValue());
-            final Path built = root.resolve("target/" + readPom("/project/artifactId") + ".jar");
-            DurableFiles.write(jar, Files.readAllBytes(built));
+            DurableFiles.write(jar, Files.readAllBytes(runMaven(model)));
         }
         else
         {
-            final Path classes = compile(project);
-            DurableFiles.write(jar, (out) -> pack(classes, out));
+            final Path libraries = model.hasLibraries() ? libraries(model) : null;
+            pack(compile(project, model, libraries), libraries, model, jar);
         }
         DurableFiles.write(stamp, sources);
         return jar;
@@ -114,24 +112,88 @@ final class ProjectBuild
             .collect(Collectors.joining());
     }
 
-    private String readPom(final String expression) throws IOException
+    private Path runMaven(final ProjectPom model) throws IOException
     {
-        try
-        {
-            final DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            final DocumentBuilder parser = factory.newDocumentBuilder();
-            parser.setErrorHandler(new DefaultHandler());
-            final Document document = parser.parse(pom.toFile());
-            return XPathFactory.newInstance().newXPath().evaluate(expression, document).trim();
-        }
-        catch (final ParserConfigurationException | SAXException | XPathExpressionException ex)
-        {
-            throw ErrorCode.BUILD_FAILED.exception(pom + " is malformed: " + ex.getMessage(), ex);
-        }
+        require(new ProcessBuilder("sh", "mvnw", "-q", "-B", "package", "-Dmaven.test.skip")
+            .directory(root.toFile()).inheritIO().start().onExit().join().exitValue());
+        return root.resolve("target/" + model.artifactId() + ".jar");
     }
 
-    private Path compile(final ProjectFiles project) throws IOException
+    /** Returns a jar with the files that Maven adds to those of the project. */
+    private Path libraries(final ProjectPom model) throws IOException
+    {
+        final Path jar = work.resolve("libraries.jar");
+        final Path stamp = work.resolve("libraries-pom.xml");
+        final byte[] resolved = Files.readAllBytes(pom);
+        if (!Files.exists(jar) || !Files.exists(stamp) || !Arrays.equals(Files.readAllBytes(stamp), resolved))
+        {
+            DurableFiles.delete(stamp);
+            final Map<String, byte[]> files = filesOf(runMaven(model));
+            filesOf(root.resolve("target/" + ProjectPom.WITHOUT_LIBRARIES + ".jar")).forEach((path, own) ->
+                files.computeIfPresent(path, (same, all) -> path.startsWith(SERVICES) ? without(all, own) : null));
+            files.remove(JarFile.MANIFEST_NAME);
+            ZipFiles.write(jar, files);
+            DurableFiles.write(stamp, resolved);
+        }
+        return jar;
+    }
+
+    private static Map<String, byte[]> filesOf(final Path jar)
+    {
+        return ZipFiles.read(jar, (path) -> !path.endsWith("/"), Integer.MAX_VALUE);
+    }
+
+    /** Returns the lines of a list of providers that another list lacks, or null. */
+    private static byte[] without(final byte[] list, final byte[] other)
+    {
+        final List<String> removed = linesOf(other).toList();
+        final byte[] rest = textOf(linesOf(list).filter((line) -> !removed.contains(line)));
+        return rest.length == 0 ? null : rest;
+    }
+
+    private static Stream<String> linesOf(final byte[] text)
+    {
+        return new String(text, UTF_8).lines().map(String::strip).filter((line) -> !line.isEmpty());
+    }
+
+    private static byte[] textOf(final Stream<String> lines)
+    {
+        return lines.map((line) -> line + "\n").collect(Collectors.joining()).getBytes(UTF_8);
+    }
+
+    /** @param libraries may be null. */
+    private Path compile(final ProjectFiles project, final ProjectPom model, final Path libraries) throws IOException
+    {
+        final Path classes = work.resolve("classes");
+        final List<String> arguments = new ArrayList<>(List.of(
+            "-g", "-encoding", "UTF-8", "-processor", ProjectPom.PROCESSOR, "-d", classes.toString(),
+            "-cp", libraries == null ? classPath : classPath + File.pathSeparator + libraries));
+        project.all("src/main/java").values().stream().map(Path::toString).filter((file) -> file.endsWith(".java"))
+            .forEach(arguments::add);
+        final int feature = Runtime.version().feature();
+        final ByteArrayOutputStream notes = new ByteArrayOutputStream();
+        if (model.release() >= feature)
+        {
+            require(runCompiler(arguments.stream(), classes, System.err));
+        }
+        else if (runCompiler(
+            Stream.concat(Stream.of("--release", "" + model.release()), arguments.stream()), classes, notes) == 0)
+        {
+            notes.writeTo(System.err);
+        }
+        else
+        {
+            // Release 0.4 has ignored the version in the pom, so a project may rely on that of its JDK.
+            require(runCompiler(arguments.stream(), classes, System.err));
+            project.warnings().accept(ErrorCode.VALUE_IGNORED.code() + " the sources need a newer Java than " +
+                "maven.compiler.release " + model.release() + " of pom.xml, so the game needs Java " + feature);
+        }
+        return classes;
+    }
+
+    /** Compiles into a folder that has only the resources. Returns the exit status. */
+    private int runCompiler(final Stream<String> arguments, final Path classes, final OutputStream errors)
+        throws IOException
     {
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null)
@@ -139,7 +201,6 @@ final class ProjectBuild
             throw ErrorCode.JAVA_UNUSABLE.exception(
                 "this Java has no compiler; use a JDK, or serve a directory with the built jar");
         }
-        final Path classes = work.resolve("classes");
         final Path resources = root.resolve("src/main/resources");
         FileTrees.delete(classes);
         Files.createDirectories(classes);
@@ -149,13 +210,7 @@ final class ProjectBuild
             Files.createDirectories(copy.getParent());
             DurableFiles.copy(file, copy);
         }
-
-        final List<String> arguments = new ArrayList<>(List.of(
-            "-g", "-encoding", "UTF-8", "-processor", PROCESSOR, "-cp", classPath, "-d", classes.toString()));
-        project.all("src/main/java").values().stream().map(Path::toString).filter((file) -> file.endsWith(".java"))
-            .forEach(arguments::add);
-        require(compiler.run(null, null, null, arguments.toArray(String[]::new)));
-        return classes;
+        return compiler.run(null, null, errors, arguments.toArray(String[]::new));
     }
 
     private static void require(final int exitStatus)
@@ -166,16 +221,22 @@ final class ProjectBuild
         }
     }
 
-    private static void pack(final Path classes, final OutputStream jar) throws IOException
+    /** As in Maven's jar, a file of the project replaces that of a library, and lists of providers are joined. */
+    private static void pack(final Path classes, final Path libraries, final ProjectPom model, final Path jar)
+        throws IOException
     {
-        try (JarOutputStream out = new JarOutputStream(jar))
+        final Map<String, byte[]> files = libraries == null ? new TreeMap<>() : filesOf(libraries);
+        for (final Path file : files(classes))
         {
-            for (final Path file : files(classes))
-            {
-                out.putNextEntry(new JarEntry(classes.relativize(file).toString()));
-                out.write(Files.readAllBytes(file));
-            }
+            final String path = classes.relativize(file).toString().replace(File.separatorChar, '/');
+            files.merge(path, Files.readAllBytes(file), (ofLibraries, own) ->
+                path.startsWith(SERVICES) ? textOf(Stream.concat(linesOf(own), linesOf(ofLibraries))) : own);
         }
+        if (model.isMultiRelease())
+        {
+            files.put(JarFile.MANIFEST_NAME, "Manifest-Version: 1.0\r\nMulti-Release: true\r\n\r\n".getBytes(UTF_8));
+        }
+        ZipFiles.write(jar, files);
     }
 
     /** Editors keep their locks and unsaved changes in files whose names begin with a dot. */
