@@ -1,5 +1,6 @@
 package io.muster.console.command;
 
+import io.muster.game.jar.LibraryWarnings;
 import io.muster.node.text.JarList;
 import io.muster.server.project.JarGameNames;
 import picocli.CommandLine.Option;
@@ -38,6 +39,7 @@ public final class GameJarsOption
     public static void warnOfMissingClasses(final Path jar, final PrintWriter out)
     {
         final List<String> missing = JarGameNames.missingClasses(jar);
+        LibraryWarnings.of(jar).forEach((warning) -> out.println("muster: " + warning));
         if (!missing.isEmpty())
         {
             out.println("Warning: " + jar + " lacks classes that its games use: " +

@@ -51,6 +51,7 @@ public final class InstanceCommand implements Callable<Integer>
     private static final int RESERVE_BYTES = 4 << 20;
 
     private final List<String> storeSteps = new ArrayList<>();
+    private final List<String> logLines = new ArrayList<>();
     private final ArrayNode movesJson = JSON.createArrayNode();
     /** Null without --moves. */
     private MoveList moves;
@@ -117,6 +118,7 @@ public final class InstanceCommand implements Callable<Integer>
         {
             replay.onStoreStep(isJson ? storeSteps::add : spec.commandLine().getOut()::println);
         }
+        replay.onLogLine(isJson ? logLines::add : spec.commandLine().getOut()::println);
         if (isListingMoves)
         {
             moves = new MoveList(
@@ -270,6 +272,10 @@ public final class InstanceCommand implements Callable<Integer>
         if (isListingWrites)
         {
             storeSteps.forEach(root.putArray("storeSteps")::add);
+        }
+        if (!logLines.isEmpty())
+        {
+            logLines.forEach(root.putArray("log")::add);
         }
         if (rerun.difference() != null)
         {

@@ -6,6 +6,8 @@ import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
+import io.muster.game.runner.GameLog;
+import io.muster.game.runner.GameLogs;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
 import io.muster.replay.call.CallReplay;
@@ -84,7 +86,9 @@ public final class ReplayCallCommand implements Callable<Integer>
         final ExecutorService threads = ServiceTools.newThreads();
         try (JarVersion version = JarVersion.of(new GameJar(jar == null ? replay.bundle() : jar).types().get(0)))
         {
-            return CompletableFuture.supplyAsync(() -> replay.run(version.services()), threads).join();
+            final GameLog log = (isWarning, line) -> line.lines().forEach((it) -> print("  log " + it));
+            return CompletableFuture
+                .supplyAsync(() -> GameLogs.call(log, () -> replay.run(version.services())), threads).join();
         }
         finally
         {

@@ -27,7 +27,8 @@ public final class ConfigFiles
             final String file = "config/" + nameOf(record) + ".json";
             ConfigTypes.check(file, record);
             final ConfigReader reader = new ConfigReader(JsonText.of(file, textOf(record, file)), Editions.of(record));
-            return new Contents(reader.readFile(record), Collections.unmodifiableMap(reader.parts));
+            final Object value = ContextLoaders.call(record.getClassLoader(), () -> reader.readFile(record));
+            return new Contents(value, Collections.unmodifiableMap(reader.parts));
         }
     };
 

@@ -66,6 +66,12 @@ public interface GameListener
     {
     }
 
+    /** Returns the log for the next method of the game. */
+    default GameLog log()
+    {
+        return GameLog.MUTED;
+    }
+
     /** The game has called {@link io.muster.game.Stage#end}. */
     void onEnded();
 

@@ -45,6 +45,7 @@ public final class GameRunner
     private boolean isOver;
     private Throwable failure;
     private Throwable snapshotFailure;
+    private GameLog outerLog;
 
     static
     {
@@ -660,12 +661,14 @@ public final class GameRunner
     private ClassLoader enter()
     {
         values.begin();
+        outerLog = GameLogs.swap(listener == null ? GameLog.MUTED : listener.log());
         return ContextLoaders.swap(loader);
     }
 
     private void exit(final ClassLoader outer)
     {
         ContextLoaders.swap(outer);
+        GameLogs.swap(outerLog);
         values.end();
     }
 

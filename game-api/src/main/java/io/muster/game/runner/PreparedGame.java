@@ -14,6 +14,7 @@ import org.agrona.MutableDirectBuffer;
 public final class PreparedGame
 {
     private final GameSetup setup;
+    private final GameLog log;
     private Game game;
     private Throwable failure;
     private long checksum;
@@ -23,13 +24,21 @@ public final class PreparedGame
         GameErrors.load();
     }
 
-    /** Creates the game. Exceptions of the game are not thrown: see {@link #failure}. */
+    /** Creates a game whose log lines are dropped until its start. */
     public PreparedGame(final GameSetup setup)
     {
+        this(setup, GameLog.MUTED);
+    }
+
+    /** Creates the game. Exceptions of the game are not thrown: see {@link #failure}. */
+    public PreparedGame(final GameSetup setup, final GameLog log)
+    {
         this.setup = setup;
+        this.log = log;
         try
         {
-            game = ContextLoaders.call(setup.type().getClass().getClassLoader(), setup.type()::newGame);
+            game = GameLogs.call(
+                log, () -> ContextLoaders.call(setup.type().getClass().getClassLoader(), setup.type()::newGame));
             failure = game == null ? new NullPointerException("newGame returned null") : null;
         }
         catch (final Throwable thrown)
@@ -78,6 +87,7 @@ public final class PreparedGame
         if (game instanceof final LoadingGame loading)
         {
             final ClassLoader outer = ContextLoaders.swap(game.getClass().getClassLoader());
+            final GameLog outerLog = GameLogs.swap(log);
             try
             {
                 checksum = loading.load(setup.parameters());
@@ -88,6 +98,7 @@ public final class PreparedGame
             }
             finally
             {
+                GameLogs.swap(outerLog);
                 ContextLoaders.swap(outer);
             }
         }

@@ -6,8 +6,10 @@ import io.muster.codecs.RunCallDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.game.guard.GameThread;
 import io.muster.game.guard.StepStopped;
+import io.muster.game.log.CallLog;
 import io.muster.game.runner.CallInput;
 import io.muster.game.runner.CallResult;
+import io.muster.game.runner.GameLogs;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Hook;
 import io.muster.game.version.LoadedVersion;
@@ -35,6 +37,7 @@ final class PendingRun
     final CallInput input;
     final Origin origin;
     final long arrivalNs;
+    final CallLog log = new CallLog();
     /** The time at which the run got its thread. */
     long startNs;
     /** The start of the present period. */
@@ -108,7 +111,7 @@ final class PendingRun
         {
             GameThread.beginStep(
                 (entry, hasStandby, processorNs, elapsedNs) -> processorNs >= budgetNs || isAnswered());
-            answer(services.run(input));
+            answer(GameLogs.call(log, () -> services.run(input)));
             // The time limit may have interrupted this thread, which goes on with another run.
             Thread.interrupted();
         }

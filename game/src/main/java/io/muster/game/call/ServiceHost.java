@@ -185,16 +185,25 @@ public final class ServiceHost
             {
                 capture.add(run.input.id(), run.message);
                 capture.add(run.input.id(), reply);
+                if (!run.log.isEmpty())
+                {
+                    run.log.print(labelOf(run), run.input.account().id(), run.input.id());
+                }
             }
             if (run.result.failure() != null)
             {
-                report(run.services.find(run.input.trigger(), run.input.name()).label(), run);
+                report(labelOf(run), run);
             }
         }
         if (run.version != null)
         {
             run.version.release();
         }
+    }
+
+    private static String labelOf(final PendingRun run)
+    {
+        return run.services.find(run.input.trigger(), run.input.name()).label();
     }
 
     private void report(final String method, final PendingRun run)

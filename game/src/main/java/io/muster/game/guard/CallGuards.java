@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 final class CallGuards extends MethodVisitor
 {
     private static final String GUARDED = Type.getInternalName(GuardedCalls.class);
+    private static final String LAMBDAS = "java/lang/invoke/LambdaMetafactory";
+    private static final String INVOKE = "java/lang/reflect/Method.invoke(";
     private static final int ADDED_STACK = 3;
 
     /** Each has a method of the same name in {@link GuardedCalls}, which takes the receiver first. */
@@ -39,15 +41,18 @@ final class CallGuards extends MethodVisitor
 
     private final int firstFreeLocal;
     private final boolean mayGrow;
+    private final ReferenceBridges bridges;
 
     private int addedLocals;
 
     /** @param mayGrow false for a method that has no room for further code, so that calls are only replaced. */
-    CallGuards(final MethodVisitor next, final int firstFreeLocal, final boolean mayGrow)
+    CallGuards(
+        final MethodVisitor next, final int firstFreeLocal, final boolean mayGrow, final ReferenceBridges bridges)
     {
         super(Opcodes.ASM9, next);
         this.firstFreeLocal = firstFreeLocal;
         this.mayGrow = mayGrow;
+        this.bridges = bridges;
     }
 
     @Override
@@ -129,7 +134,7 @@ final class CallGuards extends MethodVisitor
         {
             beforeArray(type.charAt("([".length()));
         }
-        else if (mayGrow && called.startsWith("java/lang/reflect/Method.invoke("))
+        else if (mayGrow && called.startsWith(INVOKE))
         {
             // Copies the method from below its two arguments to the top of the stack.
             super.visitInsn(Opcodes.DUP2_X1);
@@ -143,7 +148,21 @@ final class CallGuards extends MethodVisitor
     public void visitInvokeDynamicInsn(
         final String name, final String type, final Handle bootstrap, final Object... arguments)
     {
-        super.visitInvokeDynamicInsn(name, type, bootstrap, Stream.of(arguments).map(CallGuards::guarded).toArray());
+        final Object[] guarded = Stream.of(arguments).map(CallGuards::guarded).toArray();
+        // A serializable reference has another bootstrap method, and must keep the name of its target.
+        if (bootstrap.getName().equals("metafactory") && bootstrap.getOwner().equals(LAMBDAS) &&
+            guarded[1] instanceof Handle target && hasGuardBeside(target))
+        {
+            guarded[1] = bridges.add(target, Type.getArgumentTypes(type));
+        }
+        super.visitInvokeDynamicInsn(name, type, bootstrap, guarded);
+    }
+
+    private static boolean hasGuardBeside(final Handle target)
+    {
+        final String called = target.getOwner() + "." + target.getName() + target.getDesc();
+        return target.getTag() != Opcodes.H_INVOKESPECIAL && (called.startsWith(INVOKE) ||
+            Stream.of(OF_REFERENCES, OF_BYTES, COPY, SOURCE).anyMatch((it) -> it.matcher(called).matches()));
     }
 
     private static Object guarded(final Object constant)

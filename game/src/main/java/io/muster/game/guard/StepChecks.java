@@ -27,13 +27,17 @@ public final class StepChecks
     {
     }
 
-    /** Returns the class with the checks; or unchanged, if ASM cannot read it. */
-    public static byte[] addTo(final byte[] classFile)
+    /**
+     * Returns the class with the checks; or unchanged, if ASM cannot read it.
+     *
+     * @param hasEdition true to add the {@link EditionCalls} too.
+     */
+    public static byte[] addTo(final byte[] classFile, final boolean hasEdition)
     {
         try
         {
             final ClassReader reader = new ClassReader(classFile);
-            return addTo(reader, outlinesOf(reader));
+            return addTo(reader, outlinesOf(reader), hasEdition);
         }
         catch (final IllegalArgumentException | IndexOutOfBoundsException ex)
         {
@@ -42,20 +46,28 @@ public final class StepChecks
     }
 
     /** A method that would get too long goes without the guards of its arrays, and then without its checks. */
-    private static byte[] addTo(final ClassReader reader, final Map<String, Outline> outlines)
+    private static byte[] addTo(final ClassReader reader, final Map<String, Outline> outlines, final boolean hasEdition)
     {
         final ClassWriter writer = new ClassWriter(reader, 0);
-        reader.accept(new ClassVisitor(Opcodes.ASM9, writer)
+        final ReferenceBridges bridges = new ReferenceBridges(reader);
+        reader.accept(new ClassVisitor(Opcodes.ASM9, hasEdition ? new EditionCalls(writer) : writer)
         {
             @Override
             public MethodVisitor visitMethod(
                 final int access, final String name, final String type, final String generic, final String[] thrown)
             {
                 final Outline outline = outlines.get(name + type);
-                final MethodVisitor guarded = new CallGuards(
-                    super.visitMethod(access, name, type, generic, thrown), outline.locals, outline.overflows == 0);
+                final MethodVisitor guarded = new CallGuards(super.visitMethod(access, name, type, generic, thrown),
+                    outline.locals, outline.overflows == 0, bridges);
                 return outline.overflows > 1 ? guarded :
                     new CheckedMethod(guarded, outline.hasCalls || (access & Opcodes.ACC_SYNTHETIC) != 0);
+            }
+
+            @Override
+            public void visitEnd()
+            {
+                bridges.writeTo(writer);
+                super.visitEnd();
             }
         }, 0);
         try
@@ -68,7 +80,7 @@ public final class StepChecks
             {
                 throw ex;
             }
-            return addTo(reader, outlines);
+            return addTo(reader, outlines, hasEdition);
         }
     }
 

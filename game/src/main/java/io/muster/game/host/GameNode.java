@@ -8,7 +8,9 @@ import io.muster.game.call.ServiceTools;
 import io.muster.game.crash.CrashQueue;
 import io.muster.game.crash.FatalFaults;
 import io.muster.game.guard.GameThread;
+import io.muster.game.jar.LibraryWarnings;
 import io.muster.game.journal.Journal;
+import io.muster.game.log.LogWriter;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
 import io.muster.game.runner.ServiceSet;
@@ -48,6 +50,7 @@ import io.muster.node.status.Counters;
 import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
+import io.muster.node.text.JarList;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.thread.ThreadSource;
 import io.muster.node.version.VersionTransfer;
@@ -75,6 +78,9 @@ public final class GameNode implements Node
     private final GameTypeRegistry gameTypes;
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
+    /** Exists before the jars are loaded, whose static initializers may log. */
+    private final LogWriter gameLog =
+        resources.add(LogWriter.ofProcess((line) -> System.out.println(line), (line) -> System.err.println(line)));
     private Capture capture;
     private volatile FatalFaults fatalFaults;
     private volatile boolean hasFailed;
@@ -113,6 +119,12 @@ public final class GameNode implements Node
         final NodeRegistration registration = new NodeRegistration(
             game.instancesMax, eventEndpoint, playEndpoint, new GamePart(gameTypes.offers()));
 
+        gameLog.start();
+        if (threadSource == ThreadSource.OWN)
+        {
+            // A server has printed these warnings with its build.
+            JarList.of(game.jars).forEach((jar) -> LibraryWarnings.of(jar).forEach(GameNode::warn));
+        }
         gameTypes.requireAll("game.durable", game.durableTypes);
         final VersionLibrary library = openLibrary();
         capture = resources.add(

@@ -7,8 +7,10 @@ import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.log.LogWriter;
 import io.muster.game.output.KeptBroadcasts;
 import io.muster.game.runner.GameListener;
+import io.muster.game.runner.GameLog;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.GameWrite;
@@ -29,6 +31,7 @@ final class GameActions implements GameListener
     private final InstanceAccounts accounts;
     private final InstanceHost host;
     private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
+    private final GameLog log = this::addLogLine;
     private long nowNs;
 
     /** Null unless another node runs the same game. */
@@ -91,6 +94,18 @@ final class GameActions implements GameListener
         {
             runner.disconnect(seat.number);
         }
+    }
+
+    /** A copy that sends nothing to the players repeats steps whose lines the primary has printed. */
+    @Override
+    public GameLog log()
+    {
+        return host.players().isMuted() ? GameLog.MUTED : log;
+    }
+
+    private void addLogLine(final boolean isWarning, final String line)
+    {
+        LogWriter.addOfInstance(gameType, id, runner.stage().tick(), isWarning, line);
     }
 
     @Override

@@ -49,6 +49,11 @@ public final class PlayPublisher
         return new PlayPublisher(null, counters);
     }
 
+    boolean isMuted()
+    {
+        return ring == null;
+    }
+
     /** Returns a publisher of the same packets to another ring buffer. */
     public PlayPublisher divertedTo(final RingBuffer otherRing)
     {

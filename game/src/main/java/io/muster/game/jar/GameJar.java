@@ -1,6 +1,8 @@
 package io.muster.game.jar;
 
 import io.muster.game.GameType;
+import io.muster.game.runner.ContextLoaders;
+import io.muster.game.runner.GameLogs;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -42,6 +45,19 @@ public final class GameJar
     public static List<GameType> load(final Path file, final String subject)
     {
         return GameJarLoader.load(file, subject);
+    }
+
+    /**
+     * Returns a value for each game type of a jar, for a tool. The classes are loaded as on a node, but they are not
+     * checked, and their log lines are dropped.
+     */
+    public static <T> List<T> read(final Path file, final Function<GameType, T> reader) throws IOException
+    {
+        try (JarVersion loader = JarVersion.copyOf(file))
+        {
+            return GameLogs.muted(() ->
+                ContextLoaders.call(loader, () -> GameJarLoader.listedIn(loader).stream().map(reader).toList()));
+        }
     }
 
     /**

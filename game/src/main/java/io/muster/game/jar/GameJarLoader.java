@@ -76,12 +76,17 @@ final class GameJarLoader
         }
     }
 
-    private static List<GameType> typesOf(final JarVersion loader)
+    static List<GameType> listedIn(final JarVersion loader)
     {
-        final List<GameType> types = ServiceLoader.load(GameType.class, loader).stream()
+        return ServiceLoader.load(GameType.class, loader).stream()
             .filter((provider) -> provider.type().getClassLoader() == loader)
             .map(ServiceLoader.Provider::get)
             .toList();
+    }
+
+    private static List<GameType> typesOf(final JarVersion loader)
+    {
+        final List<GameType> types = listedIn(loader);
         if (types.isEmpty())
         {
             throw new IllegalArgumentException(

@@ -4,6 +4,7 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.leaderboard.ScheduleSpellings;
 import io.muster.game.GameType;
 import io.muster.game.guard.StepChecks;
+import io.muster.game.runner.Editions;
 import io.muster.game.runner.ServiceSet;
 import io.muster.game.service.Job;
 import io.muster.node.disk.ScratchDirectory;
@@ -23,9 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.CodeSource;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipFile;
@@ -33,6 +37,9 @@ import java.util.zip.ZipFile;
 /**
  * The class loader of one version of a jar, which adds {@link StepChecks} to its classes. Equal files have equal
  * checksums on all nodes.
+ * <p>
+ * With the edition, the loader hides all classes and resources of the node but the JDK and the {@link ProvidedClasses}.
+ * The node's loader still is the parent, since a {@code ServiceLoader} finds some modules of the JDK only there.
  */
 public final class JarVersion extends URLClassLoader
 {
@@ -46,6 +53,7 @@ public final class JarVersion extends URLClassLoader
     private final JarFile classes;
     private final long checksum;
     private final long version;
+    private final boolean hasEdition;
 
     private ServiceSet services = ServiceSet.NONE;
 
@@ -53,6 +61,7 @@ public final class JarVersion extends URLClassLoader
     {
         super(new URL[]{jar.toURI().toURL()}, GameType.class.getClassLoader());
         classes = new JarFile(jar, true, ZipFile.OPEN_READ, Runtime.version());
+        hasEdition = classes.getEntry(Editions.FILE) != null;
         version = VersionFile.versionOf(jar.toPath());
         try (CheckedInputStream in = new CheckedInputStream(new FileInputStream(jar), new CRC32C()))
         {
@@ -78,16 +87,61 @@ public final class JarVersion extends URLClassLoader
     }
 
     @Override
+    protected Class<?> loadClass(final String name, final boolean resolves) throws ClassNotFoundException
+    {
+        if (!hasEdition || ProvidedClasses.find(ProvidedClasses.fileOf(name)) != null)
+        {
+            return super.loadClass(name, resolves);
+        }
+        synchronized (getClassLoadingLock(name))
+        {
+            final Class<?> loaded = findLoadedClass(name);
+            try
+            {
+                return loaded == null ? getPlatformClassLoader().loadClass(name) : loaded;
+            }
+            catch (final ClassNotFoundException notOfTheJdk)
+            {
+                return findClass(name);
+            }
+        }
+    }
+
+    @Override
+    public URL getResource(final String name)
+    {
+        if (!hasEdition)
+        {
+            return super.getResource(name);
+        }
+        final URL shared = sharedResource(name);
+        return shared == null ? findResource(name) : shared;
+    }
+
+    @Override
+    public Enumeration<URL> getResources(final String name) throws IOException
+    {
+        return !hasEdition ? super.getResources(name) : Collections.enumeration(Stream.concat(
+            Stream.ofNullable(sharedResource(name)), Collections.list(findResources(name)).stream()).toList());
+    }
+
+    private static URL sharedResource(final String name)
+    {
+        final URL provided = ProvidedClasses.find(name);
+        return provided == null ? getPlatformClassLoader().getResource(name) : provided;
+    }
+
+    @Override
     protected Class<?> findClass(final String name) throws ClassNotFoundException
     {
-        final JarEntry entry = classes.getJarEntry(name.replace('.', '/') + ".class");
+        final JarEntry entry = classes.getJarEntry(ProvidedClasses.fileOf(name));
         if (entry == null)
         {
             return super.findClass(name);
         }
         try (InputStream in = classes.getInputStream(entry))
         {
-            final byte[] checked = StepChecks.addTo(in.readAllBytes());
+            final byte[] checked = StepChecks.addTo(in.readAllBytes(), hasEdition);
             describePackage(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
             return defineClass(name, checked, 0, checked.length, new CodeSource(getURLs()[0], entry.getCodeSigners()));
         }

@@ -1,5 +1,7 @@
 package io.muster.game.jar;
 
+import io.muster.game.runner.Editions;
+
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,11 +44,18 @@ public final class MissingClasses
                     used.addAll(ClassFile.read(new BufferedInputStream(zip.getInputStream(entry))).classes());
                 }
             }
+            final boolean hasEdition = zip.getEntry(Editions.FILE) != null;
             return used.stream()
-                .filter((name) -> !PROVIDED.matcher(name).matches() && zip.getEntry(name + ".class") == null &&
+                .filter((name) -> !isProvided(name, hasEdition) && zip.getEntry(name + ".class") == null &&
                     ClassLoader.getPlatformClassLoader().getResource(name + ".class") == null)
                 .map((name) -> name.replace('/', '.')).toList();
         }
+    }
+
+    private static boolean isProvided(final String name, final boolean hasEdition)
+    {
+        return PROVIDED.matcher(name).matches() &&
+            (!hasEdition || name.startsWith("[") || ProvidedClasses.find(name + ".class") != null);
     }
 
     private static boolean isIn(final List<String> packages, final String file)

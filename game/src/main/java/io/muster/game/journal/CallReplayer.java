@@ -200,7 +200,7 @@ final class CallReplayer
             MessageConverter.origin(
                 message.matchId(), message.queue(), message.code(), message.isUnlisted(), message.area()));
 
-        final PreparedGame prepared = new PreparedGame(setup);
+        final PreparedGame prepared = new PreparedGame(setup, outputs.log);
         prepared.load();
         loadFailure = prepared.failure();
         if (loadFailure != null)

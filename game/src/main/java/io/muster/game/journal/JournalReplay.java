@@ -21,6 +21,7 @@ import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.Stage;
 import io.muster.game.guard.LeakWatch;
+import io.muster.game.runner.GameLog;
 import io.muster.game.runner.GameRunner;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -96,7 +97,14 @@ public final class JournalReplay
     /** Returns a replay that starts at the next possible state, with the accounts that this replay has read. */
     public JournalReplay restarted()
     {
-        return new JournalReplay(types, storeSteps, accounts);
+        return new JournalReplay(types, storeSteps, accounts).logTo(outputs.log);
+    }
+
+    /** Passes the game's log lines to a log. Without it they are dropped. */
+    public JournalReplay logTo(final GameLog log)
+    {
+        outputs.log = log;
+        return this;
     }
 
     /**

@@ -11,6 +11,7 @@ import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import io.muster.game.guard.StepStopped;
 import io.muster.game.runner.GameListener;
+import io.muster.game.runner.GameLog;
 import io.muster.game.runner.GameWrite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -90,6 +91,8 @@ final class OutputVerifier implements GameListener
     private Throwable thrown;
     private boolean comparesResults;
     private int seatsMax;
+
+    GameLog log = GameLog.MUTED;
 
     /**
      * Prepares for the calls of an instance.
@@ -242,6 +245,12 @@ final class OutputVerifier implements GameListener
         final int offset = ByteComparison.firstDifference(live.payload, replayed.payload);
         return offset < 0 ? null :
             live.describe(seatsMax) + ", " + ByteComparison.difference(offset, live.payload, replayed.payload);
+    }
+
+    @Override
+    public GameLog log()
+    {
+        return log;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.game.stub;
 
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
+import io.muster.game.runner.ContextLoaders;
 import io.muster.game.runner.Editions;
 import io.muster.game.runner.ServiceMethod;
 import io.muster.game.runner.ServiceSet;
@@ -72,14 +73,19 @@ public final class ServiceStubs
         }
         try (JarVersion version = JarVersion.of(new GameJar(jar).types().get(0)))
         {
-            final ServiceStubs stubs = new ServiceStubs(version.services(), Editions.of(version));
-            return stubs.services.isEmpty() && stubs.notices.isEmpty() ? "" : switch (language)
-            {
-                case "TypeScript" -> new TypeScriptStubs(stubs).source();
-                case "CSharp" -> new CSharpStubs(stubs).source();
-                default -> new JavaStubs(stubs).source();
-            };
+            return ContextLoaders.call(
+                version, () -> new ServiceStubs(version.services(), Editions.of(version)).sourceIn(language));
         }
+    }
+
+    private String sourceIn(final String language)
+    {
+        return services.isEmpty() && notices.isEmpty() ? "" : switch (language)
+        {
+            case "TypeScript" -> new TypeScriptStubs(this).source();
+            case "CSharp" -> new CSharpStubs(this).source();
+            default -> new JavaStubs(this).source();
+        };
     }
 
     private void add(final Type type)

@@ -11,6 +11,7 @@ import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.log.LogWriter;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.standby.Standbys;
@@ -122,7 +123,9 @@ final class InstanceStarter
 
     private void prepare(final long instanceId, final TickWheel wheel, final GameSetup setup)
     {
-        final PreparedGame game = new PreparedGame(setup);
+        final String name = setup.type().name();
+        final PreparedGame game = new PreparedGame(
+            setup, (isWarning, line) -> LogWriter.addOfInstance(name, instanceId, 0, isWarning, line));
         if (!game.needsLoading())
         {
             start(instanceId, wheel, game);

@@ -58,6 +58,8 @@ class StoppedStepTest
             }
             static class Quitter { static { OptionalInt.of(0).ifPresent(System::exit); } }
             static final int MOST = (int)(Runtime.getRuntime().maxMemory() / 10);
+            interface Lists { java.util.function.IntFunction<Object> NEW = ArrayList::new; }
+            interface Call { Object call(Object on, Object... with) throws Exception; }
             static int finished;
             static void lengthy(int n) { Object it; ARRAYS Runtime.getRuntime().exit(0); }
             public void init(Stage stage) { }
@@ -102,6 +104,10 @@ class StoppedStepTest
                     case "most" -> finished = new long[MOST].length;
                     case "copy" -> Arrays.copyOf(new double[0], MOST);
                     case "repeat" -> "12345678".repeat(MOST);
+                    case "capacity" -> Lists.NEW.apply(2 * MOST);
+                    case "ensure" -> OptionalInt.of(2 * MOST).ifPresent(new ArrayList<Long>() { }::ensureCapacity);
+                    case "handle" -> ((Call)System.class.getMethod("exit", int.class)::invoke).call(null, 0);
+                    case "source" -> Stream.of(new Random(1)).flatMapToDouble(Random::doubles).sum();
                     case "length" -> String.join("x".repeat(1 << 16), Collections.nCopies(60_000, ""));
                     case "results" -> throw new Error(List.of(Arrays.deepToString(new int[1][2][3]),
                         "a1b22".replaceAll("[0-9]+", "<$0>"), "aa".replaceFirst("a", "b"), Pattern.matches("a+", "aa"),
@@ -130,24 +136,25 @@ class StoppedStepTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "reference", "bound", "unbound", "invoke", "initializer", "lengthy" })
+    @ValueSource(strings = { "reference", "bound", "unbound", "invoke", "initializer", "lengthy", "handle" })
     void shouldStopEachFormOfExit(final String order)
     {
         assertTrue(failureOf(order, false).getMessage().startsWith("the game has called exit"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "range", "draws", "copies", "regex", "pattern", "power", "nap", "latch", "park" })
+    @ValueSource(strings = {
+        "range", "draws", "copies", "regex", "pattern", "power", "nap", "latch", "park", "source" })
     void shouldStopAStepInsideTheJdk(final String order)
     {
         assertInstanceOf(StepStopped.class, failureOf(order));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "grid", "cube", "most", "copy", "repeat" })
+    @ValueSource(strings = { "grid", "cube", "most", "copy", "repeat", "capacity", "ensure" })
     void shouldRefuseAnAllocationBeforeItFillsTheHeap(final String order)
     {
-        assumeTrue(Runtime.getRuntime().maxMemory() / 10 < Integer.MAX_VALUE, "no array fills this heap");
+        assumeTrue(Runtime.getRuntime().maxMemory() / 5 < Integer.MAX_VALUE, "no array fills this heap");
 
         assertTrue(failureOf(order, false).getMessage().startsWith("the heap has no room"));
     }

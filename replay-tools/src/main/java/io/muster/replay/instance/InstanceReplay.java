@@ -54,6 +54,7 @@ public final class InstanceReplay
     private List<JournalPart> knownParts;
     private boolean isSalvaged;
     private Consumer<String> storeSteps = (line) -> {};
+    private Consumer<String> logLines = (line) -> {};
     private JournalReplay rerun;
     private DeterminismCheck determinismCheck;
     private JournalPart part;
@@ -124,6 +125,13 @@ public final class InstanceReplay
     public InstanceReplay onStoreStep(final Consumer<String> receiver)
     {
         storeSteps = receiver;
+        return this;
+    }
+
+    /** Sets the receiver of the log lines of a game with the edition. Each line begins with its tick. */
+    public InstanceReplay onLogLine(final Consumer<String> receiver)
+    {
+        logLines = receiver;
         return this;
     }
 
@@ -214,7 +222,13 @@ public final class InstanceReplay
             notes.remove(note);
             notes.add(0, note);
         });
-        rerun = new JournalReplay(types, storeSteps);
+        rerun = new JournalReplay(types, storeSteps).logTo((isWarning, line) ->
+        {
+            if (rerun.tick() >= fromTick)
+            {
+                logLines.accept("[tick=" + rerun.tick() + "] " + line);
+            }
+        });
         read(this::take);
         if (messages == 0 && isPassed)
         {

@@ -2,20 +2,18 @@ package io.muster.server.project;
 
 import io.muster.game.GameType;
 import io.muster.game.jar.CSharpTypes;
+import io.muster.game.jar.GameJar;
 import io.muster.game.jar.MissingClasses;
 import io.muster.game.jar.TypeScriptTypes;
+import io.muster.game.runner.GameLogs;
 import io.muster.game.stub.ServiceStubs;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.function.Function;
 
 /** The names of the games in an author's jar. */
@@ -50,7 +48,7 @@ public final class JarGameNames
     {
         try
         {
-            return ServiceStubs.of(jar, language);
+            return GameLogs.muted(() -> ServiceStubs.of(jar, language));
         }
         catch (final RuntimeException | Error ex)
         {
@@ -76,17 +74,10 @@ public final class JarGameNames
     private static List<String> read(final Path jar, final Function<GameType, String> naming)
     {
         requireReadable(jar);
-        final List<String> names = new ArrayList<>();
-        try (URLClassLoader loader =
-            new URLClassLoader(new URL[]{ jar.toUri().toURL() }, JarGameNames.class.getClassLoader()))
+        final List<String> names;
+        try
         {
-            for (final GameType type : ServiceLoader.load(GameType.class, loader))
-            {
-                if (type.getClass().getClassLoader() == loader)
-                {
-                    names.add(naming.apply(type));
-                }
-            }
+            names = GameJar.read(jar, naming);
         }
         catch (final IOException | RuntimeException | Error ex)
         {

@@ -8,7 +8,9 @@ import io.muster.game.Leaderboard;
 import io.muster.game.host.GameTypeRegistry;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarVersion;
+import io.muster.game.jar.LibraryWarnings;
 import io.muster.game.runner.ConfigFiles;
+import io.muster.game.runner.GameLogs;
 import io.muster.game.typed.TypedGameType;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.node.error.CodedException;
@@ -48,6 +50,7 @@ public final class Release
     public final List<ObjectNode> games = new ArrayList<>();
     private final Map<String, GameShape> shapes = new TreeMap<>();
     private final Set<String> readConfigs = new HashSet<>();
+    private final List<String> typeClasses = new ArrayList<>();
     private final String name;
 
     /** @throws CodedException GAME_JAR_UNUSABLE. */
@@ -58,7 +61,8 @@ public final class Release
         final ExecutorService thread = DaemonThreads.scheduled("release");
         try
         {
-            name = CompletableFuture.supplyAsync(this::load, thread).orTimeout(LOAD_S, TimeUnit.SECONDS).join();
+            name = CompletableFuture.supplyAsync(() -> GameLogs.muted(this::load), thread)
+                .orTimeout(LOAD_S, TimeUnit.SECONDS).join();
         }
         catch (final CompletionException ex)
         {
@@ -88,6 +92,7 @@ public final class Release
         games.add(Cluster.arguments()
             .put("game", type.name()).put("seatsMin", type.seatsMin()).put("seatsMax", type.seatsMax()));
         readConfigs.addAll(ConfigFiles.check(type).keySet());
+        typeClasses.add(type.getClass().getName());
         leaderboards.addAll(type.leaderboards());
         if (type instanceof TypedGameType<?, ?> typed)
         {
@@ -95,10 +100,12 @@ public final class Release
         }
     }
 
-    /** Warns about values that may be misread, and about balance data that no record reads. */
+    /** Warns about values that may be misread, about libraries, and about balance data that no record reads. */
     public Release warn(final Consumer<String> warnings)
     {
         Bundle.accepted(bundle).warnings().forEach(warnings);
+        LibraryWarnings.of(bundle).forEach(warnings);
+        LibraryWarnings.ofMissing(bundle, typeClasses).ifPresent(warnings);
         final List<String> read = readConfigs.stream().sorted().map((it) -> it + ".json").toList();
         ZipFiles.checksums(bundle).keySet().stream().filter((path) -> path.startsWith(Bundle.CONFIG)).sorted()
             .map((path) -> path.substring(Bundle.CONFIG.length())).filter((file) -> !read.contains(file))

@@ -1,0 +1,197 @@
+package io.muster.game.jar;
+
+import io.muster.game.GameType;
+import io.muster.game.runner.GameLogs;
+import io.muster.node.version.ZipFiles;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The same classes with SLF4J, in a jar without the edition and in a jar with it. */
+class OwnLibrariesTest
+{
+    private static final String SOURCE = """
+        package author;
+        import io.muster.game.*;
+        import java.util.*;
+        import java.util.function.*;
+        import java.util.stream.*;
+        import org.slf4j.*;
+        public class Toy
+        {
+            public static class Type implements GameType, Function<String, Object>
+            {
+                public String name() { return "toy"; }
+                public int seatsMax() { return 2; }
+                public Game newGame() { return (stage) -> { }; }
+                public Object apply(String order) { return obey(order); }
+            }
+            static class Age { static String get() { return "newer"; } }
+            static Object obey(String order)
+            {
+                Logger log = LoggerFactory.getLogger(Toy.class);
+                switch (order)
+                {
+                    case "call": return (DoubleUnaryOperator)(x) -> Math.sin(x) * Math.pow(0.99, x) + Math.exp(-x);
+                    case "reference": return (DoubleUnaryOperator)Math::cos;
+                    case "random": return java.util.random.RandomGenerator.of("L64X128MixRandom").getClass();
+                    case "providers":
+                        return ServiceLoader.load(org.slf4j.spi.SLF4JServiceProvider.class).stream().count();
+                    case "age": return Age.get();
+                    case "node": return org.HdrHistogram.Histogram.class;
+                    case "system": Stream.of("a.Hall").map(System::getLogger).forEach((it) ->
+                        it.log(System.Logger.Level.INFO, "{0} enters", "Ann")); return null;
+                }
+                Exception thrown = new Exception("lost");
+                thrown.setStackTrace(new StackTraceElement[0]);
+                log.debug("hidden {}", 1);
+                log.info("{} has {} of {}", "Ann", new int[]{ 1, 2 }, 3);
+                log.warn(new org.slf4j.helpers.BasicMarkerFactory().getMarker("m"), "{} fell", "Bob", thrown);
+                log.error("{}", thrown);
+                log.atInfo().addKeyValue("gold", 7).log("sold");
+                log.atDebug().log("hidden");
+                return List.of(log.isDebugEnabled(), log.isInfoEnabled());
+            }
+        }
+        """;
+
+    private static Path releasedJar;
+    private static Path editionJar;
+    private static GameType released;
+    private static GameType edition;
+
+    private final List<String> lines = new ArrayList<>();
+
+    @BeforeAll
+    static void build(@TempDir final Path folder) throws IOException, ClassNotFoundException
+    {
+        ToyJar.addLibrary(folder, "org.slf4j.Logger");
+        releasedJar = Files.move(ToyJar.build(folder, SOURCE), folder.resolve("released.jar"));
+        final Map<String, byte[]> files = ZipFiles.read(releasedJar, (path) -> true, 1 << 24);
+        files.put("META-INF/versions/11/author/Toy$Age.class", files.get("author/Toy$Age.class"));
+        files.put("author/Toy$Age.class", new String(files.get("author/Toy$Age.class"), ISO_8859_1)
+            .replace("newer", "older").getBytes(ISO_8859_1));
+        ZipFiles.write(releasedJar, files);
+        editionJar = ToyJar.withEdition(releasedJar, folder.resolve("edition.jar"));
+        released = new GameJar(releasedJar).types().get(0);
+        edition = new GameJar(editionJar).types().get(0);
+    }
+
+    @Test
+    void shouldSeeOnlyTheJdkTheApiAndAgronaBesideTheJar() throws ClassNotFoundException
+    {
+        final ClassLoader loader = JarVersion.of(edition);
+
+        assertSame(loader, loader.loadClass("org.slf4j.Logger").getClassLoader());
+        for (final Class<?> shared : List.of(java.sql.Date.class, GameType.class, org.agrona.BitUtil.class))
+        {
+            assertSame(shared, loader.loadClass(shared.getName()));
+        }
+        for (final Class<?> hidden : List.of(Test.class, GameJar.class, io.muster.codecs.Keyword.class))
+        {
+            assertThrows(ClassNotFoundException.class, () -> loader.loadClass(hidden.getName()));
+        }
+        assertThrows(ClassNotFoundException.class, () -> loader.loadClass("io.muster.game.GameNode"));
+    }
+
+    @Test
+    void shouldFindOnlyItsOwnResourcesAndProvidersAndThoseOfTheJdk() throws IOException
+    {
+        final ClassLoader loader = JarVersion.of(edition);
+
+        assertNull(loader.getResource("log4j2.component.properties"));
+        assertNotNull(loader.getResource("java/lang/String.class"));
+        assertEquals(1, Collections.list(loader.getResources("META-INF/services/" + GameType.class.getName())).size());
+        assertEquals(0L, obey(editionJar, "providers"));
+        assertEquals(1L, obey(releasedJar, "providers"));
+        assertTrue(obey(editionJar, "random").toString().endsWith("L64X128MixRandom"));
+    }
+
+    @Test
+    void shouldGiveAJarWithoutTheEditionTheLibrariesOfTheNodeAndNameThem()
+    {
+        final List<String> warnings = LibraryWarnings.of(releasedJar);
+
+        assertSame(org.HdrHistogram.Histogram.class, obey(released, "node"));
+        assertEquals(List.of(false, false), obey(released, "slf4j"));
+        assertTrue(warnings.get(0).matches("M1180 the server's slf4j-api-[0-9.]+ replaces .*"), warnings::toString);
+        assertTrue(warnings.get(1).contains("Multi-Release: true"), warnings::toString);
+        assertEquals(List.of(), LibraryWarnings.of(editionJar));
+    }
+
+    @Test
+    void shouldNameAClassThatOnlyTheNodeHas()
+    {
+        final String warning = LibraryWarnings.ofMissing(editionJar, List.of("author.Toy$Type")).orElseThrow();
+
+        assertTrue(warning.contains("use: org.HdrHistogram.Histogram;"), warning);
+        assertThrows(NoClassDefFoundError.class, () -> obey(edition, "node"));
+    }
+
+    @Test
+    void shouldRunTheNewerClassOfAMultiReleaseJar()
+    {
+        assertEquals("newer", obey(edition, "age"));
+        assertEquals("older", obey(released, "age"));
+    }
+
+    @Test
+    void shouldComputeWithStrictMathOnlyWithTheEdition()
+    {
+        assertSameResults((x) -> StrictMath.sin(x) * StrictMath.pow(0.99, x) + StrictMath.exp(-x), edition, "call");
+        assertSameResults(StrictMath::cos, edition, "reference");
+        assertSameResults((x) -> Math.sin(x) * Math.pow(0.99, x) + Math.exp(-x), released, "call");
+        assertSameResults(Math::cos, released, "reference");
+    }
+
+    @Test
+    void shouldPassTheLinesOfBothKindsOfLoggerToTheLogOfTheThread()
+    {
+        obey(edition, "system");
+
+        assertEquals(List.of(false, true), obey(edition, "slf4j"));
+        assertEquals(List.of("INFO Hall: Ann enters", "INFO Toy: Ann has [1, 2] of 3", "WARN Toy: Bob fell",
+            "\tjava.lang.Exception: lost", "ERROR Toy: {}", "\tjava.lang.Exception: lost", "INFO Toy: gold=7 sold"),
+            lines);
+    }
+
+    private void assertSameResults(final DoubleUnaryOperator expected, final GameType type, final String order)
+    {
+        final DoubleUnaryOperator actual = (DoubleUnaryOperator)obey(type, order);
+
+        IntStream.range(0, 1_000).forEach((i) ->
+            assertEquals(expected.applyAsDouble(i * 0.1), actual.applyAsDouble(i * 0.1), order + " " + i));
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object obey(final GameType type, final String order)
+    {
+        return GameLogs.call((isWarning, line) -> line.lines().forEach(lines::add),
+            () -> ((Function<String, Object>)type).apply(order));
+    }
+
+    /** As a tool reads a jar, so with the context class loader of the jar. */
+    private Object obey(final Path jar, final String order) throws IOException
+    {
+        return GameJar.read(jar, (type) -> obey(type, order)).get(0);
+    }
+}
