@@ -29,7 +29,9 @@ public final class Entities<E> implements Iterable<E>
     private final Int2IntHashMap placeById = new Int2IntHashMap(FREE);
     private final IntArrayList ids = new IntArrayList();
     private final List<E> entities = new ArrayList<>();
-    private final Deque<Cursor> cursors = new ArrayDeque<>();
+    private final Deque<Cursor<E>> cursors = new ArrayDeque<>();
+    private final Deque<Cursor<Entry<E>>> entryCursors = new ArrayDeque<>(0);
+    private final Iterable<Entry<E>> entries = () -> entryCursors.isEmpty() ? new EntryCursor() : reuse(entryCursors);
 
     /** By place, as {@link Life} describes them. */
     private final IntArrayList lives = new IntArrayList();
@@ -41,6 +43,19 @@ public final class Entities<E> implements Iterable<E>
     private int freeFrom;
     private int births;
     private boolean hasJumps;
+
+    /**
+     * An entity with its id, in a loop over {@link #entries}. The loop uses the same object for the next entity, so
+     * keep the id or the value, and not the entry.
+     *
+     * @param <E> the class of the entities.
+     */
+    public interface Entry<E>
+    {
+        int id();
+
+        E value();
+    }
 
     /**
      * Adds or replaces an entity, and returns it. For players of {@link Rules#format format} 2, another object of a
@@ -148,7 +163,27 @@ public final class Entities<E> implements Iterable<E>
     @Override
     public Iterator<E> iterator()
     {
-        final Cursor cursor = cursors.isEmpty() ? new Cursor() : cursors.pop();
+        return cursors.isEmpty() ? new ValueCursor() : reuse(cursors);
+    }
+
+    /**
+     * Returns the entities with their ids, in the order of {@link #iterator}. A loop that runs to its end allocates
+     * nothing.
+     * <pre>
+     *   for (final Entities.Entry&lt;Mob&gt; mob : state.mobs.entries())
+     *   {
+     *       if (mob.value().hp == 0) { state.mobs.remove(mob.id()); }
+     *   }
+     * </pre>
+     */
+    public Iterable<Entry<E>> entries()
+    {
+        return entries;
+    }
+
+    private <T> Iterator<T> reuse(final Deque<Cursor<T>> idle)
+    {
+        final Cursor<T> cursor = idle.pop();
         cursor.place = 0;
         return cursor;
     }
@@ -253,10 +288,17 @@ public final class Entities<E> implements Iterable<E>
         remember(place);
     }
 
-    private final class Cursor implements Iterator<E>
+    private abstract class Cursor<T> implements Iterator<T>
     {
+        private final Deque<Cursor<T>> idle;
+
         /** Negative after the end. */
         private int place;
+
+        Cursor(final Deque<Cursor<T>> idle)
+        {
+            this.idle = idle;
+        }
 
         @Override
         public boolean hasNext()
@@ -269,21 +311,66 @@ public final class Entities<E> implements Iterable<E>
             if (place >= places())
             {
                 place = -1;
-                cursors.push(this);
+                idle.push(this);
             }
 
             return place >= 0;
         }
 
-        @Override
-        public E next()
+        int nextPlace()
         {
             if (!hasNext())
             {
                 throw new NoSuchElementException();
             }
 
-            return entities.get(place++);
+            return place++;
+        }
+    }
+
+    private final class ValueCursor extends Cursor<E>
+    {
+        ValueCursor()
+        {
+            super(cursors);
+        }
+
+        @Override
+        public E next()
+        {
+            return entities.get(nextPlace());
+        }
+    }
+
+    private final class EntryCursor extends Cursor<Entry<E>> implements Entry<E>
+    {
+        private int id;
+        private E value;
+
+        EntryCursor()
+        {
+            super(entryCursors);
+        }
+
+        @Override
+        public Entry<E> next()
+        {
+            final int next = nextPlace();
+            id = ids.getInt(next);
+            value = entities.get(next);
+            return this;
+        }
+
+        @Override
+        public int id()
+        {
+            return id;
+        }
+
+        @Override
+        public E value()
+        {
+            return value;
         }
     }
 }

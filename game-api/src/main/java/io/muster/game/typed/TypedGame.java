@@ -342,6 +342,11 @@ public abstract class TypedGame<S> implements Game
         {
             type.readState(state, slots);
         }
+
+        if (this instanceof AfterRestore game)
+        {
+            game.afterRestore();
+        }
     }
 
     /** Returns the whole state, with its hidden fields, as {@link Values} has it. */
