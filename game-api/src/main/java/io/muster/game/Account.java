@@ -81,6 +81,25 @@ public record Account(long id, Map<String, Long> balances, List<Document> docume
         return RECORDS.saving(this, name, value);
     }
 
+    /** Returns the condition that the document {@link Saved#MAIN} of a read-only record is as this account has it. */
+    public Change unchanged(final Class<? extends Record> record)
+    {
+        return unchanged(record, Saved.MAIN);
+    }
+
+    /** Returns the condition that a document of a read-only record is as this account has it. */
+    public Change unchanged(final Class<? extends Record> record, final String name)
+    {
+        return unchanged(RECORDS.collectionOf(record), name);
+    }
+
+    /** Returns the {@link Change#require condition} that a document has its version here, or is still absent. */
+    public Change unchanged(final String collection, final String name)
+    {
+        final Document document = document(collection, name);
+        return Change.require(collection, name, document == null ? Change.ABSENT : document.version());
+    }
+
     /** Returns the documents of a collection in the order of their names. */
     public List<Document> documents(final String collection)
     {

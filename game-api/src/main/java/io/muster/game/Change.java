@@ -40,6 +40,7 @@ public final class Change
     private final long expectedVersion;
     private final long amount;
     private final DirectBuffer contents;
+    private final boolean isCondition;
 
     private Change(
         final Kind kind,
@@ -49,6 +50,19 @@ public final class Change
         final long amount,
         final DirectBuffer contents)
     {
+        this(kind, collection, name, expectedVersion, amount, contents, false);
+    }
+
+    private Change(
+        final Kind kind,
+        final String collection,
+        final String name,
+        final long expectedVersion,
+        final long amount,
+        final DirectBuffer contents,
+        final boolean isCondition)
+    {
+        this.isCondition = isCondition;
         this.kind = kind;
         this.collection = Objects.requireNonNull(collection, "collection");
         this.name = Objects.requireNonNull(name, "name");
@@ -75,6 +89,17 @@ public final class Change
     public static Change delete(final String collection, final String name)
     {
         return new Change(Kind.DELETE, collection, name, ANY_VERSION, 0, utf8(""));
+    }
+
+    /**
+     * Changes nothing, but makes the whole write a {@link WriteOutcome.Result#CONFLICT} unless a document of one of the
+     * {@link GameType#readOnlyCollections} has a version. {@link Account#unchanged} finds that version.
+     *
+     * @param version from {@link Document#version}, or {@link #ABSENT}.
+     */
+    public static Change require(final String collection, final String name, final long version)
+    {
+        return new Change(Kind.STORE, collection, name, version, 0, utf8(""), true);
     }
 
     /**
@@ -107,15 +132,22 @@ public final class Change
         {
             throw new IllegalStateException("a balance has no version");
         }
-        return new Change(kind, collection, name, version, amount, contents);
+        return new Change(kind, collection, name, version, amount, contents, isCondition);
     }
 
+    /** Returns the operation. That of a {@link #isCondition condition} is STORE, although it stores nothing. */
     public Kind kind()
     {
         return kind;
     }
 
-    /** True if this changes a document, and false if it changes a balance. */
+    /** True for the result of {@link #require}. */
+    public boolean isCondition()
+    {
+        return isCondition;
+    }
+
+    /** True if this changes or requires a document, and false if it changes a balance. */
     public boolean isOfDocument()
     {
         return kind == Kind.STORE || kind == Kind.DELETE;
@@ -154,6 +186,10 @@ public final class Change
     @Override
     public String toString()
     {
+        if (isCondition)
+        {
+            return "require " + collection + "/" + name + " in version " + expectedVersion;
+        }
         final String condition = expectedVersion == ANY_VERSION ? "" : " if version " + expectedVersion;
         return switch (kind)
         {

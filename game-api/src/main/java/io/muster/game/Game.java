@@ -7,8 +7,8 @@ import org.agrona.MutableDirectBuffer;
  * The rules of one instance of a game, written by its author. The host calls one method at a time, always from the same
  * thread. Only {@link #init} must be implemented.
  * <pre>
- *   init (joinAttempt join | disconnect | reconnect | leave | (written | balanceChanged)* input* timer* tick)*
- *        terminate
+ *   init (joinAttempt join | disconnect | reconnect | leave | (written | balanceChanged | documentChanged)* input*
+ *        timer* tick)* terminate
  *   init restore (...)*                                                       when restored from a snapshot
  * </pre>
  * A game that allows {@link GameType#spectatorsMax spectators} also gets {@link #spectateAttempt},
@@ -18,7 +18,7 @@ import org.agrona.MutableDirectBuffer;
  * {@link java.util.ServiceLoader} finds the services in the game's jar.
  * <p>
  * <b>Deterministic.</b> A game is a function of its seed, its parameters, its players, their inputs, the outcomes of
- * its writes and the ticks, and of the changes of balances from outside.
+ * its writes and the ticks, and of the changes of balances and documents from outside.
  * It reads no clock and no file, takes random numbers only from {@link Stage#random()},
  * starts no thread and never blocks. Then the same calls give the same outputs and the same snapshot on any machine, so
  * a captured instance can be replayed. A game that must read files implements {@link LoadingGame}.
@@ -181,6 +181,19 @@ public interface Game extends LegacyGame
      * uses the store and does not override this method.
      */
     default void balanceChanged(final int seat, final BalanceChange change)
+    {
+    }
+
+    /**
+     * Handles a document of a seated player that was created, replaced or deleted in one of the
+     * {@link GameType#readOnlyCollections}. Called before the inputs of a tick, when {@link Stage#account} has the
+     * change. Of several quick changes of one document the game may get only the last, and it never gets an older
+     * version after a newer version.
+     * <p>
+     * The call follows the change, so the version that a game knows is always a moment old. A write that depends on
+     * the document must include {@link Account#unchanged}.
+     */
+    default void documentChanged(final int seat, final DocumentChange change)
     {
     }
 

@@ -102,6 +102,16 @@ public interface GameType
         return List.of();
     }
 
+    /**
+     * Returns the names of those {@link #collections} that the game only reads. A seat does not hold them, so services
+     * change them during play, and the game gets {@link Game#documentChanged}. A write to such a collection throws. A
+     * typed game lists its read-only records in {@code static List<Class<?>> savedReadOnly()}. Needs feature level 7.
+     */
+    default List<String> readOnlyCollections()
+    {
+        return List.of();
+    }
+
     /** Returns the records with {@link Config} that the game reads. Their files are checked at each deployment. */
     default List<Class<?>> configs()
     {

@@ -230,6 +230,14 @@ public final class Rehearsal extends LegacyRehearsal
             .forEach((seat) -> runner.queueChange(seat, change));
     }
 
+    /** Queues a changed document for the next tick, if the account has a seat and the collection is read-only. */
+    void queueDocument(final long accountId, final DocumentChange change)
+    {
+        IntStream.range(0, seatsMax()).filter((it) -> isTaken(it) && runner.stage().player(it).accountId() == accountId)
+            .filter((it) -> setup.type().readOnlyCollections().contains(change.collection()))
+            .forEach((seat) -> runner.queueDocument(seat, change));
+    }
+
     boolean isPlaying(final long accountId)
     {
         return !isOver() && IntStream.range(0, seatsMax())
@@ -507,6 +515,7 @@ public final class Rehearsal extends LegacyRehearsal
         {
             runner.restoreSeat(place, from.occupant(place), !from.isSpectator(place) && stage.isDisconnected(place));
         }
+        IntStream.range(0, seatsMax()).forEach((seat) -> runner.restoreDocuments(seat, from.changedDocuments(seat)));
         runner.room().restore(from.room().isLocked(), from.room().isUnlisted(), from.room().label());
         runner.restoreResult(from.hasResult());
         runner.timers().restore(from.timers());

@@ -4,6 +4,7 @@ import io.muster.codecs.world.StoreLimits;
 import io.muster.game.WriteOutcome.Cause;
 import io.muster.game.limit.AccountLimits;
 import io.muster.game.limit.CallRules;
+import io.muster.game.runner.DocumentChanges;
 import io.muster.game.runner.GameTrade;
 import io.muster.game.runner.GameWrite;
 
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The store of a {@link Rehearsal}: accounts in memory, with the rules of the real store. A test presets and inspects
@@ -58,7 +60,8 @@ public final class RehearsalStore
 
     /**
      * Changes an account, as an earlier game, its player or an operator would. Every collection may be written.
-     * A game in which the account has a seat gets {@link Game#balanceChanged} at its next tick.
+     * A game in which the account has a seat gets {@link Game#balanceChanged} and {@link Game#documentChanged} at its
+     * next tick.
      *
      * @throws IllegalArgumentException when the changes are refused; the message names the cause.
      */
@@ -125,7 +128,7 @@ public final class RehearsalStore
     {
         final Rehearsal game = watchers.get(accountId);
         final boolean isOfSeat = game != null && CallRules.changesLoaded(changes.stream().map(Change::collection),
-            game.runner().setup().type().collections().stream().map(DocumentCollection::name));
+            heldBy(game.runner().setup().type()));
         if (isOfSeat && game.isPlaying(accountId))
         {
             return "DOCUMENT_IN_PLAY";
@@ -138,6 +141,12 @@ public final class RehearsalStore
         }
         payDebts();
         return cause.name();
+    }
+
+    private static Stream<String> heldBy(final GameType type)
+    {
+        return type.collections().stream().map(DocumentCollection::name)
+            .filter((it) -> !type.readOnlyCollections().contains(it));
     }
 
     /** Applies each grant now, or as soon as the account can take it. */
@@ -183,7 +192,8 @@ public final class RehearsalStore
         long version = 0;
         if (cause == Cause.NONE)
         {
-            version = changes.stream().anyMatch((change) -> change.kind() == Change.Kind.STORE) ? ++lastVersion : 0;
+            version = changes.stream().anyMatch((it) -> it.kind() == Change.Kind.STORE && !it.isCondition()) ?
+                ++lastVersion : 0;
             accounts.put(id, after);
             ledgers.computeIfAbsent(id, (key) -> new ArrayList<>()).addAll(entries);
             announce(before, entries, writer);
@@ -207,6 +217,8 @@ public final class RehearsalStore
             entries.forEach((it) -> watcher.queueChange(before.id(), new BalanceChange(
                 it.name(), it.delta(), balances.merge(it.name(), it.delta(), Long::sum),
                 it.contents().getStringWithoutLengthUtf8(0, it.contents().capacity()))));
+            DocumentChanges.between(before, account(before.id()))
+                .forEach((it) -> watcher.queueDocument(before.id(), it));
         }
     }
 
@@ -219,6 +231,10 @@ public final class RehearsalStore
         if (change.expectedVersion() != Change.ANY_VERSION && change.expectedVersion() != version)
         {
             return Cause.VERSION_CONFLICT;
+        }
+        if (change.isCondition())
+        {
+            return Cause.NONE;
         }
         documents.remove(old);
         if (change.kind() == Change.Kind.STORE)

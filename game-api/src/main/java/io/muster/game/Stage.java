@@ -160,6 +160,17 @@ public interface Stage extends LegacyStage
     Player player(int seat);
 
     /**
+     * Returns the account in a seat with the newest documents of the {@link GameType#readOnlyCollections}, or null when
+     * the seat is free. Its balances and its other documents are those of {@link Player#account}, as they were loaded.
+     *
+     * @throws IllegalArgumentException when there is no such seat.
+     */
+    default Account account(final int seat)
+    {
+        return player(seat) == null ? null : player(seat).account();
+    }
+
+    /**
      * True if the seat has a player whose connection is lost.
      *
      * @throws IllegalArgumentException when there is no such seat.

@@ -1,9 +1,11 @@
 package io.muster.game.runner;
 
+import io.muster.game.Account;
 import io.muster.game.Arrival;
 import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
 import io.muster.game.Document;
+import io.muster.game.DocumentChange;
 import io.muster.game.Game;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
@@ -13,6 +15,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.List;
+import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ObjLongConsumer;
 
@@ -92,7 +96,7 @@ public final class GameRunner
             final Document unreadable = SavedDocuments.firstUnreadable(setup.type().saved(), player.account());
             if (unreadable != null)
             {
-                stage.declineText = "DOCUMENT_UNREADABLE " + unreadable.collection() + "/" + unreadable.name();
+                stage.declineText = unreadableText(unreadable);
                 return false;
             }
             return isRunning() && (isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
@@ -110,6 +114,11 @@ public final class GameRunner
         }
     }
 
+    private static String unreadableText(final Document document)
+    {
+        return "DOCUMENT_UNREADABLE " + document.collection() + "/" + document.name();
+    }
+
     /** Returns the reason that the game gave in the last {@link #joinAttempt}; empty for none. */
     public String declineText()
     {
@@ -122,7 +131,8 @@ public final class GameRunner
         if (stage.writes != null)
         {
             // These changes are of the previous player of the seat. The new player's load includes its own.
-            stage.writes.outcomes.removeIf((it) -> it instanceof GameWrites.QueuedChange old && old.seat() == seat);
+            stage.writes.outcomes.removeIf((it) -> it instanceof GameWrites.QueuedChange old && old.seat() == seat ||
+                it instanceof GameWrites.QueuedDocument document && document.seat() == seat);
         }
         stage.setSeat(seat, player, false);
         call(() -> stage.beforeJoin.accept(seat));
@@ -241,6 +251,38 @@ public final class GameRunner
         }
     }
 
+    /** Queues a change of a seated player's read-only document. It replaces a queued change of that document. */
+    public void queueDocument(final int seat, final DocumentChange change)
+    {
+        if (isPlaying())
+        {
+            stage.writes.outcomes.removeIf((it) -> it instanceof GameWrites.QueuedDocument old && old.seat() == seat &&
+                old.change().name().equals(change.name()) && old.change().collection().equals(change.collection()));
+            stage.writes.outcomes.add(new GameWrites.QueuedDocument(seat, change));
+        }
+    }
+
+    /** Returns {@link Stage#account} of a taken seat as it will be after the queued changes. */
+    public Account accountWithQueued(final int seat)
+    {
+        return DocumentChanges.apply(stage.account(seat), stage.writes.outcomes.stream()
+            .filter((it) -> it instanceof GameWrites.QueuedDocument queued && queued.seat() == seat)
+            .map((it) -> ((GameWrites.QueuedDocument)it).change()).toList());
+    }
+
+    /** Applies changes of read-only documents to a taken seat without notifying the game: to restore a state. */
+    public void restoreDocuments(final int seat, final List<DocumentChange> changes)
+    {
+        stage.setAccount(seat, DocumentChanges.apply(stage.account(seat), changes));
+    }
+
+    /** Returns the changes that the game has got since the player of a seat was loaded; none for a free seat. */
+    public List<DocumentChange> changedDocuments(final int seat)
+    {
+        return stage.player(seat) == null ?
+            List.of() : DocumentChanges.between(stage.player(seat).account(), stage.account(seat));
+    }
+
     /** Passes each queued outcome to a visitor, with the user if that is a visitor's outcome: to copy a state. */
     public void visitOutcomes(final ObjLongConsumer<WriteOutcome> visitor)
     {
@@ -249,6 +291,15 @@ public final class GameRunner
 
     /** Passes the queued outcomes and the queued changes with their seats to two visitors, in their common order. */
     public void visitOutcomes(final ObjLongConsumer<WriteOutcome> visitor, final ObjIntConsumer<BalanceChange> changes)
+    {
+        visitOutcomes(visitor, changes, (change, seat) -> {});
+    }
+
+    /** Passes the queued outcomes, balances and documents to three visitors, in their common order. */
+    public void visitOutcomes(
+        final ObjLongConsumer<WriteOutcome> visitor,
+        final ObjIntConsumer<BalanceChange> changes,
+        final ObjIntConsumer<DocumentChange> documents)
     {
         if (stage.writes == null)
         {
@@ -263,6 +314,10 @@ public final class GameRunner
             else if (next instanceof GameWrites.QueuedChange queued)
             {
                 changes.accept(queued.change(), queued.seat());
+            }
+            else if (next instanceof GameWrites.QueuedDocument queued)
+            {
+                documents.accept(queued.change(), queued.seat());
             }
         }
     }
@@ -287,6 +342,37 @@ public final class GameRunner
             {
                 balanceChanged(queued.seat(), queued.change());
             }
+            else if (next instanceof GameWrites.QueuedDocument queued)
+            {
+                deliver(queued.seat(), queued.change());
+            }
+        }
+    }
+
+    /** A document that the game cannot read ends its player's seat, as it declines a join, and not the game of all. */
+    private void deliver(final int seat, final DocumentChange change)
+    {
+        if (change.document() != null && isPlaying() && stage.canReceive(seat))
+        {
+            final Account changed = new Account(0, Map.of(), List.of(change.document()));
+            call(() ->
+            {
+                if (SavedDocuments.firstUnreadable(setup.type().saved(), changed) != null)
+                {
+                    stage.evict(seat, unreadableText(change.document()));
+                }
+            });
+        }
+        documentChanged(seat, change);
+    }
+
+    /** Passes a change to the game, unless its player has left. For a replay; a host uses {@link #queueDocument}. */
+    public void documentChanged(final int seat, final DocumentChange change)
+    {
+        if (isPlaying() && stage.canReceive(seat))
+        {
+            restoreDocuments(seat, List.of(change));
+            call(() -> game.documentChanged(seat, change));
         }
     }
 

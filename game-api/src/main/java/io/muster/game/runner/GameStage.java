@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.Account;
 import io.muster.game.AttributeSchema;
 import io.muster.game.Change;
 import io.muster.game.Destination;
@@ -53,6 +54,8 @@ final class GameStage implements Stage
     private final InstanceDescription description;
     /** By place, as the other arrays are. */
     private final Player[] players;
+    /** The account of each player, with the changes of read-only documents since its load. */
+    private final Account[] accounts;
     private final boolean[] areDisconnected;
     private final Removal[] removals;
     private final String[] releaseTexts;
@@ -71,6 +74,7 @@ final class GameStage implements Stage
         description = new InstanceDescription(setup.schema());
         room = new GameRoom(setup.origin());
         players = new Player[setup.placesMax()];
+        accounts = new Account[players.length];
         areDisconnected = new boolean[players.length];
         removals = new Removal[players.length];
         releaseTexts = new String[players.length];
@@ -87,9 +91,21 @@ final class GameStage implements Stage
     void setSeat(final int seat, final Player player, final boolean isDisconnected)
     {
         players[seat] = player;
+        accounts[seat] = player == null ? null : player.account();
         areDisconnected[seat] = isDisconnected;
         removals[seat] = Removal.NONE;
         releaseTexts[seat] = "";
+    }
+
+    void setAccount(final int seat, final Account account)
+    {
+        accounts[seat] = account;
+    }
+
+    @Override
+    public Account account(final int seat)
+    {
+        return player(seat) == null ? null : accounts[seat];
     }
 
     /** Returns the player or the spectator in a place, or null. */
@@ -117,6 +133,13 @@ final class GameStage implements Stage
     void evict(final int seat)
     {
         scheduleRemoval(seat, Removal.BY_HOST);
+    }
+
+    /** Schedules the removal of a player by the host, with a reason for the player. */
+    void evict(final int seat, final String text)
+    {
+        releaseTexts[seat] = text;
+        evict(seat);
     }
 
     /** True if the seat has a player who is not about to lose it. */

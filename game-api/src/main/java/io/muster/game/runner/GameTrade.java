@@ -26,7 +26,8 @@ public record GameTrade(long account, Map<String, Long> wanted)
     /** True for the change that stands for a trade. */
     public static boolean is(final Change change)
     {
-        return change.isOfDocument() && change.collection().isEmpty() && change.name().equals("trade");
+        return change.isOfDocument() && !change.isCondition() && change.collection().isEmpty() &&
+            change.name().equals("trade");
     }
 
     /** Returns the trade of such a change. */

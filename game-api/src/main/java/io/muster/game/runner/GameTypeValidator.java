@@ -67,6 +67,10 @@ public final class GameTypeValidator
                 declares + ", which must allow documents of 1 to " + DocumentCollection.BYTES_MAX + " bytes");
             require(type.usesStore(), declares + ", so usesStore() must be true");
         }
+        final List<String> readOnly = type.readOnlyCollections();
+        require(readOnly != null, subject + " must declare a list of read-only collections");
+        readOnly.forEach((name) -> require(collections.stream().anyMatch((it) -> it.name().equals(name)),
+            subject + " must declare the read-only collection '" + name + "' in collections() too"));
         type.saved().forEach((record) -> require(names.contains(SavedDocuments.collectionOf(record)),
             subject + " must declare the collection of " + record.getSimpleName()));
     }

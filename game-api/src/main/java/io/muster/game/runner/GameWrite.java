@@ -28,7 +28,7 @@ public record GameWrite(long number, long accountId, List<Change> changes)
         }
         if (change.isOfDocument())
         {
-            return change.expectedVersion() >= Change.ANY_VERSION;
+            return change.expectedVersion() >= (change.isCondition() ? Change.ABSENT : Change.ANY_VERSION);
         }
         final long amount = change.kind() == Change.Kind.SPEND ? -change.delta() : change.delta();
         return amount >= 1 && amount <= Change.AMOUNT_MAX &&

@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.BalanceChange;
 import io.muster.game.Change;
+import io.muster.game.DocumentChange;
 import io.muster.game.DocumentCollection;
 import io.muster.game.GameType;
 import io.muster.game.Player;
@@ -31,6 +32,10 @@ final class GameWrites
     {
     }
 
+    record QueuedDocument(int seat, DocumentChange change) implements StoreNotice
+    {
+    }
+
     /** @param userId finds the seat of a visitor, who has no account id. */
     record QueuedOutcome(WriteOutcome outcome, long userId) implements StoreNotice
     {
@@ -57,7 +62,7 @@ final class GameWrites
 
     long write(final Player player, final List<Change> changes, final long tick)
     {
-        changes.stream().filter(Change::isOfDocument).forEach(this::collectionOf);
+        changes.stream().filter(Change::isOfDocument).forEach(this::checkAccess);
         final GameWrite write = new GameWrite(count + 1, player.accountId(), changes);
         final Cause cause = refusalOf(write);
         countBytes(cause == Cause.NONE ? bytesOf(changes) : 0, tick);
@@ -72,6 +77,17 @@ final class GameWrites
             outcomes.add(new QueuedOutcome(WriteOutcome.refused(count, player.accountId(), cause), player.userId()));
         }
         return write.number();
+    }
+
+    private void checkAccess(final Change change)
+    {
+        final String name = collectionOf(change).name();
+        if (type.readOnlyCollections().contains(name) != change.isCondition())
+        {
+            throw new IllegalArgumentException("the game type " + type.name() + (change.isCondition() ?
+                " holds the collection '" + name + "', so use Change.ifVersion and not a condition" :
+                " loads the collection '" + name + "' read-only, so only a service can change it"));
+        }
     }
 
     /** A host can pause a game only between ticks. A refusal would not help, because its outcome needs memory too. */

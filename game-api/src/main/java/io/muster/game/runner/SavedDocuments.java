@@ -57,6 +57,12 @@ public final class SavedDocuments
             .filter((added) -> declared.stream().noneMatch((it) -> it.name().equals(added.name())))).toList();
     }
 
+    /** Returns the names of some collections, and of those of some records. */
+    public static List<String> withNamesOf(final List<Class<?>> records, final List<String> declared)
+    {
+        return Stream.concat(declared.stream(), records.stream().map(SavedDocuments::collectionOf)).distinct().toList();
+    }
+
     /** Returns the first document of an account that one of some records cannot read, or null. */
     static Document firstUnreadable(final List<Class<?>> records, final Account account)
     {

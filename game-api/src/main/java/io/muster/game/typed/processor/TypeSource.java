@@ -45,7 +45,7 @@ final class TypeSource
     private static final int MESSAGES_MAX = 200;
     private static final Map<String, String> LISTS = new TreeMap<>(Map.of(
         "attributes", "io.muster.game.Attribute", "collections", "io.muster.game.DocumentCollection",
-        "configs", "Class<?>", "saved", "Class<?>",
+        "configs", "Class<?>", "saved", "Class<?>", "savedReadOnly", "Class<?>", "readOnlyCollections", "String",
         "leaderboards", "io.muster.game.Leaderboard", "tags", "String", "tradableAssets", "String"));
 
     final String packageName;
@@ -229,6 +229,13 @@ final class TypeSource
             "java.util.stream.Stream.concat(" + found + ".stream(), " + declared + ".stream()).distinct().toList()";
         lists.merge("configs", listOf(Config.class,
             Stream.concat(typesIn(game), typesIn(environment.getElementUtils().getPackageOf(game)))), both);
+        final String readOnly = lists.remove("savedReadOnly");
+        if (readOnly != null)
+        {
+            lists.merge("saved", readOnly, both);
+            lists.put("readOnlyCollections", SavedDocuments.class.getName() + ".withNamesOf(" + readOnly + ", " +
+                lists.getOrDefault("readOnlyCollections", "java.util.List.of()") + ")");
+        }
         if (lists.containsKey("saved") || typesIn(game).anyMatch((it) -> it.getAnnotation(Saved.class) != null))
         {
             lists.merge("saved", listOf(Saved.class, typesIn(game)), both);
