@@ -629,9 +629,10 @@ namespace Muster.Protocol
         public bool Resumed { get; set; }
         public long LoginId { get; set; }
         public bool ChecksTypes { get; set; }
+        public bool KeepsTicket { get; set; }
         public byte[] Key { get; set; } = Array.Empty<byte>();
         internal override int TemplateId => 5;
-        internal override int Length => 72;
+        internal override int Length => 73;
 
         internal override void Write(Block block)
         {
@@ -647,6 +648,7 @@ namespace Muster.Protocol
             block.PutNumber(62, 1, Resumed ? 1 : 0);
             block.PutNumber(63, 8, LoginId);
             block.PutNumber(71, 1, ChecksTypes ? 1 : 0);
+            block.PutNumber(72, 1, KeepsTicket ? 1 : 0);
             block.PutData(Key, 65534, nameof(Key));
         }
 
@@ -664,6 +666,7 @@ namespace Muster.Protocol
             Resumed = block.Number(62, 1) == 1;
             LoginId = block.Number(63, 8);
             ChecksTypes = block.Number(71, 1) == 1;
+            KeepsTicket = block.Number(72, 1) == 1;
             Key = block.Data();
         }
     }
@@ -1027,8 +1030,9 @@ namespace Muster.Protocol
         public int Seat { get; set; }
         public int SeatsMax { get; set; }
         public string Code { get; set; } = "";
+        public bool KeepsTicket { get; set; }
         internal override int TemplateId => 18;
-        internal override int Length => 50;
+        internal override int Length => 51;
 
         internal override void Write(Block block)
         {
@@ -1039,6 +1043,7 @@ namespace Muster.Protocol
             block.PutNumber(40, 1, (long)Seat);
             block.PutNumber(41, 1, (long)SeatsMax);
             block.PutWord(42, 8, Code);
+            block.PutNumber(50, 1, KeepsTicket ? 1 : 0);
         }
 
         internal override void Read(Block block)
@@ -1050,6 +1055,7 @@ namespace Muster.Protocol
             Seat = (int)block.Number(40, 1);
             SeatsMax = (int)block.Number(41, 1);
             Code = block.Word(42, 8);
+            KeepsTicket = block.Number(50, 1) == 1;
         }
     }
 
@@ -4822,6 +4828,100 @@ namespace Muster.Protocol
         }
     }
 
+    public sealed class TransferFailed : Message
+    {
+        public long UserId { get; set; }
+        public RefusalCode Code { get; set; }
+        public string Text { get; set; } = "";
+        internal override int TemplateId => 794;
+        internal override int Length => 18;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, EventSeq);
+            block.PutNumber(8, 8, UserId);
+            block.PutNumber(16, 2, (long)Code);
+            block.PutData(Text, 160, nameof(Text));
+        }
+
+        internal override void Read(Block block)
+        {
+            EventSeq = block.Number(0, 8);
+            UserId = block.Number(8, 8);
+            Code = (RefusalCode)block.Number(16, 2);
+            Text = block.Text();
+        }
+    }
+
+    public sealed class TravelWithParty : Message, IRequest<SeatGranted>
+    {
+        public string Area { get; set; } = "";
+        public long InstanceId { get; set; }
+        public byte[] JoinData { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 795;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 7;
+        internal override int Length => 24;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, RequestSeq);
+            block.PutWord(8, 8, Area);
+            block.PutNumber(16, 8, InstanceId);
+            block.PutData(JoinData, 256, nameof(JoinData));
+        }
+
+        internal override void Read(Block block)
+        {
+            RequestSeq = block.Number(0, 8);
+            Area = block.Word(8, 8);
+            InstanceId = block.Number(16, 8);
+            JoinData = block.Data();
+        }
+    }
+
+    public sealed class FollowParty : Message, IRequest<SeatGranted>
+    {
+        public byte[] JoinData { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 796;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 7;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, RequestSeq);
+            block.PutData(JoinData, 256, nameof(JoinData));
+        }
+
+        internal override void Read(Block block)
+        {
+            RequestSeq = block.Number(0, 8);
+            JoinData = block.Data();
+        }
+    }
+
+    public sealed class SetPartyJoinData : Message, IRequest<PartyRequestApplied>, IPlainRequest<PartyRequestApplied>
+    {
+        public byte[] JoinData { get; set; } = Array.Empty<byte>();
+        internal override int TemplateId => 797;
+        internal override RetryRule RetryRule => RetryRule.Request;
+        internal override int SinceVersion => 7;
+        internal override int Length => 8;
+
+        internal override void Write(Block block)
+        {
+            block.PutNumber(0, 8, RequestSeq);
+            block.PutData(JoinData, 256, nameof(JoinData));
+        }
+
+        internal override void Read(Block block)
+        {
+            RequestSeq = block.Number(0, 8);
+            JoinData = block.Data();
+        }
+    }
+
     public sealed class ConfirmCredential : Message, IRequest<CredentialConfirmed>, IPlainRequest<CredentialConfirmed>
     {
         public CredentialKind Kind { get; set; }
@@ -5493,6 +5593,10 @@ namespace Muster.Protocol
             727 => new MessageReported(),
             752 => new Outages(),
             782 => new Travel(),
+            794 => new TransferFailed(),
+            795 => new TravelWithParty(),
+            796 => new FollowParty(),
+            797 => new SetPartyJoinData(),
             820 => new ConfirmCredential(),
             821 => new CredentialConfirmed(),
             822 => new RenameAccount(),

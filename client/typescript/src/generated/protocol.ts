@@ -70,7 +70,7 @@ export interface Messages {
     SessionNodes: { nodes: { nodeId: number, tcpPort: number, webSocketPort: number, host: string }[], webSocketUrls: { nodeId: number, url: string }[] };
     Login: { clientId: string, name: string };
     Resume: { eventSeq: number, isReturn: boolean, key: Uint8Array };
-    Welcome: { userId: string, keyExpiresMs: number, requestSeq: number, eventSeq: number, instanceId: string, heartbeatMs: number, gameType: string, seat: number, seatsMax: number, resumed: boolean, loginId: string, checksTypes: boolean, key: Uint8Array };
+    Welcome: { userId: string, keyExpiresMs: number, requestSeq: number, eventSeq: number, instanceId: string, heartbeatMs: number, gameType: string, seat: number, seatsMax: number, resumed: boolean, loginId: string, checksTypes: boolean, keepsTicket: boolean, key: Uint8Array };
     Refused: { requestSeq: number, queryId: number, eventSeq: number, code: RefusalCode, sentence: string };
     Closing: { code: RefusalCode, sentence: string };
     Logout: { clientNs: number, inputSeq: number };
@@ -83,7 +83,7 @@ export interface Messages {
     Found: { queryId: number, position: number, instances: { instanceId: string, seatsTaken: number, seatsMax: number }[] };
     DescribeUser: { queryId: number };
     UserDescribed: { queryId: number, position: number, userId: string, requestSeq: number, eventSeq: number, instanceId: string, seat: number };
-    SeatGranted: { requestSeq: number, eventSeq: number, instanceId: string, gameType: string, seat: number, seatsMax: number, code: string };
+    SeatGranted: { requestSeq: number, eventSeq: number, instanceId: string, gameType: string, seat: number, seatsMax: number, code: string, keepsTicket: boolean };
     SeatClosed: { requestSeq: number, eventSeq: number, instanceId: string, reason: SeatReason, text: string };
     Input: { instanceId: string, inputSeq: number, ackedOutputSeq: number, ackedStateSeq: number, eventSeq: number, payload: Uint8Array };
     Output: { instanceId: string, outputSeq: number, ackedInputSeq: number, tick: number, payload: Uint8Array };
@@ -191,6 +191,10 @@ export interface Messages {
     MessageReported: { callId: number, reportId: string };
     Outages: { isGameNodeSilent: boolean, isGamePaused: boolean, isStoreAway: boolean, isWorldAway: boolean };
     Travel: { requestSeq: number, area: string, instanceId: string, joinData: Uint8Array };
+    TransferFailed: { eventSeq: number, userId: string, code: RefusalCode, text: string };
+    TravelWithParty: { requestSeq: number, area: string, instanceId: string, joinData: Uint8Array };
+    FollowParty: { requestSeq: number, joinData: Uint8Array };
+    SetPartyJoinData: { requestSeq: number, joinData: Uint8Array };
     ConfirmCredential: { callId: number, attempt: number, kind: CredentialKind, subject: string, secret: Uint8Array };
     CredentialConfirmed: { callId: number };
     RenameAccount: { callId: number, attempt: number, name: string };
@@ -246,6 +250,7 @@ export interface PlainReplies {
     ReadProfiles: 'ProfilesRead';
     ReadVersionFile: 'VersionFileRead';
     ReportMessage: 'MessageReported';
+    SetPartyJoinData: 'PartyRequestApplied';
     SetStatus: 'StatusSet';
     ShareWithParty: 'PartyRequestApplied';
     SubmitPartyTicket: 'PartyRequestApplied';
@@ -264,6 +269,7 @@ export interface Replies extends PlainReplies {
     DescribeUser: 'UserDescribed';
     FindRooms: 'RoomsFound';
     FollowChat: 'ChatFollowed';
+    FollowParty: 'SeatGranted';
     Join: 'SeatGranted';
     JoinRoom: 'SeatGranted';
     JoinRoomByFilter: 'SeatGranted';
@@ -275,6 +281,7 @@ export interface Replies extends PlainReplies {
     SendChat: 'ChatStored';
     TransferGuildAsset: 'GuildRequestApplied';
     Travel: 'SeatGranted';
+    TravelWithParty: 'SeatGranted';
     UnfollowChat: 'ChatFollowed';
     WriteDocument: 'DocumentWritten';
 }
@@ -297,7 +304,7 @@ export const LAYOUTS: Record<keyof Messages, Declaration> = {
     SessionNodes: [2, [[], [['nodes', 65534, [[['nodeId', 4, 'int'], ['tcpPort', 4, 'int'], ['webSocketPort', 4, 'int']], [], [['host', 65534, 1]]]], ['webSocketUrls', 65534, [[['nodeId', 4, 'int']], [], [['url', 65534, 1]]]]]]],
     Login: [3, [[['clientId', 8, 'id']], [], [['name', 256, 1]]]],
     Resume: [4, [[eventSeq, ['isReturn', 1, 'bool']], [], [['key', 65534, 0]]]],
-    Welcome: [5, [[userId, ['keyExpiresMs', 8, 'int'], requestSeq, eventSeq, instanceId, ['heartbeatMs', 4, 'int'], gameType, ['seat', 1, 'uint'], ['seatsMax', 1, 'uint'], ['resumed', 1, 'bool'], ['loginId', 8, 'id'], ['checksTypes', 1, 'bool']], [], [['key', 65534, 0]]]],
+    Welcome: [5, [[userId, ['keyExpiresMs', 8, 'int'], requestSeq, eventSeq, instanceId, ['heartbeatMs', 4, 'int'], gameType, ['seat', 1, 'uint'], ['seatsMax', 1, 'uint'], ['resumed', 1, 'bool'], ['loginId', 8, 'id'], ['checksTypes', 1, 'bool'], ['keepsTicket', 1, 'bool']], [], [['key', 65534, 0]]]],
     Refused: [6, [[requestSeq, queryId, eventSeq, ['code', 2, RefusalCode]], [], [['sentence', 65534, 1]]]],
     Closing: [7, [[['code', 2, RefusalCode]], [], [['sentence', 65534, 1]]]],
     Logout: [8, [[['clientNs', 8, 'int'], ['inputSeq', 8, 'int']]]],
@@ -310,7 +317,7 @@ export const LAYOUTS: Record<keyof Messages, Declaration> = {
     Found: [15, [[queryId, position], [['instances', 65534, [[instanceId, ['seatsTaken', 1, 'uint'], ['seatsMax', 1, 'uint']]]]]]],
     DescribeUser: [16, [[queryId]], 'query', -1, 17],
     UserDescribed: [17, [[queryId, position, userId, requestSeq, eventSeq, instanceId, ['seat', 1, 'uint']]]],
-    SeatGranted: [18, [[requestSeq, eventSeq, instanceId, gameType, ['seat', 1, 'uint'], ['seatsMax', 1, 'uint'], ['code', 8, 'word']]]],
+    SeatGranted: [18, [[requestSeq, eventSeq, instanceId, gameType, ['seat', 1, 'uint'], ['seatsMax', 1, 'uint'], ['code', 8, 'word'], ['keepsTicket', 1, 'bool']]]],
     SeatClosed: [19, [[requestSeq, eventSeq, instanceId, ['reason', 1, SeatReason]], [], [['text', 160, 1]]]],
     Input: [21, [[instanceId, ['inputSeq', 8, 'int'], ['ackedOutputSeq', 8, 'int'], ['ackedStateSeq', 8, 'int'], eventSeq], [], [['payload', 4096, 0]]]],
     Output: [22, [[instanceId, ['outputSeq', 8, 'int'], ['ackedInputSeq', 8, 'int'], ['tick', 8, 'int']], [], [['payload', 4096, 0]]]],
@@ -418,6 +425,10 @@ export const LAYOUTS: Record<keyof Messages, Declaration> = {
     MessageReported: [727, [[callId, ['reportId', 8, 'id']]]],
     Outages: [752, [[['isGameNodeSilent', 1, 'bool'], ['isGamePaused', 1, 'bool'], ['isStoreAway', 1, 'bool'], ['isWorldAway', 1, 'bool']]]],
     Travel: [782, [[requestSeq, ['area', 8, 'word'], instanceId], [], [['joinData', 256, 0]]], 'request', -1, 18],
+    TransferFailed: [794, [[eventSeq, userId, ['code', 2, RefusalCode]], [], [['text', 160, 1]]]],
+    TravelWithParty: [795, [[requestSeq, ['area', 8, 'word'], instanceId], [], [['joinData', 256, 0]]], 'request', -1, 18],
+    FollowParty: [796, [[requestSeq], [], [['joinData', 256, 0]]], 'request', -1, 18],
+    SetPartyJoinData: [797, [[requestSeq], [], [['joinData', 256, 0]]], 'request', 7, 510],
     ConfirmCredential: [820, [[callId, attempt, ['kind', 1, CredentialKind]], [], [['subject', 254, 1], ['secret', 8192, 0]]], 'call', 6, 821],
     CredentialConfirmed: [821, [[callId]]],
     RenameAccount: [822, [[callId, attempt], [], [['name', 256, 1]]], 'call', -1, 356],

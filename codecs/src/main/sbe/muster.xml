@@ -1012,6 +1012,7 @@
         <field name="resumed" id="10" type="BooleanType"/>
         <field name="loginId" id="12" type="int64" sinceVersion="6" description="Identifies this login to an account, above 0; 0 for a visitor"/>
         <field name="checksTypes" id="85" type="BooleanType" sinceVersion="6" description="TRUE if the cluster knows AnnounceTypes, ReadVersionFile and OutputAck.ackedTick"/>
+        <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="As in SeatGranted"/>
         <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">
@@ -1126,6 +1127,7 @@
         <field name="seat" id="5" type="uint8"/>
         <field name="seatsMax" id="6" type="uint8"/>
         <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
+        <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="TRUE for a seat in an area whose game has an edition. Such a seat ends no ticket, and the player may ask for a ticket or a room"/>
     </sbe:message>
     <sbe:message name="SeatClosed" id="19" semanticType="master,session>player" description="The user has lost or given up its seat">
         <field name="requestSeq" id="1" type="int64" description="The Leave to which this is the reply, or 0"/>
@@ -1316,6 +1318,7 @@
     <sbe:message name="InstanceStarted" id="60" semanticType="game>master" description="The instance is running">
         <field name="instanceId" id="1" type="int64"/>
         <field name="wantsStandby" id="2" type="BooleanType" sinceVersion="5" description="TRUE if the game asks for a standby"/>
+        <field name="edition" id="100" type="uint8" sinceVersion="7" description="The edition of the game, or 0"/>
     </sbe:message>
     <sbe:message name="InstanceNotStarted" id="61" semanticType="game>master" description="The instance could not be started">
         <field name="instanceId" id="1" type="int64"/>
@@ -1462,6 +1465,7 @@
         <field name="matchId" id="16" type="int64" sinceVersion="4" description="The match whose seat the user waits for, or 0"/>
         <field name="accountId" id="17" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <field name="keyEpoch" id="18" type="int32" sinceVersion="5" description="Of the account's latest login; 0 for a visitor"/>
+        <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="As in SeatGranted"/>
     </sbe:message>
     <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
@@ -1487,6 +1491,7 @@
         <field name="gameType" id="6" type="GameType"/>
         <field name="seat" id="7" type="uint8"/>
         <field name="seatsMax" id="8" type="uint8"/>
+        <field name="keepsTicket" id="100" type="BooleanType" sinceVersion="7" description="As in SeatGranted"/>
     </sbe:message>
     <sbe:message name="UserUnseated" id="85" semanticType="master>session" description="The user has no seat any more, and its inputs are refused. The UserMessage for the player follows">
         <field name="userId" id="1" type="int64"/>
@@ -1512,6 +1517,7 @@
         <field name="isUnlisted" id="13" type="BooleanType" sinceVersion="5" description="From CreateRoom"/>
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <field name="version" id="85" type="Keyword" sinceVersion="6" description="A version that the node has loaded; 0 for its own game of that name"/>
+        <field name="isPrivate" id="100" type="BooleanType" sinceVersion="7" description="TRUE if a game or a service creates the instance, and no player"/>
         <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the Create message; at most 8">
             <field name="name" id="6" type="Keyword"/>
             <field name="value" id="7" type="int64" description="A number, or a Keyword"/>
@@ -1534,6 +1540,11 @@
         <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
         <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
         <field name="arrival" id="62" type="ArrivalKind" sinceVersion="5"/>
+        <field name="groupId" id="100" type="uint16" sinceVersion="7" description="Equal for the consecutive offers of a journey, which the game takes all or none; or 0"/>
+        <field name="groupSize" id="101" type="uint8" sinceVersion="7" description="The number of those offers, or 0"/>
+        <field name="refusal" id="102" type="RefusalCode" sinceVersion="7" description="For a player that returns from a RequestGroupTransfer of this instance, the cause; otherwise NONE"/>
+        <field name="toArea" id="103" type="Keyword" sinceVersion="7" description="With a refusal, as in HandOverGroup; so is the next field"/>
+        <field name="toInstanceId" id="104" type="int64" sinceVersion="7"/>
         <data name="name" id="4" type="nameString"/>
         <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, from the Create or Join message; at most 256 bytes"/>
         <data name="ticket" id="11" type="attributesMessage" sinceVersion="5" description="The TicketAttributes of a matched player, or empty"/>
@@ -1948,6 +1959,7 @@
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <field name="version" id="85" type="Keyword" sinceVersion="6" description="The version of the game; 0 for a game on the class path"/>
         <field name="tickZeroMs" id="86" type="int64" sinceVersion="6" description="The time of tick 0 by the game's clock, in milliseconds since 1970"/>
+        <field name="featureLevel" id="87" type="uint8" sinceVersion="7" description="The feature level at which the instance began, from 7 on; otherwise 0"/>
         <group name="parameterAttributes" id="8" dimensionType="attributeGroup" sinceVersion="2" description="As in StartInstance">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
@@ -2061,6 +2073,7 @@
         <field name="area" id="63" type="Keyword" sinceVersion="5" description="The area of which the instance is a layer, or 0"/>
         <field name="version" id="85" type="Keyword" sinceVersion="6" description="The version of the game; 0 for a game on the class path"/>
         <field name="tickZeroMs" id="86" type="int64" sinceVersion="6" description="The time of tick 0 by the game's clock, in milliseconds since 1970"/>
+        <field name="featureLevel" id="87" type="uint8" sinceVersion="7" description="The feature level at which the instance began, from 7 on; otherwise 0"/>
         <group name="attributes" id="8" dimensionType="groupSizeEncoding">
             <field name="value" id="9" type="int64"/>
             <field name="number" id="10" type="uint8" description="In the order of the game type"/>
@@ -3723,6 +3736,8 @@
         <field name="label" id="12" type="RoomLabel"/>
         <field name="phase" id="13" type="uint8" description="0 while the game is played, 1 after EndInstance, 2 after InstanceOver"/>
         <field name="endReason" id="14" type="SeatReason" description="From the later of these two messages, or 0"/>
+        <field name="isPrivate" id="15" type="BooleanType" sinceVersion="7" description="As in StartInstance"/>
+        <field name="keepsTickets" id="16" type="BooleanType" sinceVersion="7" description="TRUE for a running layer whose game has an edition"/>
     </sbe:message>
     <sbe:message name="KickRecord" id="451" semanticType="master>master" sinceVersion="5" description="A user that an operator has kicked lately">
         <field name="recordId" id="1" type="int64"/>
@@ -4669,6 +4684,80 @@
         <field name="isKept" id="5" type="BooleanType"/>
         <data name="state" id="6" type="joinBytes" description="The join data for the next game"/>
     </sbe:message>
+    <sbe:message name="RequestGroupTransfer" id="788" semanticType="game>master" sinceVersion="7" description="A game sends several players elsewhere, all or none. The reply is HandOverGroup. A repetition is ignored while the journey lasts">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="toArea" id="2" type="Keyword" description="An area, or 0"/>
+        <field name="toInstanceId" id="3" type="int64" description="An instance, or 0"/>
+        <field name="toGame" id="4" type="GameType" description="The game of a new private instance, or empty"/>
+        <field name="seatsMax" id="5" type="uint8" description="Of the new instance; 0 for the default of the game"/>
+        <field name="isParty" id="13" type="BooleanType" description="TRUE for the whole party of the first user, who must be its leader or in no party"/>
+        <field name="requestId" id="14" type="int64" description="Not 0"/>
+        <group name="users" id="6" dimensionType="shortGroup">
+            <field name="userId" id="7" type="int64"/>
+        </group>
+        <group name="attributes" id="8" dimensionType="attributeGroup" description="As in Create">
+            <field name="name" id="9" type="Keyword"/>
+            <field name="value" id="10" type="int64"/>
+            <field name="kind" id="11" type="AttributeKind"/>
+        </group>
+        <data name="parameters" id="12" type="parameterBytes" description="As in Create"/>
+    </sbe:message>
+    <sbe:message name="HandOverGroup" id="789" semanticType="master>game" sinceVersion="7" description="The target of a journey runs, and has a seat for each member. The game lets all of these players go, or none. The reply is SeatHandedOver for each, first for a player that the game keeps. With a code it reports the failure of RequestGroupTransfer for the players that have not left, and has no reply">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="transferId" id="2" type="int64"/>
+        <field name="toArea" id="3" type="Keyword" description="The area of the target, or 0"/>
+        <field name="toInstanceId" id="4" type="int64"/>
+        <field name="toGame" id="5" type="GameType" description="The game of the target"/>
+        <field name="requestId" id="8" type="int64" description="From RequestGroupTransfer; 0 if this instance has not asked"/>
+        <field name="causeUserId" id="9" type="int64" description="With a code, the member that is the cause, or 0"/>
+        <field name="code" id="10" type="RefusalCode"/>
+        <group name="users" id="6" dimensionType="idGroup" description="Further members in this instance follow in another message">
+            <field name="userId" id="7" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="TransferFailed" id="794" semanticType="master>player" sinceVersion="7" description="The player and its group do not get their new seats. A player that has left a seat returns to it. A player whose own request has failed gets Refused instead">
+        <field name="eventSeq" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64" description="The member that is the cause, or 0"/>
+        <field name="code" id="3" type="RefusalCode"/>
+        <data name="text" id="4" type="causeString" description="From the game that has declined the member, or empty"/>
+    </sbe:message>
+    <sbe:message name="TravelWithParty" id="795" semanticType="player>master" sinceVersion="7" description="The leader of a party requests seats in an area or an instance for all members that are not there yet. All get a seat, or none">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="area" id="2" type="Keyword" description="0 for the instance"/>
+        <field name="instanceId" id="3" type="int64"/>
+        <data name="joinData" id="4" type="joinBytes" description="As in Join"/>
+    </sbe:message>
+    <sbe:message name="FollowParty" id="796" semanticType="player>master" sinceVersion="7" description="Travel to the instance of the leader of the party, or else to that of the oldest member that plays elsewhere">
+        <?client retry="request" reply="SeatGranted" plain="false"?>
+        <field name="requestSeq" id="1" type="int64"/>
+        <data name="joinData" id="2" type="joinBytes" description="As in Travel"/>
+    </sbe:message>
+    <sbe:message name="SetPartyJoinData" id="797" semanticType="player>master" sinceVersion="7" description="Sets the join data of a member for the seats that are requested for its party, until the member leaves the party">
+        <?client retry="request" reply="PartyRequestApplied"?>
+        <field name="requestSeq" id="1" type="int64"/>
+        <data name="joinData" id="2" type="joinBytes" description="Empty for the join data of the leader's request"/>
+    </sbe:message>
+    <sbe:message name="CreateForCaller" id="798" semanticType="world>master" sinceVersion="7" description="A service sends its caller into a new private instance. The reply is CreatedForCaller">
+        <field name="key" id="1" type="int64" description="Not 0. The master applies a key once, and answers each repetition with the outcome so far"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="gameType" id="3" type="GameType"/>
+        <field name="seatsMax" id="4" type="uint8" description="0 for the default of the game"/>
+        <field name="isForParty" id="5" type="BooleanType" description="TRUE for all members of the party of the caller, who must be its leader or in no party"/>
+        <field name="dueMs" id="11" type="int64" description="Epoch time after which a new key is refused with CALL_TIMED_OUT; 0 for none"/>
+        <group name="attributes" id="6" dimensionType="attributeGroup" description="As in Create">
+            <field name="name" id="7" type="Keyword"/>
+            <field name="value" id="8" type="int64"/>
+            <field name="kind" id="9" type="AttributeKind"/>
+        </group>
+        <data name="parameters" id="10" type="parameterBytes" description="As in Create"/>
+    </sbe:message>
+    <sbe:message name="CreatedForCaller" id="799" semanticType="master>world" sinceVersion="7" description="The reply to CreateForCaller. The caller gets a refusal, or a later failure, as TransferFailed">
+        <field name="key" id="1" type="int64"/>
+        <field name="instanceId" id="2" type="int64" description="The new instance; 0 with a code"/>
+        <field name="code" id="3" type="RefusalCode"/>
+        <field name="isDone" id="4" type="BooleanType" description="TRUE once all players have their seats, or with a code"/>
+    </sbe:message>
     <sbe:message name="GameHandOver" id="786" semanticType="game>game" sinceVersion="5" description="A call in a journal: handOver, or with a code transferRefused">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
@@ -4715,6 +4804,40 @@
         <field name="keptSeat" id="7" type="uint8"/>
         <field name="phase" id="8" type="uint8" description="1 leaving, 2 arriving, 3 returning"/>
         <field name="attempts" id="9" type="uint8" description="The offers of phase 3"/>
+    </sbe:message>
+    <sbe:message name="TravellerRecord" id="793" semanticType="master>master" sinceVersion="7" description="A member of a journey: of users that go to one instance, all or none">
+        <field name="userId" id="1" type="int64"/>
+        <field name="journeyId" id="2" type="int64" description="0 after a failure"/>
+        <field name="targetId" id="3" type="int64" description="The instance in which a seat is reserved"/>
+        <field name="partyId" id="4" type="int64" description="For the game"/>
+        <field name="dueMs" id="5" type="int64" description="The time at which the journey fails unless the user is handed over, or 0"/>
+        <field name="toArea" id="6" type="Keyword" description="The area of the target, or 0"/>
+        <field name="requestId" id="7" type="int64" description="From a RequestGroupTransfer of the user's instance, or the key of CreateForCaller, or 0"/>
+        <field name="joinData" id="8" type="HandedBytes" description="From the player"/>
+        <field name="code" id="9" type="int32" description="The RefusalCode of the failure"/>
+        <field name="joinBytes" id="10" type="int16"/>
+        <field name="seat" id="11" type="uint8"/>
+        <field name="team" id="12" type="uint8"/>
+        <field name="phase" id="13" type="uint8" description="1 waiting, 2 leaving, 3 ready, 4 arriving, 5 failed"/>
+        <field name="origin" id="14" type="uint8" description="The journey was requested by: 0 a player, 1 a party, 2 a game, 3 a match, 4 a service"/>
+        <field name="isCancelled" id="15" type="BooleanType" description="As in SeatGroupRecord"/>
+    </sbe:message>
+    <sbe:message name="CreationRecord" id="801" semanticType="master>master" sinceVersion="7" description="The outcome of a CreateForCaller that was applied lately">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="key" id="2" type="int64"/>
+        <field name="instanceId" id="3" type="int64"/>
+        <field name="code" id="4" type="int32" description="A RefusalCode"/>
+        <field name="isDone" id="5" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="ExpectedMemberRecord" id="802" semanticType="master>master" sinceVersion="7" description="A user for which a layer keeps room, since a member of its party has gone there">
+        <field name="userId" id="1" type="int64"/>
+        <field name="instanceId" id="2" type="int64"/>
+        <field name="dueMs" id="3" type="int64" description="The time at which the room is given to others"/>
+    </sbe:message>
+    <sbe:message name="PartyJoinDataRecord" id="803" semanticType="master>master" sinceVersion="7" description="The join data of a member of a party">
+        <field name="userId" id="1" type="int64"/>
+        <field name="joinData" id="2" type="HandedBytes"/>
+        <field name="joinBytes" id="3" type="int16"/>
     </sbe:message>
 
     <!-- Saved games: instances that outlive the process of their game node. -->

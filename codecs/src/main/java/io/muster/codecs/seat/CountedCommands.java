@@ -5,6 +5,7 @@ import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportScoreDecoder;
+import io.muster.codecs.RequestGroupTransferDecoder;
 import io.muster.codecs.RequestTransferDecoder;
 import io.muster.codecs.SeatHandedOverDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
@@ -35,6 +36,7 @@ public final class CountedCommands
             case ReportResultDecoder.TEMPLATE_ID -> ReportResultDecoder.instanceIdEncodingOffset();
             case ReportScoreDecoder.TEMPLATE_ID -> ReportScoreDecoder.instanceIdEncodingOffset();
             case RequestTransferDecoder.TEMPLATE_ID -> RequestTransferDecoder.instanceIdEncodingOffset();
+            case RequestGroupTransferDecoder.TEMPLATE_ID -> RequestGroupTransferDecoder.instanceIdEncodingOffset();
             case SeatHandedOverDecoder.TEMPLATE_ID -> SeatHandedOverDecoder.instanceIdEncodingOffset();
             default -> -1;
         };

@@ -175,7 +175,7 @@ public final class MasterPublisher
     public void instanceStarted(final long instanceId, final boolean wantsStandby)
     {
         instanceStarted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
-            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE);
+            .wantsStandby(wantsStandby ? BooleanType.TRUE : BooleanType.FALSE).edition((short)0);
         send(instanceStarted.encodedLength());
     }
 

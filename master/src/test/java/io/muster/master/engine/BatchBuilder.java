@@ -379,7 +379,7 @@ public final class BatchBuilder
     /** Adds an InstanceStarted. */
     public BatchBuilder started(final long instanceId)
     {
-        instanceStarted.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId);
+        instanceStarted.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).edition((short)0);
         return add(instanceStarted.encodedLength());
     }
 

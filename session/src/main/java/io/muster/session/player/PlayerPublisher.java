@@ -100,8 +100,8 @@ public final class PlayerPublisher
     public void welcome(
         final Player player, final UserEnteredDecoder event, final byte[] key, final long keyExpiresMs)
     {
-        final int version = player.schemaVersion < WelcomeEncoder.loginIdSinceVersion() ?
-            WelcomeEncoder.loginIdSinceVersion() - 1 : WelcomeEncoder.SCHEMA_VERSION;
+        final int version = Math.max(
+            WelcomeEncoder.loginIdSinceVersion() - 1, Math.min(player.schemaVersion, WelcomeEncoder.SCHEMA_VERSION));
         final int blockLength = MusterFrames.FRAMES.blockLength(WelcomeEncoder.TEMPLATE_ID, version);
         final int index = claim(player, ENCODED_LENGTH + blockLength + WelcomeEncoder.keyHeaderLength() + key.length);
         if (index == 0)
@@ -119,6 +119,7 @@ public final class PlayerPublisher
             .seatsMax(event.seatsMax())
             .loginId(player.accountId == 0 ? 0 : LoginIds.of(event.keyGeneration()))
             .checksTypes(checksTypes ? BooleanType.TRUE : BooleanType.FALSE)
+            .keepsTicket(event.keepsTicket() == BooleanType.TRUE ? BooleanType.TRUE : BooleanType.FALSE)
             .resumed(event.resumed());
         GameTypes.put(
             outbound.buffer(),

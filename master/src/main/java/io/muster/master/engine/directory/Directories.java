@@ -135,6 +135,13 @@ public final class Directories
         return users;
     }
 
+    /** True if a user has a seat, or waits for a seat, in an area that ends no ticket. A spectator has no seat. */
+    public boolean keepsTicket(final int user)
+    {
+        return users.instanceId(user) != 0 && !users.isSpectator(user) &&
+            rooms().keepsTickets(instances.byId(users.instanceId(user)));
+    }
+
     /** Returns the members of all guilds. */
     public GuildMembers guildMembers()
     {

@@ -82,6 +82,19 @@ public final class RoomDirectory
         updateOpen.accept(instance);
     }
 
+    /** Marks an instance that a game or a service has created. It begins unlisted. */
+    public void setPrivate(final int instance)
+    {
+        slab.put(instance, RoomFields.IS_PRIVATE, 1);
+        setOptions(instance, 0, 0, true);
+    }
+
+    /** Marks a layer whose game has an edition. */
+    public void setKeepsTickets(final int instance)
+    {
+        slab.put(instance, RoomFields.KEEPS_TICKETS, 1);
+    }
+
     /** Replaces the facts that the game decides. @param newLabel the whole buffer, at most 256 bytes. */
     public void describe(
         final int instance,
@@ -174,6 +187,18 @@ public final class RoomDirectory
     public boolean isUnlisted(final int instance)
     {
         return get(instance, RoomFields.IS_UNLISTED) != 0;
+    }
+
+    /** True if a game or a service has created the instance. */
+    public boolean isPrivate(final int instance)
+    {
+        return get(instance, RoomFields.IS_PRIVATE) != 0;
+    }
+
+    /** True if the players of an instance may have tickets, and may ask for rooms. */
+    public boolean keepsTickets(final int instance)
+    {
+        return get(instance, RoomFields.KEEPS_TICKETS) != 0;
     }
 
     /** True if the game has ended, or was asked to end. */

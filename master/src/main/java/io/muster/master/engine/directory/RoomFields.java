@@ -41,6 +41,9 @@ final class RoomFields
         List.of("playing", "ending", "over"), IndexDefinition.Kind.GROUP);
     static final Field END_REASON =
         ROOMS.internal("end-reason", RoomRecordDecoder.endReasonEncodingOffset(), Byte.BYTES);
+    static final Field IS_PRIVATE = ROOMS.internal("private", RoomRecordDecoder.isPrivateEncodingOffset(), Byte.BYTES);
+    static final Field KEEPS_TICKETS =
+        ROOMS.internal("keeps-tickets", RoomRecordDecoder.keepsTicketsEncodingOffset(), Byte.BYTES);
 
     private RoomFields()
     {

@@ -76,6 +76,7 @@ public final class GameEvents
             .area(Keyword.NONE)
             .version(instances.versions().nameOf(instance))
             .code(instances.rooms().code(instance))
+            .isPrivate(instances.rooms().isPrivate(instance) ? BooleanType.TRUE : BooleanType.FALSE)
             .isUnlisted(instances.rooms().isUnlisted(instance) ? BooleanType.TRUE : BooleanType.FALSE);
         GameTypes.put(
             outboxes.scratch(),
@@ -111,7 +112,8 @@ public final class GameEvents
         final short team,
         final long partyId,
         final long fence,
-        final ArrivalKind arrival)
+        final ArrivalKind arrival,
+        final OfferTerms terms)
     {
         final int instance = instances.byId(users.instanceId(user));
         final int member = members.byAccount(users.accountId(user));
@@ -130,6 +132,7 @@ public final class GameEvents
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))
             .putJoinData(joinData, 0, joinData.capacity())
             .putTicket(ticket, 0, ticket.capacity());
+        terms.putInto(offerSeat);
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + offerSeat.encodedLength());
     }
 

@@ -104,15 +104,15 @@ public final class PlayerMessages
     }
 
     /** Replies to a request for a seat, which the user now has. */
-    void seatGranted(final int user, final long requestSeq, final long eventSeq)
+    void seatGranted(final int user, final long requestSeq, final long eventSeq, final boolean keepsTicket)
     {
         final int instance = instances.byId(users.instanceId(user));
         final int type = instances.type(instance);
         final int seatsMax = instances.seatsMax(instance);
         final long code = instances.rooms().code(instance);
         begin(requestSeq, eventSeq);
-        writer.seatGranted(message, instances.id(instance), type, users.seat(user), seatsMax, code);
-        if (requestSeq == 0 || code != Keyword.NONE) // The latest reply has no field for a code.
+        writer.seatGranted(message, instances.id(instance), type, users.seat(user), seatsMax, code, keepsTicket);
+        if (requestSeq == 0 || code != Keyword.NONE || keepsTicket) // The latest reply has no fields for these.
         {
             mailboxes.deliver(user, message);
         }

@@ -1,5 +1,6 @@
 package io.muster.master.engine.event;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -46,7 +47,7 @@ public final class ReplyWriter
     public void seatGranted(
         final MailboxMessage message, final long instanceId, final int type, final int seat, final int seatsMax)
     {
-        seatGranted(message, instanceId, type, seat, seatsMax, Keyword.NONE);
+        seatGranted(message, instanceId, type, seat, seatsMax, Keyword.NONE, false);
     }
 
     void seatGranted(
@@ -55,7 +56,8 @@ public final class ReplyWriter
         final int type,
         final int seat,
         final int seatsMax,
-        final long code)
+        final long code,
+        final boolean keepsTicket)
     {
         seatGranted.wrapAndApplyHeader(message.buffer(), 0, header)
             .requestSeq(message.requestSeq())
@@ -63,6 +65,7 @@ public final class ReplyWriter
             .instanceId(instanceId)
             .seat((short)seat)
             .seatsMax((short)seatsMax)
+            .keepsTicket(keepsTicket ? BooleanType.TRUE : BooleanType.FALSE)
             .code(code);
         GameTypes.put(message.buffer(), HEADER_BYTES + SeatGrantedEncoder.gameTypeEncodingOffset(),
             gameTypes.head(type), gameTypes.tail(type));

@@ -37,6 +37,7 @@ public final class UserEvents
     private final UserLeftEncoder userLeft = new UserLeftEncoder();
     private final UserSeatedEncoder userSeated = new UserSeatedEncoder();
     private final UserUnseatedEncoder userUnseated = new UserUnseatedEncoder();
+    private final Directories directories;
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final UserDirectory users;
@@ -55,6 +56,7 @@ public final class UserEvents
         final OutboxWriter outboxes,
         final RefusalCounts refusals)
     {
+        this.directories = directories;
         this.playerMessages = playerMessages;
         this.mailboxes = mailboxes;
         nodes = directories.nodes();
@@ -88,6 +90,7 @@ public final class UserEvents
             .ratingKey(UserFields.ratingKey(users, user))
             .accountId(users.accountId(user))
             .keyEpoch(users.keyEpoch(user))
+            .keepsTicket(isSeated && directories.keepsTicket(user) ? BooleanType.TRUE : BooleanType.FALSE)
             .matchId(users.isPending(user) && !users.isSpectator(user) ?
                 instances.matchId(instances.byId(users.instanceId(user))) : 0);
         putType(UserEnteredEncoder.gameTypeEncodingOffset(), isSeated ? instances.type(instance) : 0);
@@ -156,7 +159,7 @@ public final class UserEvents
         final long eventSeq = users.nextEventSeq(user);
         replies.setSeatRequest(user, 0);
         sendToSession(user, encodeSeated(user, requestSeq, eventSeq));
-        playerMessages.seatGranted(user, requestSeq, eventSeq);
+        playerMessages.seatGranted(user, requestSeq, eventSeq, directories.keepsTicket(user));
     }
 
     /** Replies to the user's request to leave. */
@@ -216,6 +219,7 @@ public final class UserEvents
             .instanceId(users.instanceId(user))
             .gameNodeId(instances.nodeId(instance))
             .seat((short)users.seat(user))
+            .keepsTicket(directories.keepsTicket(user) ? BooleanType.TRUE : BooleanType.FALSE)
             .seatsMax((short)instances.seatsMax(instance));
         putType(UserSeatedEncoder.gameTypeEncodingOffset(), instances.type(instance));
         return HEADER_BYTES + userSeated.encodedLength();

@@ -13,6 +13,7 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
+import io.muster.master.engine.event.OfferTerms;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feature.Features;
@@ -133,14 +134,15 @@ public final class SeatAssigner implements Feature
     {
         users.seat(user, instances.id(instance), instances.takeSeat(instance));
         tagOffer(user);
-        gameEvents.offerSeat(user, joinData, ticket, team, partyId, fenceFor(user), ArrivalKind.JOINED);
+        gameEvents.offerSeat(
+            user, joinData, ticket, team, partyId, fenceFor(user), ArrivalKind.JOINED, OfferTerms.NONE);
     }
 
     /** Offers the game a user that has been given its seat in the directory. */
     public void offerTaken(final int user, final DirectBuffer joinData, final long partyId, final ArrivalKind arrival)
     {
         tagOffer(user);
-        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, partyId, fenceFor(user), arrival);
+        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, partyId, fenceFor(user), arrival, OfferTerms.NONE);
     }
 
     private long fenceFor(final int user)
@@ -178,7 +180,7 @@ public final class SeatAssigner implements Feature
         users.seat(user, instances.id(instance), RoomLimits.SPECTATOR_SEAT);
         rooms.addSpectators(instance, 1);
         tagOffer(user);
-        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, 0, 0, ArrivalKind.JOINED);
+        gameEvents.offerSeat(user, joinData, NO_TICKET, (short)0, 0, 0, ArrivalKind.JOINED, OfferTerms.NONE);
     }
 
     private void tagOffer(final int user)
