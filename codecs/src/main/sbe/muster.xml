@@ -485,6 +485,7 @@
             <validValue name="PUT" description="Stores a document">1</validValue>
             <validValue name="DELETE" description="Deletes a document">2</validValue>
             <validValue name="ADD" description="Adds to a balance, or takes from it">3</validValue>
+            <validValue name="CHECK" sinceVersion="7" description="Changes nothing, but requires the expected version of a document">4</validValue>
         </enum>
         <enum name="Trigger" encodingType="uint8" description="The cause of a call of a service">
             <validValue name="PLAYER" description="A player calls a method">1</validValue>
@@ -3088,6 +3089,7 @@
         <field name="isWatching" id="60" type="BooleanType" sinceVersion="6" description="TRUE if the game of the seat is told of changes of the balances from outside"/>
         <group name="collections" id="6" dimensionType="shortGroup">
             <field name="collection" id="7" type="Keyword"/>
+            <field name="isReadOnly" id="70" type="BooleanType" sinceVersion="7" description="With a fence: TRUE if the seat does not hold this collection, and its changes are reported"/>
         </group>
         <data name="afterName" id="8" type="keyString"/>
     </sbe:message>
@@ -3397,7 +3399,7 @@
         <field name="isTradable" id="3" type="uint8"/>
     </sbe:message>
 
-    <sbe:message name="ReportBalances" id="863" semanticType="world>master" sinceVersion="6" description="Reports that the balances of an account may have changed outside its game, or that a seat has stored its last write">
+    <sbe:message name="ReportBalances" id="863" semanticType="world>master" sinceVersion="6" description="Reports that the balances or the read-only documents of an account may have changed outside its game, or that a seat has stored its last write">
         <field name="accountId" id="1" type="int64"/>
         <field name="lastEntry" id="2" type="int64" description="Of the ledger; 0 if the result of the write is unknown"/>
     </sbe:message>
@@ -3417,6 +3419,10 @@
         <field name="owner" id="2" type="int64"/>
         <field name="afterEntry" id="3" type="int64"/>
         <field name="nodeId" id="4" type="int32" description="The sender"/>
+        <field name="afterVersion" id="70" type="int64" sinceVersion="7" description="The reply has no contents for documents up to this version"/>
+        <group name="collections" id="71" dimensionType="shortGroup" sinceVersion="7" description="The read-only collections of the seat">
+            <field name="collection" id="72" type="Keyword"/>
+        </group>
     </sbe:message>
 
     <sbe:message name="LedgerRead" id="867" semanticType="world>game" sinceVersion="6" description="A page of a ledger">
@@ -3430,6 +3436,31 @@
             <data name="asset" id="8" type="keyString"/>
             <data name="reason" id="9" type="keyString"/>
         </group>
+        <group name="documents" id="70" dimensionType="groupSizeEncoding" sinceVersion="7" description="All documents of the requested collections, from one read">
+            <field name="collection" id="71" type="Keyword"/>
+            <field name="version" id="72" type="int64"/>
+            <field name="hasContents" id="73" type="BooleanType" description="TRUE if the version is above afterVersion"/>
+            <data name="name" id="74" type="keyString"/>
+            <data name="contents" id="75" type="documentBytes"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="GameDocumentChanged" id="1090" semanticType="game>game" sinceVersion="7" description="A call in a journal: documentChanged">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="loadId" id="4" type="int64" description="Of the seat before the change. Afterwards the step is the load id of the seat, unless this one is -1"/>
+        <field name="collection" id="5" type="Keyword"/>
+        <field name="version" id="6" type="int64" description="0 if the document is deleted"/>
+        <field name="seat" id="7" type="uint8"/>
+        <data name="name" id="8" type="keyString"/>
+        <data name="contents" id="9" type="documentBytes"/>
+    </sbe:message>
+    <sbe:message name="StandbyDocument" id="1091" semanticType="game>game" sinceVersion="7" description="A change of a read-only document that waits for the next tick. Before the step RESTORE of a seed, a change that the game has received">
+        <field name="collection" id="1" type="Keyword"/>
+        <field name="version" id="2" type="int64" description="0 if the document is deleted"/>
+        <field name="seat" id="3" type="uint8"/>
+        <data name="name" id="4" type="keyString"/>
+        <data name="contents" id="5" type="documentBytes"/>
     </sbe:message>
 
     <sbe:message name="GameBalanceChanged" id="868" semanticType="game>game" sinceVersion="6" description="A call in a journal: balanceChanged">
@@ -3502,6 +3533,7 @@
         <field name="tick" id="3" type="int64"/>
         <field name="collection" id="4" type="Keyword"/>
         <field name="version" id="5" type="int64"/>
+        <field name="isChange" id="70" type="BooleanType" sinceVersion="7" description="TRUE for a change of a read-only document since the join; then the version 0 is a deletion"/>
         <data name="name" id="6" type="keyString"/>
         <data name="contents" id="7" type="documentBytes"/>
     </sbe:message>
@@ -5109,7 +5141,7 @@
         <data name="text" id="12" type="valueString" description="The result, or the detail of a refusal"/>
         <data name="longResult" id="70" type="longBytes" sinceVersion="7" description="In place of the text, a result that is too long for it"/>
     </sbe:message>
-    <sbe:message name="PacketPart" id="1040" semanticType="world,game>world,game" sinceVersion="7" description="A part of an OwnerRead, a RunCall or a CallRan above 120 KiB. The reply is PacketPartTaken">
+    <sbe:message name="PacketPart" id="1040" semanticType="world,game>world,game" sinceVersion="7" description="A part of an OwnerRead, a LedgerRead, a RunCall or a CallRan above 120 KiB. The reply is PacketPartTaken">
         <field name="packetId" id="1" type="int64"/>
         <field name="nodeId" id="2" type="int32" description="The sender"/>
         <field name="totalBytes" id="3" type="int32"/>

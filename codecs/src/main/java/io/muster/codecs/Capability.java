@@ -54,6 +54,8 @@ public enum Capability
     RELEASE_SHAPES(7),
     /** A requested change of the leader continues after an election that the wrong replica has won. */
     REPEATED_HANDOVERS(7),
+    /** Collections that a seat loads without holding them, reports of their changes, and conditions in writes. */
+    READ_ONLY_COLLECTIONS(7),
     /** Groups that travel all or none, tickets and rooms from an area, and parties that meet in one layer. */
     GROUP_TRAVEL(7),
 

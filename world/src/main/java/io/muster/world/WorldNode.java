@@ -136,8 +136,8 @@ public final class WorldNode implements Node
         stream.start(agent::isShipper, onFailure);
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
-        new AccountPages(accounts.operations(), accounts.messages().profiles(), new ReportingStore(store, outbox),
-            events).addTo(commands);
+        final ReportingStore reporting = new ReportingStore(store, outbox);
+        new AccountPages(accounts.operations(), accounts.messages().profiles(), reporting, events).addTo(commands);
         new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations(),
             () -> outbox.rules().has(Capability.ASSETS)).addTo(commands);
         new ExportPage(accounts.operations(), outbox.queries(), features.guildOperations(),
@@ -146,8 +146,8 @@ public final class WorldNode implements Node
         new ModerationPages(accounts.messages().profiles(), features.mutes(), features.reports(), features.chat())
             .addTo(commands);
         new GuildPages(features.guildOperations(), store, accounts.messages().profiles()).addTo(commands);
-        new DocumentPages(store, features.collections()).addTo(commands);
-        new ServicePages(features.services(), accounts.operations(), store).addTo(commands);
+        new DocumentPages(reporting, features.collections()).addTo(commands);
+        new ServicePages(features.services(), accounts.operations(), reporting).addTo(commands);
         new ReleasePages(accounts.operations(), store).addTo(commands);
         new WorkPages(features.services().work(), accounts.operations()).addTo(commands);
         new ChatPages(features.chat(), events).addTo(commands);

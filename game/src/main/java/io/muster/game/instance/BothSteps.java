@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.StepKind;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 import io.muster.game.WriteOutcome;
 import io.muster.game.store.SeatOffer;
 import org.agrona.DirectBuffer;
@@ -54,6 +55,13 @@ record BothSteps(InstanceSteps standby, InstanceSteps disk) implements InstanceS
     {
         disk.onLedger(fence, entry, change);
         standby.onLedger(fence, entry, change);
+    }
+
+    @Override
+    public void onDocument(final int seat, final DocumentChange change)
+    {
+        disk.onDocument(seat, change);
+        standby.onDocument(seat, change);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.muster.codecs.seat.Causes;
 import io.muster.game.Arrival;
 import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
+import io.muster.game.Game;
 import io.muster.game.GameRandom;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
@@ -210,13 +211,19 @@ public final class Instance implements InstanceAccounts.JoinListener
         applyEffects(nowNs);
     }
 
-    /** Handles a loaded account, or queues the outcome of a write or a change of a balance for the next tick. */
+    /** Handles a loaded account, or queues the outcome of a write or a change from outside for the next tick. */
     public void on(final StoreReply reply, final long nowNs)
     {
         steps.onTime(nowNs);
         if (accounts != null && accounts.isLedgerStep(reply))
         {
             onLedger(reply.fence(), reply.entry(), reply.change());
+        }
+        final int seat = reply.documents().isEmpty() ? Game.NO_SEAT : accounts.seatOf(reply);
+        for (int i = 0; seat != Game.NO_SEAT && i < reply.documents().size(); i++)
+        {
+            steps.onDocument(seat, reply.documents().get(i));
+            runner.queueDocument(seat, reply.documents().get(i));
         }
         final WriteOutcome outcome = accounts == null ? null : accounts.on(reply, nowNs);
         if (outcome != null)

@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.StepKind;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 import io.muster.game.WriteOutcome;
 import io.muster.game.store.SeatOffer;
 import org.agrona.DirectBuffer;
@@ -44,6 +45,11 @@ public interface InstanceSteps
 
     /** A seat has reached an entry of its ledger. @param change null unless the game is told of that entry. */
     default void onLedger(final long fence, final long entry, final BalanceChange change)
+    {
+    }
+
+    /** A read-only document of a seat has changed. */
+    default void onDocument(final int seat, final DocumentChange change)
     {
     }
 

@@ -112,6 +112,12 @@ public final class MasterPublisher
         return level >= Capability.SECRET_RANDOM.level();
     }
 
+    /** True if every world node and every standby knows read-only collections. */
+    public boolean knowsReadOnlyCollections()
+    {
+        return level >= Capability.READ_ONLY_COLLECTIONS.level();
+    }
+
     /** True if the master keeps the instances of a node that has saved them. */
     public boolean knowsSavedGames()
     {

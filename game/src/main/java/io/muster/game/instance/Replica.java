@@ -244,7 +244,7 @@ public final class Replica
         instance.inputs.isHeldUp = true;
         if (accounts != null)
         {
-            accounts.takeOver();
+            accounts.takeOver(runner()::accountWithQueued);
             if (instance.isGone())
             {
                 instance.accounts.onClosed();

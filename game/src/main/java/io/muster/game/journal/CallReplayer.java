@@ -6,6 +6,7 @@ import io.muster.codecs.GameBackDecoder;
 import io.muster.codecs.GameBalanceChangedDecoder;
 import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameClockSetDecoder;
+import io.muster.codecs.GameDocumentChangedDecoder;
 import io.muster.codecs.GameDrainingDecoder;
 import io.muster.codecs.GameHandOverDecoder;
 import io.muster.codecs.GameInputDecoder;
@@ -21,6 +22,7 @@ import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
 import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
+import io.muster.game.DocumentChange;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
 import io.muster.game.Player;
@@ -105,6 +107,8 @@ final class CallReplayer
             case GameWrittenDecoder.TEMPLATE_ID -> on(written.wrapAndApplyHeader(buffer, offset, header));
             case GameBalanceChangedDecoder.TEMPLATE_ID ->
                 on(new GameBalanceChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case GameDocumentChangedDecoder.TEMPLATE_ID ->
+                on(new GameDocumentChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case GameTimerDecoder.TEMPLATE_ID -> on(timer.wrapAndApplyHeader(buffer, offset, header));
             case GameTickedDecoder.TEMPLATE_ID -> tick();
             case GameClockSetDecoder.TEMPLATE_ID -> call("correction of the clock", () ->
@@ -168,7 +172,8 @@ final class CallReplayer
     private static boolean isBeforeUpdate(final int templateId)
     {
         return templateId == GameInputDecoder.TEMPLATE_ID || templateId == GameWrittenDecoder.TEMPLATE_ID ||
-            templateId == GameBalanceChangedDecoder.TEMPLATE_ID || templateId == GameTimerDecoder.TEMPLATE_ID;
+            templateId == GameBalanceChangedDecoder.TEMPLATE_ID || templateId == GameTimerDecoder.TEMPLATE_ID ||
+            templateId == GameDocumentChangedDecoder.TEMPLATE_ID;
     }
 
     /** Restores the game from a captured state. */
@@ -329,6 +334,16 @@ final class CallReplayer
         storeSteps.accept(call + ": " + change.asset() + " by " + change.delta() + " to " + change.balance() +
             " (" + change.reason() + ")");
         return call(call, () -> runner.balanceChanged(message.seat(), change));
+    }
+
+    private String on(final GameDocumentChangedDecoder message)
+    {
+        final DocumentChange change = MessageConverter.documentChange(
+            message.collection(), message.name(), message.version(), message::wrapContents);
+        final String call = "documentChanged of seat " + message.seat();
+        storeSteps.accept(call + ": " + change.collection() + "/" + change.name() +
+            (change.document() == null ? " (deleted)" : " (version " + change.version() + ")"));
+        return call(call, () -> runner.documentChanged(message.seat(), change));
     }
 
     private String on(final GameTimerDecoder message)

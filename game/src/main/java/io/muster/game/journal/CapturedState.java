@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
+import io.muster.game.DocumentChange;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
 import io.muster.game.InstanceDescription;
@@ -17,7 +18,9 @@ import io.muster.game.runner.Timers;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.TreeMap;
 
 /** The state of a game from its journal: the game's own snapshot, and the state that the host kept for the game. */
@@ -42,6 +45,8 @@ final class CapturedState
     final Timers timers = new Timers();
     final Player[] players;
     final boolean[] areDisconnected;
+    /** By seat, the changes of read-only documents since the join. */
+    final TreeMap<Integer, List<DocumentChange>> changedDocuments = new TreeMap<>();
     /** By their numbers. */
     final TreeMap<Integer, Player> spectators = new TreeMap<>();
     final GameParameters parameters;
@@ -118,6 +123,7 @@ final class CapturedState
         else
         {
             players[seat] = player;
+            changedDocuments.put(seat, new ArrayList<>(accounts.changes(seat, it.loadId())));
             areDisconnected[seat] = it.isAway() != 0;
         }
     }
@@ -163,6 +169,7 @@ final class CapturedState
         {
             runner.restoreSeat(seat, players[seat], areDisconnected[seat]);
         }
+        changedDocuments.forEach(runner::restoreDocuments);
         spectators.forEach(
             (number, player) -> runner.restoreSeat(CallReplayer.placeOfSpectator(runner, number), player, false));
         runner.room().restore(isLocked, origin.isUnlisted(), label);

@@ -3,6 +3,7 @@ package io.muster.game.journal;
 import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.AttributeSchema;
+import io.muster.game.DocumentChange;
 import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.runner.GameRunner;
@@ -10,6 +11,8 @@ import io.muster.game.runner.GameSetup;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
 
 /** A GameState that a primary sends to its standby. Its players have accounts without balances and documents. */
 public final class CopiedState
@@ -69,6 +72,12 @@ public final class CopiedState
         {
             state.players[place] = player;
         }
+    }
+
+    /** Adds a change of a read-only document that the game has received for a seat. */
+    public void addDocument(final int seat, final DocumentChange change)
+    {
+        state.changedDocuments.computeIfAbsent(seat, (same) -> new ArrayList<>()).add(change);
     }
 
     /** Starts a new game from this state. Returns false if the game throws. */

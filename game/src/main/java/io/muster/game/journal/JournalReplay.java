@@ -2,6 +2,7 @@ package io.muster.game.journal;
 
 import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameDeclinedDecoder;
+import io.muster.codecs.GameDocumentChangedDecoder;
 import io.muster.codecs.GameDocumentLoadedDecoder;
 import io.muster.codecs.GameEndedDecoder;
 import io.muster.codecs.GameLoadedDecoder;
@@ -120,6 +121,10 @@ public final class JournalReplay
         final boolean hasStarted = calls.runner() != null;
         final boolean canStart =
             templateId == GameBegunDecoder.TEMPLATE_ID || templateId == GameStateDecoder.TEMPLATE_ID;
+        if (templateId == GameDocumentChangedDecoder.TEMPLATE_ID)
+        {
+            accounts.on(new GameDocumentChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+        }
         if (!hasStarted && isLoad(templateId))
         {
             dispatch(templateId, buffer, offset);

@@ -3,6 +3,7 @@ package io.muster.game.journal;
 import io.muster.codecs.RefusalCode;
 import io.muster.game.BalanceChange;
 import io.muster.game.Destination;
+import io.muster.game.DocumentChange;
 import io.muster.game.Game;
 import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
@@ -15,6 +16,8 @@ import io.muster.game.runner.PreparedGame;
 import io.muster.game.runner.WrappingGame;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+
+import java.util.List;
 
 /**
  * A game that records each call in the journal before it makes the call. The host adds the game's actions, and has the
@@ -48,7 +51,8 @@ public final class JournaledGame implements WrappingGame
         {
             if (stage.player(seat) != null)
             {
-                journal.accounts.load(cursorFor(seat), seat, stage.player(seat).account());
+                journal.accounts.load(cursorFor(seat), seat, stage.player(seat).account(),
+                    runner.changedDocuments(seat));
             }
         }
         recordSnapshot(runner);
@@ -191,7 +195,7 @@ public final class JournaledGame implements WrappingGame
     @Override
     public boolean joinAttempt(final int seat, final Player player)
     {
-        journal.accounts.load(cursor.forUser(player.userId()), seat, player.account());
+        journal.accounts.load(cursor.forUser(player.userId()), seat, player.account(), List.of());
         journal.calls.joinAttempt(cursor, seat, player);
         return game.joinAttempt(seat, player);
     }
@@ -278,6 +282,13 @@ public final class JournaledGame implements WrappingGame
     {
         journal.calls.balanceChanged(cursorFor(seat), seat, change);
         game.balanceChanged(seat, change);
+    }
+
+    @Override
+    public void documentChanged(final int seat, final DocumentChange change)
+    {
+        journal.accounts.documentChanged(cursorFor(seat), seat, change);
+        game.documentChanged(seat, change);
     }
 
     @Override

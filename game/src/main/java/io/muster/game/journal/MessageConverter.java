@@ -13,6 +13,8 @@ import io.muster.codecs.SeatReason;
 import io.muster.game.Arrival;
 import io.muster.game.Change;
 import io.muster.game.Destination;
+import io.muster.game.Document;
+import io.muster.game.DocumentChange;
 import io.muster.game.GameParameters;
 import io.muster.game.Guild;
 import io.muster.game.InstanceDescription;
@@ -21,10 +23,12 @@ import io.muster.game.Origin;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Converts between the types of the game API and the values in messages. */
 public final class MessageConverter
@@ -192,7 +196,7 @@ public final class MessageConverter
     {
         return switch (change.kind())
         {
-            case STORE -> ChangeKind.PUT;
+            case STORE -> change.isCondition() ? ChangeKind.CHECK : ChangeKind.PUT;
             case DELETE -> ChangeKind.DELETE;
             case GRANT, SPEND -> ChangeKind.ADD;
         };
@@ -202,6 +206,22 @@ public final class MessageConverter
     public static long collectionOf(final Change change)
     {
         return change.collection().isEmpty() ? Keyword.NONE : Keyword.of(change.collection());
+    }
+
+    /** Returns a change of a document. @param wrapContents the method of the decoder, which follows the name. */
+    public static DocumentChange documentChange(
+        final long collection, final String name, final long version, final Consumer<DirectBuffer> wrapContents)
+    {
+        final DirectBuffer contents = new UnsafeBuffer(0, 0);
+        wrapContents.accept(contents);
+        return new DocumentChange(Keyword.text(collection), name,
+            version == Change.ABSENT ? null : new Document(Keyword.text(collection), name, version, contents));
+    }
+
+    /** Returns the contents of a changed document; no bytes for a deleted document. */
+    public static DirectBuffer contentsOf(final DocumentChange change)
+    {
+        return change.document() == null ? new UnsafeBuffer(new byte[0]) : change.document().contents();
     }
 
     /** Returns the length of the entries of a group of balances. */

@@ -43,7 +43,8 @@ record RecordedWrite(long number, long accountId, RefusalCode code, List<Part> p
             }
             final String document = Keyword.text(collection) + "/" + name +
                 (expectedVersion == Change.ANY_VERSION ? "" : " if version " + expectedVersion);
-            return kind == ChangeKind.DELETE ? "delete " + document : String.format(Locale.ROOT,
+            return kind != ChangeKind.PUT ? (kind == ChangeKind.CHECK ? "require " : "delete ") + document :
+                String.format(Locale.ROOT,
                 "store %s (%d bytes, checksum %08x)", document, contents.length, contents.checksum);
         }
     }

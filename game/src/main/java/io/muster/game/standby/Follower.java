@@ -8,6 +8,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SavedCommandDecoder;
 import io.muster.codecs.SavedWriteDecoder;
 import io.muster.codecs.StandbyBalanceDecoder;
+import io.muster.codecs.StandbyDocumentDecoder;
 import io.muster.codecs.StandbyHoldingDecoder;
 import io.muster.codecs.StandbyOutcomeDecoder;
 import io.muster.codecs.StandbyPayloadDecoder;
@@ -15,12 +16,14 @@ import io.muster.codecs.StandbyPlayerDecoder;
 import io.muster.codecs.StandbySeatDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 import io.muster.game.instance.Instance;
 import io.muster.game.instance.LoadTask;
 import io.muster.game.instance.Replica;
 import io.muster.game.instance.SeatSeeds;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.journal.CopiedState;
+import io.muster.game.journal.MessageConverter;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.SeatOffer;
 import io.muster.node.error.ErrorCode;
@@ -115,6 +118,8 @@ final class Follower
                 on(new StandbyOutcomeDecoder().wrapAndApplyHeader(buffer, index, header));
             case StandbyBalanceDecoder.TEMPLATE_ID ->
                 on(new StandbyBalanceDecoder().wrapAndApplyHeader(buffer, index, header));
+            case StandbyDocumentDecoder.TEMPLATE_ID ->
+                on(new StandbyDocumentDecoder().wrapAndApplyHeader(buffer, index, header));
             case SavedWriteDecoder.TEMPLATE_ID ->
                 replica.accounts.on(new SavedWriteDecoder().wrapAndApplyHeader(buffer, index, header));
             case SavedCommandDecoder.TEMPLATE_ID ->
@@ -241,6 +246,20 @@ final class Follower
         else
         {
             replica.onLedger(message.fence(), message.entry(), change);
+        }
+    }
+
+    private void on(final StandbyDocumentDecoder message)
+    {
+        final DocumentChange change = MessageConverter.documentChange(
+            message.collection(), message.name(), message.version(), message::wrapContents);
+        if (replica == null)
+        {
+            seed.addDocument(message.seat(), change);
+        }
+        else
+        {
+            replica.runner().queueDocument(message.seat(), change);
         }
     }
 

@@ -2,6 +2,7 @@ package io.muster.game.standby;
 
 import io.muster.codecs.StepKind;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 import io.muster.game.WriteOutcome;
 import io.muster.game.instance.InstanceSteps;
 import io.muster.game.store.SeatOffer;
@@ -55,6 +56,15 @@ interface StepRecorder extends InstanceSteps
         if (recording() != null)
         {
             recording().balance(fence, entry, 0, change);
+        }
+    }
+
+    @Override
+    default void onDocument(final int seat, final DocumentChange change)
+    {
+        if (recording() != null)
+        {
+            recording().document(seat, change);
         }
     }
 }

@@ -5,12 +5,14 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.SavedCommandEncoder;
 import io.muster.codecs.SavedWriteEncoder;
 import io.muster.codecs.StandbyBalanceEncoder;
+import io.muster.codecs.StandbyDocumentEncoder;
 import io.muster.codecs.StandbyHoldingEncoder;
 import io.muster.codecs.StandbyOutcomeEncoder;
 import io.muster.codecs.StandbyPlayerEncoder;
 import io.muster.codecs.StepKind;
 import io.muster.game.Account;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import io.muster.game.instance.Replica;
@@ -104,6 +106,10 @@ final class StepWriter
             if (runner.occupant(seat) != null)
             {
                 player(new SeatOffer(seat, runner.occupant(seat), 0, 0), false);
+                for (final DocumentChange change : runner.changedDocuments(seat))
+                {
+                    document(seat, change);
+                }
             }
         }
         step(StepKind.RESTORE, 0, 0, "");
@@ -116,8 +122,8 @@ final class StepWriter
             replica.accounts.visitLoads((accountId, fence) -> step(StepKind.LOAD, accountId, fence, ""));
             replica.accounts.visitEntries((fence, entry) -> balance(fence, entry, 0, null));
         }
-        runner.visitOutcomes(
-            (outcome, userId) -> outcome(0, userId, outcome), (change, seat) -> balance(0, 0, seat, change));
+        runner.visitOutcomes((outcome, userId) -> outcome(0, userId, outcome),
+            (change, seat) -> balance(0, 0, seat, change), (change, seat) -> document(seat, change));
     }
 
     void player(final SeatOffer offer, final boolean isLoaded)
@@ -149,6 +155,14 @@ final class StepWriter
         final StandbyOutcomeEncoder.BalancesEncoder balances = message.balancesCount(outcome.balances().size());
         outcome.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
         out.commit(message.limit());
+    }
+
+    void document(final int seat, final DocumentChange change)
+    {
+        final DirectBuffer contents = MessageConverter.contentsOf(change);
+        out.commit(new StandbyDocumentEncoder().wrapAndApplyHeader(out.buffer(), out.next(), out.header())
+            .collection(Keyword.of(change.collection())).version(change.version()).seat((short)seat)
+            .name(change.name()).putContents(contents, 0, contents.capacity()).limit());
     }
 
     void balance(final long fence, final long entry, final int seat, final BalanceChange changeOrNull)

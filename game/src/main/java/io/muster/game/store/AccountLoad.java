@@ -46,6 +46,7 @@ final class AccountLoad
     private final boolean isWatching;
     private final Map<String, Long> balances = new HashMap<>();
     private final List<Document> documents = new ArrayList<>();
+    private Account account;
 
     AccountLoad(final Holding holding, final long[] collections, final OwnerLane lane, final boolean isWatching)
     {
@@ -62,6 +63,12 @@ final class AccountLoad
         return lane != null && lane.finished < finishedMin;
     }
 
+    /** True if the seat gets a {@link LedgerWatch}, which also reads its read-only documents. */
+    boolean followsLedger()
+    {
+        return isWatching || holding.readOnly.length > 0;
+    }
+
     byte[] request(final int senderId)
     {
         final Document last = documents.isEmpty() ? null : documents.get(documents.size() - 1);
@@ -71,14 +78,15 @@ final class AccountLoad
             .fence(holding.fence).afterCollection(last == null ? Keyword.NONE : Keyword.of(last.collection()))
             .nodeId(senderId).isWatching(isWatching && last == null ? BooleanType.TRUE : BooleanType.FALSE);
         final ReadOwnerEncoder.CollectionsEncoder group = request.collectionsCount(collections.length);
-        Arrays.stream(collections).forEach((collection) -> group.next().collection(collection));
+        Arrays.stream(collections).forEach((collection) -> group.next().collection(collection).isReadOnly(
+            Arrays.stream(holding.readOnly).anyMatch((it) -> it == collection) ? BooleanType.TRUE : BooleanType.FALSE));
         final int length = request.afterName(last == null ? "" : last.name()).limit();
         return Arrays.copyOf(buffer.byteArray(), length);
     }
 
     void add(final OwnerReadDecoder page)
     {
-        if (isWatching && documents.isEmpty())
+        if (followsLedger() && documents.isEmpty())
         {
             entry = Math.max(Holding.UNWATCHED, page.lastEntry());
         }
@@ -95,8 +103,10 @@ final class AccountLoad
         }
     }
 
+    /** Returns the account, after the last page. */
     Account account()
     {
-        return new Account(holding.owner, balances, documents);
+        account = account == null ? new Account(holding.owner, balances, documents) : account;
+        return account;
     }
 }

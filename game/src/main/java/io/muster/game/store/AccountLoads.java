@@ -184,7 +184,7 @@ final class AccountLoads
         if (page.hasMore() != BooleanType.TRUE)
         {
             end(load, RefusalCode.NONE);
-            watches.start(load.holding, load.entry, nowNs);
+            watches.start(load.holding, load.entry, load.account(), nowNs);
         }
     }
 

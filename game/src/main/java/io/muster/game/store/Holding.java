@@ -17,6 +17,9 @@ final class Holding
     final long owner;
     final long fence;
 
+    /** The collections that the seat loads, but does not hold. */
+    final long[] readOnly;
+
     /** The writes and releases so far, and those that have an outcome. Both belong to the worker's thread. */
     long writeCount;
     long outcomeCount;
@@ -39,8 +42,9 @@ final class Holding
     /** Releases the documents if the process ends before the seat does; null before the load and after the release. */
     SpoolEntry deferredRelease;
 
-    Holding(final StoreClient client, final long instanceId, final long owner, final long fence)
+    Holding(final StoreClient client, final long instanceId, final long owner, final long fence, final long... readOnly)
     {
+        this.readOnly = readOnly;
         this.client = client;
         this.instanceId = instanceId;
         this.owner = owner;

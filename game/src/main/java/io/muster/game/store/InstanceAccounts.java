@@ -48,6 +48,7 @@ public final class InstanceAccounts
     private final StoreChannel channel;
     private final JoinListener listener;
     private final long[] collections;
+    private final long[] readOnly;
     private final List<LoadingOffer> loading = new ArrayList<>();
     /** The seats that have ended, and whose release follows the game's last write. */
     private final List<Holding> ending = new ArrayList<>();
@@ -80,6 +81,7 @@ public final class InstanceAccounts
         bySeat = new Holding[setup.seatsMax()];
         collections = LongStream.concat(LongStream.of(StoreLimits.RATINGS),
             setup.type().collections().stream().mapToLong((it) -> Keyword.of(it.name()))).toArray();
+        readOnly = setup.type().readOnlyCollections().stream().mapToLong(Keyword::of).distinct().toArray();
     }
 
     /** Starts to load the account of an offer for a free seat. The listener receives the result. */
@@ -113,7 +115,7 @@ public final class InstanceAccounts
 
     Holding newHolding(final long accountId, final long fence)
     {
-        final Holding holding = new Holding(client, instanceId, accountId, fence);
+        final Holding holding = new Holding(client, instanceId, accountId, fence, readOnly);
         holding.isShared = isShared;
         holding.keepsOutcomes = keepsOutcomes;
         hasHoldings = true;
@@ -199,6 +201,12 @@ public final class InstanceAccounts
     public void onOutcome(final long accountId, final long fence)
     {
         writes.onOutcome(accountId, fence);
+    }
+
+    /** Returns the seat for which a reply is, or {@link Game#NO_SEAT}. */
+    public int seatOf(final StoreReply reply)
+    {
+        return Arrays.asList(bySeat).indexOf(reply.holding);
     }
 
     /** True if a reply has an entry of the ledger for a seated player, or for a player whose load it ends. */

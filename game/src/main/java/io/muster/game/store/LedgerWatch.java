@@ -3,8 +3,10 @@ package io.muster.game.store;
 import io.muster.codecs.LedgerReadDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 /**
@@ -21,8 +23,9 @@ final class LedgerWatch
     private static final int UNSENT_ENTRIES_MAX = 32;
 
     final Holding holding;
+    final DocumentWatch documents;
 
-    /** True if the ledger may have entries whose numbers are unknown. */
+    /** True if the ledger may have entries whose numbers are unknown, or if a document may have changed. */
     boolean isStale;
 
     /** The time of the last request, or of its reply. */
@@ -48,6 +51,7 @@ final class LedgerWatch
     LedgerWatch(final Holding holding)
     {
         this.holding = holding;
+        documents = new DocumentWatch(holding.readOnly);
     }
 
     void start(final long loadedEntry)
@@ -70,7 +74,7 @@ final class LedgerWatch
     /** @param lastEntry 0 if it is unknown. */
     void onReport(final long lastEntry)
     {
-        isStale |= lastEntry == 0;
+        isStale |= lastEntry == 0 || !documents.isEmpty();
         knownEntry = Math.max(knownEntry, lastEntry);
     }
 
@@ -116,6 +120,12 @@ final class LedgerWatch
                 }
                 sendOutcomes();
             }
+        }
+        final List<DocumentChange> changes = documents.on(page.documents());
+        isStale |= documents.needsAllContents();
+        if (!changes.isEmpty())
+        {
+            holding.client.replies.add(new StoreReply(holding, RefusalCode.NONE, null, null).with(changes));
         }
     }
 

@@ -5,9 +5,11 @@ import io.muster.codecs.LedgerReadDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReadLedgerEncoder;
 import io.muster.codecs.world.SlotTable;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.muster.game.Account;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,9 +22,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reads the ledgers of the seats whose games handle changes from outside.
+ * Reads the ledgers of the seats whose games handle changes from outside, and with them the read-only documents.
  * <p>
- * The ledger is the only source of these changes, and a report of the master only says when to read. So a lost report
+ * The store is the only source of these changes, and a report of the master only says when to read. So a lost report
  * delays a change, and a repeated report repeats nothing. A world node that dies may take reports with it, so each
  * new slot table causes a read of all ledgers. A slow poll covers all other losses, such as an outage of the masters.
  */
@@ -69,13 +71,14 @@ final class LedgerWatches
     }
 
     /** Starts the watch of a seat after an entry, unless that is {@link Holding#UNWATCHED}. */
-    void start(final Holding holding, final long entry, final long nowNs)
+    void start(final Holding holding, final long entry, final Account account, final long nowNs)
     {
         for (final LedgerWatch watch : of(holding.owner))
         {
             if (watch.holding == holding && entry != Holding.UNWATCHED)
             {
                 watch.start(entry);
+                watch.documents.start(account);
                 rest(watch, nowNs);
             }
         }
@@ -162,13 +165,14 @@ final class LedgerWatches
 
     private void send(final LedgerWatch watch, final long nowNs)
     {
-        final byte[] request = new byte[MessageHeaderEncoder.ENCODED_LENGTH + ReadLedgerEncoder.BLOCK_LENGTH];
+        final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
         watch.requestId = routes.nextRequestId();
         watch.sinceNs = nowNs;
-        new ReadLedgerEncoder().wrapAndApplyHeader(new UnsafeBuffer(request), 0, new MessageHeaderEncoder())
+        final int length = watch.documents.complete(new ReadLedgerEncoder()
+            .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
             .requestId(watch.requestId).owner(watch.holding.owner).afterEntry(watch.onRequest())
-            .nodeId(routes.senderId);
-        routes.send(watch.holding.owner, watch.attempts, request, nowNs);
+            .nodeId(routes.senderId));
+        routes.send(watch.holding.owner, watch.attempts, Arrays.copyOf(request.byteArray(), length), nowNs);
         byRequest.put(watch.requestId, watch);
     }
 

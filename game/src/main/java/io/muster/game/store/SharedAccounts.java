@@ -4,8 +4,10 @@ import io.muster.codecs.SavedWriteDecoder;
 import io.muster.codecs.SavedWriteEncoder;
 import io.muster.codecs.StandbyHoldingDecoder;
 import io.muster.codecs.StandbyHoldingEncoder;
+import io.muster.game.Account;
 import org.agrona.collections.LongLongConsumer;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -225,14 +228,20 @@ public final class SharedAccounts
         return accounts.hasHoldings && !channel.hasSpool;
     }
 
-    /** Continues the seats on this node, repeats the writes without an outcome, and releases unfinished loads. */
-    public void takeOver()
+    /**
+     * Continues the seats on this node, repeats the writes without an outcome, and releases unfinished loads.
+     *
+     * @param accountOfSeat has all changes of read-only documents that have reached the instance.
+     */
+    public void takeOver(final IntFunction<Account> accountOfSeat)
     {
         writes.gate = Runnable::run;
         watchingSeats().forEach((holding) ->
         {
             final long entry = holding.entry;
-            channel.submit((agent) -> agent.watch(holding, entry));
+            final Account account = holding.readOnly.length == 0 ?
+                Account.NONE : accountOfSeat.apply(Arrays.asList(accounts.bySeat).indexOf(holding));
+            channel.submit((agent) -> agent.watch(holding, entry, account));
         });
         holdings().forEach((holding, seat) -> writes.adopt(holding, seat >= 0));
         loads.forEach((fence, accountId) -> release(accounts.newHolding(accountId, fence)));

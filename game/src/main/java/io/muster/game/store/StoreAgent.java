@@ -7,6 +7,7 @@ import io.muster.codecs.OwnerReadDecoder;
 import io.muster.codecs.OwnerWrittenDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SlotsChangedDecoder;
+import io.muster.game.Account;
 import io.muster.game.Change;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.spool.DiskAgent;
@@ -287,8 +288,9 @@ public final class StoreAgent implements DiskAgent
     {
         if (tryOpen())
         {
-            loads.start(new AccountLoad(holding, collections, writes.hurry(holding.owner), isWatching), nowNs);
-            if (isWatching)
+            final AccountLoad load = new AccountLoad(holding, collections, writes.hurry(holding.owner), isWatching);
+            loads.start(load, nowNs);
+            if (load.followsLedger())
             {
                 watches.add(holding);
             }
@@ -372,11 +374,11 @@ public final class StoreAgent implements DiskAgent
         }
     }
 
-    /** Continues to read the ledger for a seat of another node. */
-    void watch(final Holding holding, final long entry)
+    /** Continues to read the ledger for a seat of another node. @param account as the instance has it. */
+    void watch(final Holding holding, final long entry, final Account account)
     {
         watches.add(holding).isStale = true;
-        watches.start(holding, entry, nowNs);
+        watches.start(holding, entry, account, nowNs);
     }
 
     /** Forgets a seat that another node continues. */

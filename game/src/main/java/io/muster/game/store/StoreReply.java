@@ -3,9 +3,12 @@ package io.muster.game.store;
 import io.muster.codecs.RefusalCode;
 import io.muster.game.Account;
 import io.muster.game.BalanceChange;
+import io.muster.game.DocumentChange;
 import io.muster.game.WriteOutcome;
 
-/** The end of a load or a write, or a step in a ledger, on its way from the spool's thread to an instance. */
+import java.util.List;
+
+/** The end of a load or a write, a step in a ledger, or changed documents, from the spool's thread to an instance. */
 public final class StoreReply
 {
     final Holding holding;
@@ -17,6 +20,7 @@ public final class StoreReply
 
     private long entry = Holding.UNWATCHED;
     private BalanceChange change;
+    private List<DocumentChange> documents = List.of();
 
     StoreReply(final Holding holding, final RefusalCode code, final Account account, final WriteOutcome outcome)
     {
@@ -32,6 +36,19 @@ public final class StoreReply
         entry = newEntry;
         change = newChange;
         return this;
+    }
+
+    /** Adds the changes of read-only documents, before the reply is sent. */
+    StoreReply with(final List<DocumentChange> changes)
+    {
+        documents = changes;
+        return this;
+    }
+
+    /** Returns the changes of read-only documents that one read has found. */
+    public List<DocumentChange> documents()
+    {
+        return documents;
     }
 
     /** True for the end of a load, which calls the game. */

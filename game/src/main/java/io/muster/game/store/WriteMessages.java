@@ -78,6 +78,10 @@ final class WriteMessages
                 Change.grant(name, change.delta(), reason) : Change.spend(name, -change.delta(), reason);
         }
         final String collection = Keyword.text(change.collection());
+        if (change.kind() == ChangeKind.CHECK)
+        {
+            return Change.require(collection, name, change.expectedVersion());
+        }
         return (change.kind() == ChangeKind.DELETE ? Change.delete(collection, name) :
             Change.store(collection, name, contents, 0, contents.capacity())).ifVersion(change.expectedVersion());
     }

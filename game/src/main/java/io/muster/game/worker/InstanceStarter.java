@@ -1,5 +1,6 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.Capability;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
@@ -16,6 +17,7 @@ import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.standby.Standbys;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
+import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.Executor;
@@ -78,6 +80,13 @@ final class InstanceStarter
         else if (!wheel.type().playersMayCreate() && origin.matchId() == 0 && origin.area().isEmpty())
         {
             notStarted(instanceId, RefusalCode.CREATE_FORBIDDEN);
+        }
+        else if (!wheel.type().readOnlyCollections().isEmpty() && !host.master().knowsReadOnlyCollections())
+        {
+            host.failures().onError(ErrorCode.VERSION_REFUSED.exception("the game " + wheel.type().name() +
+                " has read-only collections, which need feature level " + Capability.READ_ONLY_COLLECTIONS.level() +
+                "; run ./muster upgrade finalize"));
+            notStarted(instanceId, INSTANCE_NOT_STARTED);
         }
         else if (seatsMax < wheel.type().seatsMin() || seatsMax > wheel.type().seatsMax())
         {

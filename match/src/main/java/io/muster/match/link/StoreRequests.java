@@ -85,7 +85,7 @@ public final class StoreRequests
         request.onRead = listener;
         final ReadOwnerEncoder packet = new ReadOwnerEncoder().wrapAndApplyHeader(buffer, 0, header)
             .requestId(request.id).owner(owner).fence(0).afterCollection(StoreLimits.RATINGS).nodeId(nodeId);
-        packet.collectionsCount(1).next().collection(StoreLimits.RATINGS);
+        packet.collectionsCount(1).next().collection(StoreLimits.RATINGS).isReadOnly(BooleanType.FALSE);
         start(request, packet.afterName(nameBefore(request.name)).limit());
     }
 

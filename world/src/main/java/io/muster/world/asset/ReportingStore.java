@@ -1,10 +1,13 @@
 package io.muster.world.asset;
 
 import io.muster.codecs.Capability;
+import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportBalancesEncoder;
 import io.muster.codecs.world.Owners;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.world.link.Outbox;
+import io.muster.world.store.Change;
 import io.muster.world.store.Commit;
 import io.muster.world.store.CommitOutcome;
 import io.muster.world.store.LedgerEntry;
@@ -24,9 +27,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A store that reports to the master each change of an account's balances that the account's present seat has not made.
- * All features write through this store, so none can forget the report. The writes of a seat are reported together by
- * its release, which keeps play out of the log.
+ * A store that reports to the master each change of an account's balances that the account's present seat has not made,
+ * and each change of a document that this seat has loaded read-only. All features write through this store, so none can
+ * forget the report. The writes of a seat are reported together by its release, which keeps play out of the log.
  */
 public record ReportingStore(Store store, Outbox outbox) implements Store
 {
@@ -49,8 +52,9 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     {
         return store.commit(commit).thenApply((outcome) ->
         {
-            final boolean mayBeNews = outcome.earlier() != null || commit.entries() > 0 &&
-                (outcome.code() == RefusalCode.NONE || outcome.code() == RefusalCode.STORE_AWAY);
+            final boolean mayBeNews = outcome.earlier() != null || outcome.isWatched() ||
+                commit.entries() > 0 && outcome.code() == RefusalCode.NONE ||
+                outcome.code() == RefusalCode.STORE_AWAY && (commit.entries() > 0 || mayBeWatched(commit.changes()));
             if (mayBeNews && Owners.isAccount(commit.owner()) && (outcome.isHeld() || !commit.isOfPlayer()))
             {
                 report(outbox, commit.owner(), outcome.entry());
@@ -73,21 +77,29 @@ public record ReportingStore(Store store, Outbox outbox) implements Store
     }
 
     /** A seat repeats a write whose result is unknown, but an operator may not. */
-    private static boolean isNews(final Write write, final WriteOutcome outcome)
+    private boolean isNews(final Write write, final WriteOutcome outcome)
     {
         if (outcome.code() == RefusalCode.STORE_AWAY)
         {
-            return write.fence() == 0 && write.entries() > 0;
+            return write.fence() == 0 && (write.entries() > 0 || mayBeWatched(write.changes()));
         }
-        return outcome.isApplied() && outcome.entry() > 0 &&
-            (write.isRelease() || !outcome.isOfSeat() && write.entries() > 0);
+        return outcome.isApplied() && (outcome.isWatched() ||
+            outcome.entry() > 0 && (write.isRelease() || !outcome.isOfSeat() && write.entries() > 0));
+    }
+
+    private boolean mayBeWatched(final List<Change> changes)
+    {
+        return outbox.rules().has(Capability.READ_ONLY_COLLECTIONS) && changes.stream().anyMatch((it) ->
+            it.kind() != ChangeKind.ADD && it.collection() != StoreLimits.RATINGS &&
+            !StoreLimits.isInternal(it.collection()));
     }
 
     @Override
     public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
+        final Set<Long> readOnly)
     {
-        return store.read(owner, fence, collections, assets);
+        return store.read(owner, fence, collections, assets, readOnly);
     }
 
     @Override

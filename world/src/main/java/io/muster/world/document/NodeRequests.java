@@ -141,19 +141,28 @@ public final class NodeRequests
         final long owner = packet.owner();
         final int nodeId = packet.nodeId();
         final Set<Long> collections = new TreeSet<>();
-        packet.collections().forEach((entry) -> collections.add(entry.collection()));
+        final Set<Long> readOnly = new TreeSet<>();
+        for (final ReadOwnerDecoder.CollectionsDecoder entry : packet.collections())
+        {
+            collections.add(entry.collection());
+            if (entry.isReadOnly() == BooleanType.TRUE)
+            {
+                readOnly.add(entry.collection());
+            }
+        }
         if (packet.fence() != 0 && outbox.rules().has(Capability.SERVICES))
         {
             collections.add(StoreLimits.SERVICES);
         }
         final Document after = new Document(packet.afterCollection(), packet.afterName(), 0, null);
-        read(packet, collections).thenAccept((state) -> outbox.send(nodeId, (buffer, header) ->
+        read(packet, collections, readOnly).thenAccept((state) -> outbox.send(nodeId, (buffer, header) ->
             encodePage(new OwnerReadEncoder().wrapAndApplyHeader(buffer, 0, header).requestId(requestId).owner(owner),
             state, after)));
     }
 
     /** A watching seat leaves a mark with its fence, by which the store lets the player move assets out. */
-    private CompletableFuture<OwnerState> read(final ReadOwnerDecoder packet, final Set<Long> collections)
+    private CompletableFuture<OwnerState> read(
+        final ReadOwnerDecoder packet, final Set<Long> collections, final Set<Long> readOnly)
     {
         final long owner = packet.owner();
         final long fence = packet.fence();
@@ -162,7 +171,7 @@ public final class NodeRequests
             store.read(owner, 0, collections, assets) :
             releases.getOrDefault(owner, CompletableFuture.completedFuture(null))
             .thenCompose((ignored) -> beforeSeat.apply(owner))
-            .thenCompose((mayLoad) -> mayLoad ? store.read(owner, fence, collections, assets) :
+            .thenCompose((mayLoad) -> mayLoad ? store.read(owner, fence, collections, assets, readOnly) :
             CompletableFuture.completedFuture(OwnerState.refused(RefusalCode.SAVE_PENDING)));
         if (packet.isWatching() != BooleanType.TRUE)
         {

@@ -78,7 +78,7 @@ final class CommitOperation extends Operation<CommitOutcome>
         {
             result = append.result.code() != RefusalCode.NONE ? CommitOutcome.refused(append.result.code()) :
                 new CommitOutcome(RefusalCode.NONE, append.result.entries().get(0).contents(), rows.head.entries(),
-                rows.head.holder().isHeld());
+                rows.head.holder().isHeld(), false);
             return null;
         }
         if (formCode != RefusalCode.NONE || !areReadsUnchanged(rows))
@@ -101,7 +101,8 @@ final class CommitOperation extends Operation<CommitOutcome>
             return refuse(code);
         }
         final OwnerChanges changes = draft.changes(isOfSeat ? holder.overtaken() : holder, null);
-        result = new CommitOutcome(RefusalCode.NONE, null, changes.head().entries(), holder.isHeld());
+        result = new CommitOutcome(RefusalCode.NONE, null, changes.head().entries(), holder.isHeld(),
+            !isOfSeat && HeldCollections.watchesAny(rows, changed));
         return new OwnerChanges(changes.head(), null, changes.documents(), changes.balances(), changes.entries(),
             receipt);
     }

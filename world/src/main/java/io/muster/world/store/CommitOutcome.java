@@ -10,11 +10,12 @@ import io.muster.codecs.RefusalCode;
  * @param earlier the contents of the receipt if the list had it already, in which case nothing has changed; or null.
  * @param entry   the last entry of the ledger.
  * @param isHeld  true if a seat has loaded the owner, or if that is not known.
+ * @param isWatched true if the commit has changed a collection that the present seat has loaded read-only.
  */
-public record CommitOutcome(RefusalCode code, byte[] earlier, long entry, boolean isHeld)
+public record CommitOutcome(RefusalCode code, byte[] earlier, long entry, boolean isHeld, boolean isWatched)
 {
     public static CommitOutcome refused(final RefusalCode code)
     {
-        return new CommitOutcome(code, null, 0, true);
+        return new CommitOutcome(code, null, 0, true, false);
     }
 }

@@ -209,10 +209,11 @@ public final class DatabaseStore implements Store
 
     @Override
     public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
+        final Set<Long> readOnly)
     {
         return router.submit(
-            new ReadOperation(owner, fence, collections, assets, settings.holderLostAfterMs()).at(level()));
+            new ReadOperation(owner, fence, collections, assets, readOnly, settings.holderLostAfterMs()).at(level()));
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class MemoryStore implements Store
     /** Returns all balances and documents of an owner at once, also during an outage. */
     public synchronized OwnerState peek(final long owner)
     {
-        return inspect(new ReadOperation(owner, 0, null, null, 0).at(LEVEL));
+        return inspect(new ReadOperation(owner, 0, null, null, Set.of(), 0).at(LEVEL));
     }
 
     /** Returns the whole ledger of an owner at once, the newest entry first, also during an outage. */
@@ -125,9 +125,10 @@ public final class MemoryStore implements Store
 
     @Override
     public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
+        final Set<Long> readOnly)
     {
-        return submit(new ReadOperation(owner, fence, collections, assets, holderLostAfterMs).at(LEVEL));
+        return submit(new ReadOperation(owner, fence, collections, assets, readOnly, holderLostAfterMs).at(LEVEL));
     }
 
     @Override

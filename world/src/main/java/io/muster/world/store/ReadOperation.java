@@ -23,6 +23,7 @@ final class ReadOperation extends Operation<OwnerState>
     private final boolean isNoted;
     private final Set<Long> collections;
     private final Set<String> assets;
+    private final Set<Long> readOnly;
     private final long holderLostAfterMs;
 
     private boolean isHolderLost;
@@ -32,11 +33,13 @@ final class ReadOperation extends Operation<OwnerState>
         final long fence,
         final Set<Long> collections,
         final Set<String> assets,
+        final Set<Long> readOnly,
         final long holderLostAfterMs)
     {
         super(owner, fence == 0 ? Kind.READ : Kind.LOAD);
         this.fence = fence;
         this.assets = assets;
+        this.readOnly = readOnly;
         isNoted = fence != 0 && collections != null && collections.contains(StoreLimits.SERVICES);
         this.collections = collections == null ? null : collections.stream()
             .filter((it) -> Keyword.isKeyword(it) && !(isNoted && it == StoreLimits.SERVICES))
@@ -91,7 +94,7 @@ final class ReadOperation extends Operation<OwnerState>
         isHolderLost = holder.isHeld();
         result = stateOf(rows);
         return new OwnerChanges(rows.head.with(new OwnerHead.Holder(fence, true, 0)), null,
-            isNoted ? HeldCollections.noteOf(fence, collections) : Map.of(), Map.of(), List.of(), null);
+            isNoted ? HeldCollections.noteOf(fence, collections, readOnly) : Map.of(), Map.of(), List.of(), null);
     }
 
     private OwnerState stateOf(final OwnerRows rows)

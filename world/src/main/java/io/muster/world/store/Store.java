@@ -46,7 +46,19 @@ public interface Store extends AutoCloseable
     }
 
     /** Reads like the method above, but of an owner with many balances only some. @param assets null for all. */
-    CompletableFuture<OwnerState> read(long owner, long fence, Set<Long> collections, Set<String> assets);
+    default CompletableFuture<OwnerState> read(
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
+    {
+        return read(owner, fence, collections, assets, Set.of());
+    }
+
+    /**
+     * Reads like the method above.
+     *
+     * @param readOnly those of the collections that a seat does not hold. The outcome of a change of them is watched.
+     */
+    CompletableFuture<OwnerState> read(
+        long owner, long fence, Set<Long> collections, Set<String> assets, Set<Long> readOnly);
 
     /**
      * Reads entries of an owner's ledger, the newest first. The future fails if the database is away.

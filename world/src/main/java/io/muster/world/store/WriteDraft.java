@@ -40,7 +40,7 @@ final class WriteDraft
         {
             final boolean isValid = switch (change.kind())
             {
-                case PUT, DELETE ->
+                case PUT, DELETE, CHECK ->
                     Keyword.isKeyword(change.collection()) && change.expectedVersion() >= StoreLimits.ANY_VERSION;
                 case ADD -> isText(reasonOf(change));
                 default -> false;
@@ -111,7 +111,7 @@ final class WriteDraft
         {
             return RefusalCode.VERSION_CONFLICT;
         }
-        if (before != null)
+        if (before != null && change.kind() != ChangeKind.CHECK)
         {
             count(change, -1, -before.length());
             documents.put(key, null);

@@ -3,6 +3,7 @@ package io.muster.world.store;
 import io.muster.codecs.ChangeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.Owners;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
 
@@ -29,6 +30,9 @@ final class WriteOperation extends Operation<WriteOutcome>
     private final Set<DocumentKey> documents = new HashSet<>();
     private final Set<String> assets = new HashSet<>();
 
+    /** The collections that a seat may watch. Empty for the write of a seat, since a later seat fences that write. */
+    private final Set<Long> watchable = new HashSet<>();
+
     WriteOperation(final Write write, final long holderLostAfterMs)
     {
         super(write.owner(), Kind.WRITE);
@@ -46,6 +50,10 @@ final class WriteOperation extends Operation<WriteOutcome>
             else
             {
                 documents.add(new DocumentKey(change.collection(), change.name()));
+                if (write.fence() == 0 && Owners.isAccount(owner) && OwnerHead.Usage.counts(change.collection()))
+                {
+                    watchable.add(change.collection());
+                }
             }
         }
     }
@@ -77,7 +85,8 @@ final class WriteOperation extends Operation<WriteOutcome>
     {
         final List<Long> writers =
             write.guard() == null ? List.of(write.writer()) : List.of(write.writer(), Writers.ofWatchingSeats());
-        return new OwnerQuery(writers, documents, Set.of(), assets, 0, 0, null);
+        return new OwnerQuery(
+            writers, documents, watchable.isEmpty() ? Set.of() : Set.of(StoreLimits.SERVICES), assets, 0, 0, null);
     }
 
     @Override
@@ -116,7 +125,7 @@ final class WriteOperation extends Operation<WriteOutcome>
         final OwnerChanges changes =
             code == RefusalCode.NONE ? draft.changes(holder, mark) : OwnerChanges.of(rows.head.with(holder), mark);
         result = new WriteOutcome(resultOf(code), code, version, balancesOf(rows, changes.balances()),
-            changes.head().entries(), isOfSeat(rows.head));
+            changes.head().entries(), isOfSeat(rows.head), HeldCollections.watchesAny(rows, watchable));
         return changes;
     }
 
@@ -153,7 +162,7 @@ final class WriteOperation extends Operation<WriteOutcome>
         final RefusalCode code = isLast ? last.code() : RefusalCode.NONE;
         result = new WriteOutcome(code == RefusalCode.NONE ? WriteResult.DUPLICATE : resultOf(code), code,
             isLast ? last.version() : StoreLimits.VERSION_FORGOTTEN, balancesOf(rows, Map.of()),
-            rows.head.entries(), isOfSeat(rows.head));
+            rows.head.entries(), isOfSeat(rows.head), HeldCollections.watchesAny(rows, watchable));
         return write.isRelease() ? OwnerChanges.of(rows.head.with(holderAfter(rows.head.holder())), null) : null;
     }
 

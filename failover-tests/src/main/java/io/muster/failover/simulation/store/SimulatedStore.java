@@ -111,11 +111,12 @@ final class SimulatedStore implements Store
 
     @Override
     public CompletableFuture<OwnerState> read(
-        final long owner, final long fence, final Set<Long> collections, final Set<String> assets)
+        final long owner, final long fence, final Set<Long> collections, final Set<String> assets,
+        final Set<Long> readOnly)
     {
         return call(OwnerState.refused(RefusalCode.STORE_AWAY), () ->
         {
-            final OwnerState state = rows.read(owner, fence, collections, assets).join();
+            final OwnerState state = rows.read(owner, fence, collections, assets, readOnly).join();
             if (fence != 0)
             {
                 noStaleSave.onLoad(owner, fence, state.code(), world.nowMs());
