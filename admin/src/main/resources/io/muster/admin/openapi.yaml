@@ -1101,7 +1101,7 @@ paths:
   /v1/accounts/{id}/remove-document:
     post:
       operationId: removeDocument
-      summary: Removes a document of an account from a public collection.
+      summary: Removes a document of an account. Unless its collection is public, the request needs its `version`.
       x-role: operator
       x-world-call: {name: REMOVE_DOCUMENT, page: /accounts/remove_document, audit: CHANGE_ACCOUNT}
       parameters:
@@ -1118,6 +1118,7 @@ paths:
               properties:
                 collection: {type: string, minLength: 1, maxLength: 12}
                 name: {type: string, minLength: 1, maxLength: 64}
+                version: {type: integer, format: int64, minimum: 1, description: The present version. No game may hold the collection.}
                 reason: {$ref: "#/components/schemas/Reason"}
             examples:
               change: {value: {collection: profile, name: motto, reason: reported}}

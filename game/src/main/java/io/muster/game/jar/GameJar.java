@@ -136,6 +136,7 @@ public final class GameJar
             "playersMayCreate " + type.playersMayCreate(),
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
             "collections " + type.collections(), "usesStore " + type.usesStore(),
+            "readOnlyCollections " + type.readOnlyCollections(),
             "leaderboards " + type.leaderboards(), "tradableAssets " + type.tradableAssets(),
             "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax(),
             "wantsStandby " + type.wantsStandby(), "isDurable " + type.isDurable());

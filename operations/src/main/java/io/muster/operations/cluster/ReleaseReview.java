@@ -46,6 +46,7 @@ final class ReleaseReview
     private final LocalCluster cluster;
     private final WorldCalls world;
     private final List<ObjectNode> versions;
+    private final long level;
     private final boolean hasLevel;
     private ShapeHistory history = new ShapeHistory(List.of());
     private boolean isHistoryRead;
@@ -58,6 +59,7 @@ final class ReleaseReview
         this.cluster = cluster;
         this.world = world;
         this.versions = versions;
+        this.level = level;
         hasLevel = level >= Capability.RELEASE_SHAPES.level();
     }
 
@@ -77,7 +79,7 @@ final class ReleaseReview
      * Checks a deployment.
      *
      * @param isEdit true if the bundle was made from the current version, as {@code config put} does.
-     * @throws CodedException VERSION_REFUSED if the feature level lacks the edition or the renames of the bundle.
+     * @throws CodedException VERSION_REFUSED if the feature level lacks a feature that the bundle uses.
      */
     ReleaseReview ofDeployment(final String name, final boolean isTrial, final boolean isEdit)
     {
@@ -91,6 +93,11 @@ final class ReleaseReview
         {
             throw ErrorCode.VERSION_REFUSED.exception("@Formerly needs feature level " +
                 Capability.RELEASE_SHAPES.level() + "; run ./muster upgrade finalize");
+        }
+        if (next.hasReadOnlyCollections() && level < Capability.READ_ONLY_COLLECTIONS.level())
+        {
+            throw ErrorCode.VERSION_REFUSED.exception("read-only collections need feature level " +
+                Capability.READ_ONLY_COLLECTIONS.level() + "; run ./muster upgrade finalize");
         }
         if (!gaps.isEmpty())
         {

@@ -58,6 +58,8 @@ final class BundleClasses extends ClassLoader
 {
     private static final String CLASS = ".class";
     private static final String CONFIG = "muster/config/";
+    /** The constant with the name of a method of a game type: a tag, two bytes of length, and the text. */
+    private static final String READ_ONLY = "\1\0\23readOnlyCollections";
     /** The types of a typed game are a constant of its generated class: a tag, two bytes of length, and the text. */
     private static final Pattern GAME_TYPES = Pattern.compile("(?s)\\x01(.)(.)(type \\P{Cntrl}*)?record 3 state - ");
 
@@ -103,6 +105,8 @@ final class BundleClasses extends ClassLoader
     private void addClass(final String name, final String file) throws ClassNotFoundException
     {
         shapes.hasFormerNames |= file.contains(Formerly.class.descriptorString()) &&
+            !name.startsWith(Formerly.class.getPackageName() + ".");
+        shapes.hasReadOnlyCollections |= file.contains(READ_ONLY) && file.contains("io/muster/game/") &&
             !name.startsWith(Formerly.class.getPackageName() + ".");
         final Matcher types = GAME_TYPES.matcher(file);
         if (types.find() && loadClass(name).getSuperclass() == TypedGameType.class)

@@ -34,6 +34,7 @@ public final class VersionShapes
     long codeChecksum;
     int edition;
     boolean hasFormerNames;
+    boolean hasReadOnlyCollections;
 
     /** Describes a bundle of any release. @throws CodedException GAME_JAR_UNUSABLE. */
     public static VersionShapes of(final Path bundle)
@@ -60,6 +61,7 @@ public final class VersionShapes
             all.configs.putAll(jar.configs);
             all.codeChecksum += jar.codeChecksum;
             all.hasFormerNames |= jar.hasFormerNames;
+            all.hasReadOnlyCollections |= jar.hasReadOnlyCollections;
             all.edition = Math.max(all.edition, jar.edition);
         }
         return all;
@@ -74,6 +76,12 @@ public final class VersionShapes
     public boolean hasFormerNames()
     {
         return hasFormerNames;
+    }
+
+    /** True if a game declares read-only collections. A node of 0.4 would hold them, and report no change. */
+    public boolean hasReadOnlyCollections()
+    {
+        return hasReadOnlyCollections;
     }
 
     /** True if the version has typed documents or timers. */

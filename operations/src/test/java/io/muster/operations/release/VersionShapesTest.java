@@ -23,4 +23,15 @@ class VersionShapesTest
         assertFalse(versions.describe(PLAIN, 0).hasFormerNames());
         assertTrue(VersionShapes.join(List.of(versions.describe(RENAMED, 0))).hasFormerNames());
     }
+
+    @Test
+    void shouldFindACollectionThatAnEarlierNodeWouldHold(@TempDir final Path folder) throws IOException
+    {
+        final String town = "interface Town extends io.muster.game.GameType { " +
+            "default java.util.List<String> readOnlyCollections() { return java.util.List.of(\"bag\"); } }";
+        final CompiledVersions versions = new CompiledVersions(folder, List.of(PLAIN, town));
+
+        assertFalse(versions.describe(PLAIN, 0).hasReadOnlyCollections());
+        assertTrue(VersionShapes.join(List.of(versions.describe(town, 0))).hasReadOnlyCollections());
+    }
 }

@@ -3,17 +3,14 @@ package io.muster.world.operator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ValueStringEncoder;
 import io.muster.codecs.frame.RefusalSentences;
-import io.muster.codecs.world.StoreLimits;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.service.Reply;
 import io.muster.world.service.Services;
 import io.muster.world.store.Change;
-import io.muster.world.store.Commit;
 import io.muster.world.store.Store;
 
 import java.nio.charset.StandardCharsets;
@@ -73,29 +70,12 @@ public record ServicePages(Services services, AccountOperations accounts, Store 
         }
     }
 
-    /** The version makes a repeat harmless, and keeps an operator from replacing a save that is newer than its copy. */
     private ObjectNode putDocument(final JsonNode request)
     {
         final long accountId = AccountPages.livingId(accounts, request);
-        final String collection = request.path("collection").asText();
-        final String text = request.path("text").asText();
-        if (!Keyword.isKeyword(collection) || StoreLimits.isInternal(Keyword.of(collection)) ||
-            Keyword.of(collection) == StoreLimits.RATINGS)
-        {
-            throw ErrorCode.OPTION_INVALID.exception("'" + collection + "' is no collection of games and services");
-        }
-        final RefusalCode code =
-            OperatorPages.await(store.commit(Commit.of(accountId, Change.put(Keyword.of(collection),
-            request.path("name").asText(), request.path("version").asLong(), text.getBytes(StandardCharsets.UTF_8)))))
-                .code();
-        if (code != RefusalCode.NONE)
-        {
-            throw code == RefusalCode.VERSION_CONFLICT || code == RefusalCode.DOCUMENT_IN_PLAY ?
-                ErrorCode.DOCUMENT_CHANGED.exception(code == RefusalCode.VERSION_CONFLICT ?
-                "the document does not have the version " + request.path("version") :
-                    "a game has loaded the collection") :
-                OperatorPages.errorOf(code);
-        }
+        DocumentPages.commit(store, accountId, Change.put(DocumentPages.gameCollectionOf(request),
+            request.path("name").asText(), request.path("version").asLong(),
+            request.path("text").asText().getBytes(StandardCharsets.UTF_8)));
         return JSON.createObjectNode().put("id", accountId).put("outcome", "stored");
     }
 }
