@@ -69,6 +69,8 @@
         <jline.version>4.5.0</jline.version>
         <!-- Adds the checks that stop an endless step to the classes of games. The JDK has such an API only from 24 on. -->
         <asm.version>9.10.1</asm.version>
+        <!-- Tests only: the usual physics library of Java, whose world must survive a snapshot. -->
+        <dyn4j.version>5.0.2</dyn4j.version>
         <!-- Latency percentiles without allocation. -->
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- The error function, exact in its tails, for team ratings. -->

@@ -24,6 +24,12 @@
             <artifactId>muster-codecs</artifactId>
             <optional>true</optional>
         </dependency>
+        <dependency>
+            <groupId>org.dyn4j</groupId>
+            <artifactId>dyn4j</artifactId>
+            <version>${dyn4j.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -68,6 +68,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final List<QueuedInput> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
     private final RehearsedTransfers transfers = new RehearsedTransfers();
+    private final RehearsedRestores restores = new RehearsedRestores();
     private final List<Score> scores = new ArrayList<>();
     private final DirectBuffer[][] states;
     private final DirectBuffer[] broadcastStates = new DirectBuffer[GameShape.KEYS_MAX];
@@ -316,12 +317,14 @@ public final class Rehearsal extends LegacyRehearsal
             inputs.clear();
             runner.runTick();
             applyEffects();
+            restores.isSkipping = false;
         }
     }
 
     /** Simulates a host that has fallen behind: skips a number of ticks. */
     public void skipTicks(final int count)
     {
+        restores.isSkipping = true;
         runner.advance(currentTick() + count);
     }
 
@@ -486,13 +489,14 @@ public final class Rehearsal extends LegacyRehearsal
     public Rehearsal restored()
     {
         final byte[] snapshot = snapshot();
+        check(!isOver(), "the game is over");
         final Rehearsal other = new Rehearsal(
             setup.type(), setup.seed(), setup.seatsMax(), setup.parameters(), store.copy(), setup.origin());
         other.result = result;
         other.resultByUser = resultByUser;
         other.fences.putAll(fences);
         fences.keySet().forEach((id) -> other.store.watch(id, other));
-        other.restoreHostsPart(runner);
+        other.runner.copyHostPart(runner);
         other.runner.restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
         other.outputs.clear();
         other.spectatorOutputs.clear();
@@ -503,24 +507,15 @@ public final class Rehearsal extends LegacyRehearsal
         return other;
     }
 
-    private void restoreHostsPart(final GameRunner from)
+    /**
+     * Checks from now on that the game survives a move. Before each step, such as a tick or a join, a copy is restored
+     * from a snapshot. The copy gets the same step, and must then have the same state and have done the same.
+     * Otherwise the step throws an {@link AssertionError} with the first field that differs.
+     */
+    public void checkRestores()
     {
-        check(!from.isOver(), "the game is over");
-        final Stage stage = from.stage();
-        runner.advance(stage.tick());
-        runner.setClock(from.timeOf(0));
-        runner.stage().random().useKey(stage.random().key());
-        runner.stage().random().restore(stage.random().state());
-        for (int place = 0; place < from.placesMax(); place++)
-        {
-            runner.restoreSeat(place, from.occupant(place), !from.isSpectator(place) && stage.isDisconnected(place));
-        }
-        IntStream.range(0, seatsMax()).forEach((seat) -> runner.restoreDocuments(seat, from.changedDocuments(seat)));
-        runner.room().restore(from.room().isLocked(), from.room().isUnlisted(), from.room().label());
-        runner.restoreResult(from.hasResult());
-        runner.timers().restore(from.timers());
-        runner.restoreWrites(from);
-        description().restore(stage.description());
+        snapshot();
+        runner.checkRestores(restores);
     }
 
     /** Returns the game. */
@@ -546,6 +541,7 @@ public final class Rehearsal extends LegacyRehearsal
     {
         runner.applyEffects();
         rethrow(runner.failure());
+        restores.throwFinding();
     }
 
     /** Returns the destination of the last {@link Stage#transfer} for the player of a seat, or null. */

@@ -448,8 +448,8 @@ public interface Stage extends LegacyStage
     }
 
     /**
-     * Returns 6 if the cluster had feature level 6 or more when this instance started, and otherwise 5. It is the same
-     * on a standby and in a replay. A rehearsal has the newest level.
+     * Returns the feature level that the cluster had when this instance started, and 5 for any level below 6. It is the
+     * same on a standby and in a replay. A rehearsal has the newest level.
      */
     default int featureLevel()
     {

@@ -59,7 +59,7 @@ public final class Editions
     }
 
     /** Returns the lines of all files with a name that a loader finds. */
-    static List<String> linesOf(final ClassLoader loader, final String name)
+    public static List<String> linesOf(final ClassLoader loader, final String name)
     {
         return loader == null ? List.of() : loader.resources(name).flatMap((it) -> textOf(it).lines()).toList();
     }

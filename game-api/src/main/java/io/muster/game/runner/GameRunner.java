@@ -17,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ObjLongConsumer;
 
@@ -41,10 +42,10 @@ import java.util.function.ObjLongConsumer;
 public final class GameRunner
 {
     final GameListener listener;
+    final GameStage stage;
     private final GameSetup setup;
     private final Game game;
     private final ClassLoader loader;
-    private final GameStage stage;
     private final StepValues values;
     private boolean isOver;
     private Throwable failure;
@@ -59,10 +60,9 @@ public final class GameRunner
     /** @param game of the setup's type, or a {@link WrappingGame}. A game that is null must not be started. */
     public GameRunner(final GameSetup setup, final Game game, final GameListener listener)
     {
-        final Game authored = game instanceof final WrappingGame wrapper ? wrapper.wrapped() : game;
-        loader = authored == null ? null : authored.getClass().getClassLoader();
         this.setup = setup;
         this.game = game;
+        loader = authored() == null ? null : authored().getClass().getClassLoader();
         this.listener = listener;
         stage = new GameStage(setup, listener);
         values = new StepValues(setup.type().saved());
@@ -71,13 +71,37 @@ public final class GameRunner
     /** Gives a game without a key for its random numbers the newest {@link Stage#featureLevel}. */
     public void rehearse()
     {
-        stage.isRehearsed = true;
+        stage.level = GameStage.LEVEL_MAX;
+    }
+
+    /** Sets the {@link Stage#featureLevel} before {@link #init}. A level below 7 is ignored, since the key tells it. */
+    public void setFeatureLevel(final int level)
+    {
+        stage.level = level < GameStage.RECORDED_LEVEL ? 0 : Math.min(level, GameStage.LEVEL_MAX);
+    }
+
+    /** Runs restored copies beside the game from now on, and tells a host if one differs. */
+    public void checkRestores(final RestoreCheck.Host host)
+    {
+        stage.check = stage.check == null ? new RestoreCheck(this, host) : stage.check;
+    }
+
+    /** Sets all that the host keeps for a game as in another game with the same setup: to restore a state. */
+    public void copyHostPart(final GameRunner from)
+    {
+        stage.copyFrom(from.stage);
+        restoreWrites(from);
+    }
+
+    Game authored()
+    {
+        return game instanceof final WrappingGame wrapper ? wrapper.wrapped() : game;
     }
 
     /** Starts the game. Returns false if it threw. */
     public boolean init()
     {
-        call(() -> game.init(stage));
+        call((it) -> it.game.init(stage));
         return failure == null;
     }
 
@@ -87,31 +111,26 @@ public final class GameRunner
      */
     public boolean joinAttempt(final int seat, final Player player)
     {
-        final boolean isBack = player.arrival() == Arrival.RETURNED;
         stage.declineText = "";
+        stage.answer = false;
         stage.isDeciding = true;
-        final ClassLoader outer = enter();
-        try
+        call((it) -> it.stage.answer = it.accepts(seat, player));
+        stage.isDeciding = false;
+        return (Boolean)stage.answer;
+    }
+
+    private boolean accepts(final int seat, final Player player)
+    {
+        final Document unreadable = SavedDocuments.firstUnreadable(setup.type().saved(), player.account());
+        if (unreadable != null)
         {
-            final Document unreadable = SavedDocuments.firstUnreadable(setup.type().saved(), player.account());
-            if (unreadable != null)
-            {
-                stage.declineText = unreadableText(unreadable);
-                return false;
-            }
-            return isRunning() && (isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
-                (isBack || !stage.room.isLocked()) && (game.joinAttempt(seat, player) || isBack));
-        }
-        catch (final Throwable thrown)
-        {
-            fail(thrown);
+            stage.declineText = unreadableText(unreadable);
             return false;
         }
-        finally
-        {
-            stage.isDeciding = false;
-            exit(outer);
-        }
+
+        final boolean isBack = player.arrival() == Arrival.RETURNED;
+        return isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
+            (isBack || !stage.room.isLocked()) && (game.joinAttempt(seat, player) || isBack);
     }
 
     private static String unreadableText(final Document document)
@@ -135,9 +154,9 @@ public final class GameRunner
                 it instanceof GameWrites.QueuedDocument document && document.seat() == seat);
         }
         stage.setSeat(seat, player, false);
-        call(() -> stage.beforeJoin.accept(seat));
-        call(isSpectator(seat) ?
-            () -> game.spectatorJoined(seat - setup.seatsMax(), player) : () -> game.join(seat, player));
+        call((it) -> it.stage.beforeJoin.accept(seat));
+        call(isSpectator(seat) ? (it) -> it.game.spectatorJoined(seat - setup.seatsMax(), player) :
+            (it) -> it.game.join(seat, player));
     }
 
     /** Removes a player or a spectator that has left. */
@@ -145,8 +164,8 @@ public final class GameRunner
     {
         final Player player = stage.occupant(seat);
         stage.setSeat(seat, null, false);
-        call(isSpectator(seat) ?
-            () -> game.spectatorLeft(seat - setup.seatsMax(), player) : () -> game.leave(seat, player, reason));
+        call(isSpectator(seat) ? (it) -> it.game.spectatorLeft(seat - setup.seatsMax(), player) :
+            (it) -> it.game.leave(seat, player, reason));
     }
 
     /**
@@ -156,19 +175,20 @@ public final class GameRunner
      */
     public DirectBuffer handOver(final int seat, final Destination destination)
     {
-        final DirectBuffer[] state = new DirectBuffer[1];
+        stage.answer = null;
         if (stage.canReceive(seat))
         {
-            call(() -> state[0] = copyOfState(game.handOver(seat, destination)));
+            call((it) -> it.stage.answer = copyOfState(it.game.handOver(seat, destination)));
         }
 
-        if (state[0] == null || !stage.canReceive(seat))
+        final DirectBuffer state = (DirectBuffer)stage.answer;
+        if (state == null || !stage.canReceive(seat))
         {
             return null;
         }
 
-        listener.onHandedOver(seat, state[0]);
-        return state[0];
+        listener.onHandedOver(seat, state);
+        return state;
     }
 
     private static DirectBuffer copyOfState(final DirectBuffer state)
@@ -194,7 +214,7 @@ public final class GameRunner
     {
         if (isPlaying() && stage.canReceive(seat))
         {
-            call(() -> game.transferRefused(seat, destination, code));
+            call((it) -> it.game.transferRefused(seat, destination, code));
         }
     }
 
@@ -204,7 +224,7 @@ public final class GameRunner
         if (!isSpectator(seat) && stage.canReceive(seat) && !stage.isDisconnected(seat))
         {
             stage.setDisconnected(seat, true);
-            call(() -> game.disconnect(seat));
+            call((it) -> it.game.disconnect(seat));
         }
     }
 
@@ -214,7 +234,7 @@ public final class GameRunner
         if (!isSpectator(seat) && stage.canReceive(seat) && stage.isDisconnected(seat))
         {
             stage.setDisconnected(seat, false);
-            call(() -> game.reconnect(seat));
+            call((it) -> it.game.reconnect(seat));
         }
     }
 
@@ -223,7 +243,7 @@ public final class GameRunner
     {
         if (isPlaying())
         {
-            call(game::nodeStopping);
+            call((it) -> it.game.nodeStopping());
         }
     }
 
@@ -355,11 +375,11 @@ public final class GameRunner
         if (change.document() != null && isPlaying() && stage.canReceive(seat))
         {
             final Account changed = new Account(0, Map.of(), List.of(change.document()));
-            call(() ->
+            call((it) ->
             {
                 if (SavedDocuments.firstUnreadable(setup.type().saved(), changed) != null)
                 {
-                    stage.evict(seat, unreadableText(change.document()));
+                    it.stage.evict(seat, unreadableText(change.document()));
                 }
             });
         }
@@ -372,7 +392,7 @@ public final class GameRunner
         if (isPlaying() && stage.canReceive(seat))
         {
             restoreDocuments(seat, List.of(change));
-            call(() -> game.documentChanged(seat, change));
+            call((it) -> it.game.documentChanged(seat, change));
         }
     }
 
@@ -391,7 +411,7 @@ public final class GameRunner
     {
         if (isPlaying() && stage.canReceive(seat))
         {
-            call(() -> game.balanceChanged(seat, change));
+            call((it) -> it.game.balanceChanged(seat, change));
         }
     }
 
@@ -409,7 +429,7 @@ public final class GameRunner
     {
         if (isPlaying())
         {
-            call(() -> game.written(seat, outcome));
+            call((it) -> it.game.written(seat, outcome));
         }
     }
 
@@ -447,6 +467,10 @@ public final class GameRunner
         final boolean isApplied = isPlaying() && !isSpectator(seat) && stage.canReceive(seat);
         if (isApplied)
         {
+            if (stage.check != null)
+            {
+                stage.check.beforeCall((it) -> it.game.input(seat, payload, offset, length));
+            }
             final ClassLoader outer = enter();
             try
             {
@@ -473,6 +497,10 @@ public final class GameRunner
         }
         if (isPlaying())
         {
+            if (stage.check != null)
+            {
+                stage.check.beforeCall((it) -> it.game.tick(stage.tick()));
+            }
             final ClassLoader outer = enter();
             try
             {
@@ -499,6 +527,10 @@ public final class GameRunner
     public void callTimer(final int timer)
     {
         stage.timers.reschedule(timer, stage.tick());
+        if (stage.check != null)
+        {
+            stage.check.beforeCall((it) -> it.game.timer(timer));
+        }
         final ClassLoader outer = enter();
         try
         {
@@ -519,7 +551,7 @@ public final class GameRunner
     {
         if (!isOver)
         {
-            call(game::terminate);
+            call((it) -> it.game.terminate());
             isOver = true;
         }
     }
@@ -541,6 +573,10 @@ public final class GameRunner
         {
             terminate();
             vacateSeats();
+        }
+        if (stage.check != null)
+        {
+            stage.check.afterStep();
         }
     }
 
@@ -658,7 +694,7 @@ public final class GameRunner
     /** Restores the game from a snapshot. Seats, tick, timers and the other parts of the host are restored before. */
     public void restore(final DirectBuffer snapshot, final int offset, final int length)
     {
-        call(() -> game.restore(snapshot, offset, length));
+        call((it) -> it.game.restore(snapshot, offset, length));
     }
 
     /** True until the game was terminated or has thrown. */
@@ -723,14 +759,19 @@ public final class GameRunner
         return isRunning() && !stage.isEnding();
     }
 
-    private void call(final Runnable method)
+    /** @param method gets this runner, and before it that of a restored copy. */
+    void call(final Consumer<GameRunner> method)
     {
         if (isRunning())
         {
+            if (stage.check != null)
+            {
+                stage.check.beforeCall(method);
+            }
             final ClassLoader outer = enter();
             try
             {
-                method.run();
+                method.accept(this);
             }
             catch (final Throwable thrown)
             {
@@ -756,6 +797,10 @@ public final class GameRunner
         ContextLoaders.swap(outer);
         GameLogs.swap(outerLog);
         values.end();
+        if (stage.check != null)
+        {
+            stage.check.afterCall();
+        }
     }
 
     private void fail(final Throwable thrown)

@@ -36,12 +36,21 @@ final class GameStage implements Stage
         NONE, BY_GAME, BY_HOST
     }
 
+    /** From this feature level on, journals and seeds carry the level of an instance. */
+    static final int RECORDED_LEVEL = 7;
+    static final int LEVEL_MAX = 7;
+
     final Timers timers = new Timers();
     /** Null if the game does not use the store. */
     final GameWrites writes;
     final GameRoom room;
     boolean hasResult;
-    boolean isRehearsed;
+    /** 0 below {@link #RECORDED_LEVEL}. */
+    int level;
+    /** Null unless restored copies run beside the game. */
+    RestoreCheck check;
+    /** The result of the game's last method that has one. */
+    Object answer;
     long tickZeroMs;
     IntConsumer beforeRelease;
     IntConsumer beforeJoin = (place) -> {};
@@ -49,7 +58,6 @@ final class GameStage implements Stage
     boolean isDeciding;
     String declineText = "";
     private final GameSetup setup;
-    private final GameListener listener;
     private final GameRandom random;
     private final InstanceDescription description;
     /** By place, as the other arrays are. */
@@ -59,6 +67,7 @@ final class GameStage implements Stage
     private final boolean[] areDisconnected;
     private final Removal[] removals;
     private final String[] releaseTexts;
+    private GameListener listener;
     private boolean hasRemovals;
     private boolean isEnding;
     private int scoresOfTick;
@@ -80,8 +89,50 @@ final class GameStage implements Stage
         releaseTexts = new String[players.length];
     }
 
+    /** Copies all but the writes, and the actions that the game has set in its start. */
+    void copyFrom(final GameStage from)
+    {
+        System.arraycopy(from.players, 0, players, 0, players.length);
+        System.arraycopy(from.accounts, 0, accounts, 0, players.length);
+        System.arraycopy(from.areDisconnected, 0, areDisconnected, 0, players.length);
+        System.arraycopy(from.removals, 0, removals, 0, players.length);
+        System.arraycopy(from.releaseTexts, 0, releaseTexts, 0, players.length);
+        random.useKey(from.random.key());
+        random.restore(from.random.state());
+        timers.restore(from.timers);
+        room.restore(from.room.isLocked(), from.room.isUnlisted(), from.room.label());
+        description.restore(from.description);
+        tick = from.tick;
+        tickZeroMs = from.tickZeroMs;
+        hasResult = from.hasResult;
+        hasRemovals = from.hasRemovals;
+        isEnding = from.isEnding;
+        isDeciding = from.isDeciding;
+        answer = from.answer;
+        scoresOfTick = from.scoresOfTick;
+        transfersOfTick = from.transfersOfTick;
+    }
+
+    void passActionsTo(final GameListener newListener)
+    {
+        listener = newListener;
+        if (writes != null)
+        {
+            writes.listener = newListener;
+        }
+    }
+
+    private void beforeChange()
+    {
+        if (check != null)
+        {
+            check.beforeChange();
+        }
+    }
+
     void advance(final long newTick)
     {
+        beforeChange();
         scoresOfTick = 0;
         transfersOfTick = 0;
         tick = newTick;
@@ -90,6 +141,7 @@ final class GameStage implements Stage
     /** Sets the player of a seat, or null. */
     void setSeat(final int seat, final Player player, final boolean isDisconnected)
     {
+        beforeChange();
         players[seat] = player;
         accounts[seat] = player == null ? null : player.account();
         areDisconnected[seat] = isDisconnected;
@@ -99,6 +151,7 @@ final class GameStage implements Stage
 
     void setAccount(final int seat, final Account account)
     {
+        beforeChange();
         accounts[seat] = account;
     }
 
@@ -126,6 +179,7 @@ final class GameStage implements Stage
 
     void setDisconnected(final int seat, final boolean isDisconnected)
     {
+        beforeChange();
         areDisconnected[seat] = isDisconnected;
     }
 
@@ -316,11 +370,11 @@ final class GameStage implements Stage
         return areDisconnected[seat];
     }
 
-    /** Exactly the instances of level 6 have a key, which journals and seeds carry. */
+    /** The instances of level 6 have a key, which journals and seeds carry. */
     @Override
     public int featureLevel()
     {
-        return isRehearsed || random.key().capacity() > 0 ? 6 : 5;
+        return level != 0 ? level : random.key().capacity() > 0 ? 6 : 5;
     }
 
     @Override

@@ -47,8 +47,8 @@ final class GameWrites
 
     final Queue<StoreNotice> outcomes = new ArrayDeque<>();
     private final GameType type;
-    private final GameListener listener;
     private final int tickMibMax;
+    GameListener listener;
     long count;
     private long countedTick;
     private long tickBytes;

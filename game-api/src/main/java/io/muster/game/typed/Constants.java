@@ -1,21 +1,29 @@
 package io.muster.game.typed;
 
 import io.muster.game.runner.ConfigFiles;
+import io.muster.game.typed.wire.Shape;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Finds the objects that a game has in {@code static final} fields, or in their lists, arrays and maps. A snapshot
  * names such an object instead of copying it, so {@code item == SWORD} still holds after a move. The records,
- * lists and maps of its balance data are constants too.
+ * lists and maps of its balance data are constants too. From feature level 7 on, {@link UsedConstants} finds more.
  */
 final class Constants
 {
@@ -36,12 +44,27 @@ final class Constants
 
     /**
      * @param field empty for balance data, whose record is the owner and whose path is the key.
-     * @param key   empty for the value of the field itself; otherwise an index, or the text of a key.
+     * @param key   empty for the value of the field itself; otherwise an index, the text of a key, or a path.
      */
     record Name(Class<?> owner, String field, String key)
     {
+        static Name of(final Field field)
+        {
+            return new Name(field.getDeclaringClass(), field.getName(), "");
+        }
+
+        /** Returns the name of a part of this constant, which only {@link UsedConstants} can resolve. */
+        Name then(final String step)
+        {
+            return new Name(owner, field, key + "/" + step);
+        }
+
         Object value() throws NoSuchFieldException
         {
+            if (key.startsWith("/"))
+            {
+                throw new NoSuchFieldException(owner.getSimpleName() + "." + field + key);
+            }
             if (field.isEmpty())
             {
                 return Optional.ofNullable(ConfigFiles.partsOf(owner).get(key))
@@ -58,9 +81,13 @@ final class Constants
     private final Map<Object, Name> names = new IdentityHashMap<>();
     private final Map<Object, Name> configParts = new IdentityHashMap<>();
 
+    /** Null below feature level 7. */
+    private final UsedConstants used;
+
     /** @param holders the game, and the other classes of its package that have constants. */
-    Constants(final Stream<Class<?>> holders, final List<Class<?>> configs)
+    Constants(final Stream<Class<?>> holders, final List<Class<?>> configs, final UsedConstants used)
     {
+        this.used = used;
         holders.forEach((holder) -> BY_HOST.get(holder.getNestHost()).forEach(names::putIfAbsent));
         configs.forEach((record) ->
             ConfigFiles.partsOf(record).forEach((path, part) -> configParts.put(part, new Name(record, "", path))));
@@ -72,17 +99,75 @@ final class Constants
         return configParts.get(object);
     }
 
-    /** Returns null unless an object is a constant of a holder, or of the top-level class around its own class. */
-    Name nameOf(final Object object)
+    /** Returns null unless an object is a constant. @param owner the class with the field that has the object. */
+    Name nameOf(final Object object, final Class<?> owner)
     {
         final Name name = configParts.getOrDefault(object, names.get(object));
-        return name != null ? name : BY_HOST.get(object.getClass().getNestHost()).get(object);
+        return name != null ? name : used != null ? used.nameOf(object, owner) :
+            BY_HOST.get(object.getClass().getNestHost()).get(object);
+    }
+
+    Object valueOf(final Name name) throws NoSuchFieldException
+    {
+        final Object value = used == null ? null : used.valueOf(name);
+        return value != null ? value : name.value();
+    }
+
+    /**
+     * Replaces the constants in the final fields of a new state, at any depth. The reader of slots fills the objects in
+     * final fields, and would change a constant for all instances.
+     */
+    void replaceIn(final Object state, final Shape shape)
+    {
+        replaceIn(state, shape, false);
+    }
+
+    private void replaceIn(final Object owner, final Shape shape, final boolean isInConstant)
+    {
+        for (final Field field : ObjectFields.of(owner.getClass()).fields())
+        {
+            final Object value = ObjectFields.valueOf(field, owner);
+            final Shape.Member member = shape.member(field.getName());
+            if (member != null && value != null && Modifier.isFinal(field.getModifiers()) && !ObjectKind.isValue(value))
+            {
+                final boolean isConstant = isInConstant || isOrHasConstant(value, owner.getClass());
+                final Object own = isConstant ? substituteOf(value, field) : value;
+                ObjectFields.set(field, owner, own);
+                final Shape inner = member.shape().is(Shape.HIDDEN) ? member.shape().element() : member.shape();
+                if (inner.kind() == Shape.ValueKind.RECORD && ObjectKind.ofCopy(own, true) == ObjectKind.OBJECT)
+                {
+                    replaceIn(own, inner, isConstant);
+                }
+            }
+        }
+    }
+
+    private boolean isOrHasConstant(final Object value, final Class<?> owner)
+    {
+        return nameOf(value, owner) != null || listOf(value).stream()
+            .anyMatch((it) -> it != null && ObjectKind.hasFields(it) && nameOf(it, owner) != null);
+    }
+
+    private static Object substituteOf(final Object constant, final Field field)
+    {
+        final ObjectKind kind = ObjectKind.ofCopy(constant, true);
+        final Object own = kind == null ? null : switch (kind)
+        {
+            case OBJECT -> ObjectFields.shallowCopyOf(constant);
+            case ARRAY -> Array.newInstance(constant.getClass().getComponentType(), Array.getLength(constant));
+            case ENUM_MAP -> ((EnumMap<?, ?>)constant).clone();
+            case ENUM_SET -> ((EnumSet<?>)constant).clone();
+            case TREE_MAP -> new TreeMap<>((SortedMap<?, ?>)constant);
+            case TREE_SET -> new TreeSet<>((SortedSet<?>)constant);
+            default -> kind.newCollection();
+        };
+        return field.getType().isInstance(own) ? own : constant;
     }
 
     private static void add(final Map<Object, Name> names, final Field field)
     {
         final Object value = field.getType().isPrimitive() ? null : valueOf(field);
-        names.putIfAbsent(value, new Name(field.getDeclaringClass(), field.getName(), ""));
+        names.putIfAbsent(value, Name.of(field));
         final List<?> list = listOf(value);
         for (int i = 0; i < list.size(); i++)
         {
@@ -113,7 +198,7 @@ final class Constants
             value instanceof List<?> list ? list : List.of();
     }
 
-    private static Object valueOf(final Field field)
+    static Object valueOf(final Field field)
     {
         field.setAccessible(true);
         try

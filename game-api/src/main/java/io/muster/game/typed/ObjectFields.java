@@ -5,24 +5,37 @@ import org.agrona.UnsafeApi;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.AbstractCollection;
+import java.util.AbstractList;
+import java.util.AbstractMap;
+import java.util.AbstractQueue;
+import java.util.AbstractSequentialList;
+import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The fields of a class of a game. A restore creates objects and sets their fields without the game's constructors,
  * which could reject a half-built graph or change it.
  *
- * @param fields with those of its superclasses, by name.
+ * @param fields     with those of its superclasses, by name.
+ * @param extendsJdk true if a superclass is an abstract class of the JDK, such as {@link AbstractList}.
  */
-record ObjectFields(Field[] fields)
+record ObjectFields(Field[] fields, boolean extendsJdk)
 {
+    /** These classes have no fields but caches, and a count of changes. */
+    private static final Set<Class<?>> BASES = Set.of(AbstractCollection.class, AbstractList.class,
+        AbstractSequentialList.class, AbstractSet.class, AbstractQueue.class, AbstractMap.class, Number.class);
+
     private static final ClassValue<ObjectFields> BY_CLASS = new ClassValue<>()
     {
         @Override
         protected ObjectFields computeValue(final Class<?> type)
         {
-            return isOpen(type) ? new ObjectFields(fieldsOf(type)) : null;
+            return !isOpen(type) ? null :
+                new ObjectFields(fieldsOf(type), BASES.stream().anyMatch((it) -> it.isAssignableFrom(type)));
         }
     };
 
@@ -35,7 +48,7 @@ record ObjectFields(Field[] fields)
     private static Stream<Class<?>> lineageOf(final Class<?> type)
     {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-            .filter((it) -> it != Object.class && it != Record.class);
+            .filter((it) -> it != Object.class && it != Record.class && !BASES.contains(it));
     }
 
     /** A buffer has an address, which means nothing in another process. */
@@ -59,20 +72,22 @@ record ObjectFields(Field[] fields)
         return UnsafeApi.allocateInstance(type);
     }
 
+    /** Returns a new object whose fields have the same values. */
+    static Object shallowCopyOf(final Object object)
+    {
+        final Object copy = create(object.getClass());
+        Stream.of(of(object.getClass()).fields()).forEach((field) -> set(field, copy, valueOf(field, object)));
+        return copy;
+    }
+
     static long offsetOf(final Class<?> type, final String field)
     {
         return UnsafeApi.objectFieldOffset(type, field);
     }
 
-    /** Reflection cannot set the fields of a record. */
-    static void set(final Field field, final Object owner, final Object value) throws IllegalAccessException
+    /** Sets any field. Reflection could not set the fields of a record. */
+    static void set(final Field field, final Object owner, final Object value)
     {
-        if (!(owner instanceof Record))
-        {
-            field.set(owner, value);
-            return;
-        }
-
         final long offset = UnsafeApi.objectFieldOffset(field);
         switch (field.getType().getName())
         {

@@ -48,6 +48,7 @@ final class ObjectWriter
     private final RunWriter out;
     private final TypedGame<?> game;
     private final Constants constants;
+    private final Fingerprints fingerprints = new Fingerprints(this::identityOf);
     private final boolean isFormat2;
     private int count;
     /** True while a field of a value such as a Player is written. Nobody can change the collection behind its view. */
@@ -58,7 +59,7 @@ final class ObjectWriter
     {
         this.out = out;
         this.game = game;
-        constants = game.type.constantsOf(game.getClass());
+        constants = game.constants();
         isFormat2 = game.type.shape().format() == 2;
     }
 
@@ -100,9 +101,8 @@ final class ObjectWriter
     private void write(final Object value, final Field field)
     {
         final ObjectKind kind = value == null ? ObjectKind.NULL :
-            objects.containsKey(value) ? ObjectKind.EARLIER : ObjectKind.of(value);
-        final Constants.Name constant = kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ?
-            constants.nameOf(value) : kind.hasContents() ? constants.nameInConfig(value) : null;
+            objects.containsKey(value) ? ObjectKind.EARLIER : kindOf(value, field);
+        final Constants.Name constant = constantOf(value, kind, field);
         if (constant != null)
         {
             out.putByte(ObjectKind.STATIC.ordinal());
@@ -113,11 +113,12 @@ final class ObjectWriter
         }
         else if (kind == null || kind == ObjectKind.ENUM_MAP && keyTypeOf((Map<?, ?>)value, field) == null)
         {
-            Warnings.add(ObjectFields.nameOf(field), "has a " + value.getClass().getName() + ", which no snapshot" +
-                " can keep; it is null after a move or a takeover");
+            Warnings.add(ObjectFields.nameOf(field), value.getClass().isHidden() ? "has a lambda, which no snapshot" +
+                " can keep; it is null after a move or a takeover. Use a class, or a static final field" : "has a " +
+                value.getClass().getName() + ", which no snapshot can keep; it is null after a move or a takeover");
             out.putByte(ObjectKind.NULL.ordinal());
         }
-        else if (kind.hasContents() && !canKeep(ObjectKind.comparatorOf(value)))
+        else if (kind.hasContents() && !canKeep(ObjectKind.comparatorOf(value), field))
         {
             Warnings.add(ObjectFields.nameOf(field), "has a comparator that no snapshot can keep, so it is null after" +
                 " a move or a takeover; put the comparator into a static final field of the game");
@@ -125,16 +126,60 @@ final class ObjectWriter
         }
         else
         {
+            if (kind.hasContents() && kind.compareTo(ObjectKind.LIST) >= 0 && !isInApiValue && ObjectKind.isView(value))
+            {
+                Warnings.add(ObjectFields.nameOf(field), "has a view of another collection, which is a separate" +
+                    " copy after a move or a takeover");
+            }
             out.putByte(kind.ordinal());
             putHead(kind, value, field);
             enqueue(kind, value, field);
         }
     }
 
-    private boolean canKeep(final Object value)
+    /** A standby builds the values of the API with other collections than its primary, so these are plain copies. */
+    private boolean isLevel7()
     {
-        return value == null || objects.containsKey(value) || ObjectKind.of(value) != null ||
-            constants.nameOf(value) != null;
+        return game.isLevel7 && !isInApiValue;
+    }
+
+    private ObjectKind kindOf(final Object value, final Field field)
+    {
+        final ObjectKind kind = ObjectKind.of(value, isLevel7());
+        if (kind != ObjectKind.JDK_OBJECT && kind != ObjectKind.JDK_VALUE)
+        {
+            return kind;
+        }
+
+        final Object[] parts = JdkForm.of(value).parts().apply(value);
+        return parts != null && Stream.of(parts).allMatch((it) -> canKeep(it, field)) ? kind :
+            ObjectKind.ofCopy(value, true);
+    }
+
+    private Constants.Name constantOf(final Object value, final ObjectKind kind, final Field field)
+    {
+        final boolean mayBeStatic = kind == null || kind == ObjectKind.OBJECT || kind == ObjectKind.RECORD ||
+            isLevel7() && kind.compareTo(ObjectKind.TEXT) >= 0 && kind != ObjectKind.CONSTANT;
+        return mayBeStatic ? constants.nameOf(value, field.getDeclaringClass()) :
+            kind.hasContents() ? constants.nameInConfig(value) : null;
+    }
+
+    private boolean canKeep(final Object value, final Field field)
+    {
+        if (value == null || objects.containsKey(value) || constants.nameOf(value, field.getDeclaringClass()) != null)
+        {
+            return true;
+        }
+
+        final ObjectKind kind = kindOf(value, field);
+        return kind != null && (!isLevel7() || canKeep(ObjectKind.comparatorOf(value), field));
+    }
+
+    /** Returns the number of an object that was written, the name of a constant, or null. */
+    private Object identityOf(final Object value)
+    {
+        final Constants.Name name = objects.containsKey(value) ? null : constants.nameOf(value, Object.class);
+        return name == null ? objects.get(value) : name.owner().getName() + name.field() + name.key();
     }
 
     private void enqueue(final ObjectKind kind, final Object value, final Field field)
@@ -174,22 +219,52 @@ final class ObjectWriter
             case ENUM_MAP -> putClass(keyTypeOf((Map<?, ?>)value, field));
             case ENUM_SET -> putClass(((EnumSet<?>)value).stream().<Enum<?>>map((it) -> it).findFirst()
                 .orElseGet(() -> EnumSet.complementOf((EnumSet<?>)value).iterator().next()).getDeclaringClass());
+            case JDK_VALUE, JDK_OBJECT -> putParts(JdkForm.of(value), value, field);
             default ->
             {
-                if (value != null && !isInApiValue && ObjectKind.isView(value))
-                {
-                    Warnings.add(ObjectFields.nameOf(field), "has a view of another collection, which is a separate" +
-                        " copy after a move or a takeover");
-                }
+                // The kind says all.
             }
         }
     }
 
+    private void putParts(final JdkForm form, final Object value, final Field field)
+    {
+        final Object[] parts = form.parts().apply(value);
+        out.putVarint(form.number()).putVarint(parts.length);
+        for (int i = 0; i < parts.length && out.end() <= endMax; i++)
+        {
+            write(parts[i], field);
+        }
+    }
+
+    private boolean keepsOrder(final Object table, final Field field)
+    {
+        if (HashTables.hasPlainKeys(table))
+        {
+            return true;
+        }
+
+        final boolean isStable = game.isLevel7 && HashTables.hasStableHashes(table);
+        if (isStable && HashTables.hasTree(table))
+        {
+            Warnings.add(ObjectFields.nameOf(field), "has so many keys with like hashes that its order differs after" +
+                " a move or a takeover; use a LinkedHashMap or a LinkedHashSet");
+            return false;
+        }
+
+        return isStable;
+    }
+
     private void putContents(final Object value, final ObjectKind kind, final Field field)
     {
-        final boolean isSorted = kind.isHashed() && !(kind.hasCapacity() && HashTables.hasStableHashes(value));
+        final boolean isSorted = kind.isHashed() && !(kind.hasCapacity() && keepsOrder(value, field));
         if (kind.hasCapacity())
         {
+            if (!HashTables.isPlain(value))
+            {
+                // No table has the capacity 0, so that number announces a load factor.
+                out.putVarint(0).putVarint(Float.floatToIntBits(HashTables.loadFactorOf(value)));
+            }
             out.putVarint(HashTables.capacityOf(value));
         }
 
@@ -324,24 +399,27 @@ final class ObjectWriter
         }
     }
 
-    /** An empty EnumMap does not tell the class of its keys, but its field may. */
-    private static Class<?> keyTypeOf(final Map<?, ?> map, final Field field)
+    /** Below feature level 7, only its field may tell the class of the keys of an empty EnumMap. */
+    private Class<?> keyTypeOf(final Map<?, ?> map, final Field field)
     {
-        return !map.isEmpty() ? ((Enum<?>)map.keySet().iterator().next()).getDeclaringClass() :
+        return game.isLevel7 ? (Class<?>)JdkFields.get(map, "keyType") :
+            !map.isEmpty() ? ((Enum<?>)map.keySet().iterator().next()).getDeclaringClass() :
             field.getGenericType() instanceof ParameterizedType declared &&
             declared.getActualTypeArguments()[0] instanceof Class<?> key && key.isEnum() ? key : null;
     }
 
     /**
      * The order of some hash tables depends on addresses, so a copy has another order, and they are sorted. Keys that
-     * were written before have their number, and values have their text.
+     * were written before have their number. Other keys have their fingerprint, or below feature level 7 their text.
      */
     private Iterable<?> inOrder(final boolean isSorted, final Collection<?> all, final boolean areEntries)
     {
         final Stream<Map.Entry<String, Optional<?>>> keyed = !isSorted ? null : all.stream().map((it) ->
         {
             final Object key = areEntries ? ((Map.Entry<?, ?>)it).getKey() : it;
-            return Map.entry(objects.containsKey(key) ? "#" + objects.get(key) : "" + key, Optional.ofNullable(it));
+            final String text = objects.containsKey(key) ? "#" + objects.get(key) : !game.isLevel7 ? "" + key :
+                fingerprints.of(key) + " " + (areEntries ? fingerprints.of(((Map.Entry<?, ?>)it).getValue()) : 0);
+            return Map.entry(text, Optional.ofNullable(it));
         });
         return keyed == null ? all :
             keyed.sorted(Comparator.comparing(Map.Entry::getKey)).map((it) -> it.getValue().orElse(null)).toList();

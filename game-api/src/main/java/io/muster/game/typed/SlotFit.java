@@ -28,6 +28,7 @@ final class SlotFit
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Constants constants;
+    private final boolean isLevel7;
     private final TypeUse root;
     private Loss loss;
 
@@ -56,9 +57,10 @@ final class SlotFit
         }
     }
 
-    SlotFit(final Constants constants, final Class<?> stateType, final Shape shape)
+    SlotFit(final TypedGame<?> game, final Class<?> stateType, final Shape shape)
     {
-        this.constants = constants;
+        constants = game.constants();
+        isLevel7 = game.isLevel7;
         root = TypeUse.of(null, stateType, shape);
     }
 
@@ -79,15 +81,16 @@ final class SlotFit
         else if (value instanceof String text)
         {
             note(Slots.charsWithin(text, use.shape.max()) < text.length(), Loss.VALUES);
+            note(isLevel7 && constants.nameOf(text, Object.class) != null, Loss.IDENTITY);
         }
-        else if (constants.nameInConfig(value) != null)
+        else if (constants.nameInConfig(value) != null || isLevel7 && isConstantOrView(value))
         {
             note(true, Loss.IDENTITY);
         }
         else if (use.shape.kind() == Shape.ValueKind.RECORD)
         {
             note(value.getClass() != use.type || !(value instanceof Record) &&
-                (!visited.add(value) || constants.nameOf(value) != null), Loss.IDENTITY);
+                (!visited.add(value) || constants.nameOf(value, Object.class) != null), Loss.IDENTITY);
             for (final TypeUse part : use.parts)
             {
                 visit(part, part.shape == null ? null : ObjectFields.valueOf(part.field, value));
@@ -98,6 +101,13 @@ final class SlotFit
             note(!visited.add(value), Loss.IDENTITY);
             visitElements(use, value);
         }
+    }
+
+    /** The slots of a list give an ArrayList back. */
+    private boolean isConstantOrView(final Object value)
+    {
+        return !ObjectKind.isValue(value) && (constants.nameOf(value, Object.class) != null ||
+            value instanceof List<?> && (ObjectKind.of(value, true) != ObjectKind.LIST || ObjectKind.isView(value)));
     }
 
     private void visitElements(final TypeUse use, final Object all)

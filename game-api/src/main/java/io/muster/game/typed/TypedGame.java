@@ -2,12 +2,14 @@ package io.muster.game.typed;
 
 import io.muster.game.Game;
 import io.muster.game.Stage;
+import io.muster.game.runner.Editions;
 import io.muster.game.typed.wire.GameShape;
 import io.muster.game.typed.wire.RunReader;
 import io.muster.game.typed.wire.RunWriter;
 import io.muster.game.typed.wire.Shape;
 import io.muster.game.typed.wire.Values;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.Arrays;
@@ -39,6 +41,9 @@ public abstract class TypedGame<S> implements Game
     /** Below it, snapshots and outputs are those of 25af58f2, whose standbys and captures compare them. */
     private static final int EXACT_LEVEL = 6;
 
+    /** Below it, snapshots are those of 93ca4c75, which copies views and most constants. */
+    private static final int VIEWS_LEVEL = 7;
+
     /** The bits of the byte that says what a snapshot has beyond the snapshot of 25af58f2, if anything. */
     private static final int VIEWERS = 1;
     private static final int OBJECTS = 2;
@@ -53,6 +58,7 @@ public abstract class TypedGame<S> implements Game
     protected Viewers viewers;
 
     TypedGameType<?, S> type;
+    boolean isLevel7;
 
     private final RunReader reader = new RunReader();
     private final RunWriter writer = new RunWriter();
@@ -153,7 +159,12 @@ public abstract class TypedGame<S> implements Game
             return state;
         }
 
-        past = past == null ? type.newState() : past;
+        if (past == null)
+        {
+            past = type.newState();
+            constants().replaceIn(past, type.shape().state());
+        }
+
         type.readState(past, earlier);
         return past;
     }
@@ -174,6 +185,13 @@ public abstract class TypedGame<S> implements Game
         seenTicks = new int[stage.seatsMax()];
         history = new History(type.rewindTicks, slots.length);
         isExact = shape.format() == 2 || stage.featureLevel() >= EXACT_LEVEL;
+        isLevel7 = stage.featureLevel() >= VIEWS_LEVEL || Editions.of(getClass()) > 0;
+        if (isLevel7)
+        {
+            // The first instance finds the constants before it can fill a static cache.
+            type.findConstantsOf(getClass());
+        }
+
         publisher = new Publisher(type, stage, isExact);
         viewers = publisher.viewers;
         if (isExact)
@@ -285,6 +303,11 @@ public abstract class TypedGame<S> implements Game
         return writer.end() - offset;
     }
 
+    final Constants constants()
+    {
+        return type.constantsOf(getClass(), isLevel7);
+    }
+
     /** Passes the objects that a restored game has anyway, so a snapshot only names them. A free seat is null. */
     final void visitHostObjects(final Consumer<Object> visitor)
     {
@@ -311,7 +334,7 @@ public abstract class TypedGame<S> implements Game
             return true;
         }
 
-        fit = fit == null ? new SlotFit(type.constantsOf(getClass()), stateType, type.shape().state()) : fit;
+        fit = fit == null ? new SlotFit(this, stateType, type.shape().state()) : fit;
         final SlotFit.Loss loss = fit.lossOf(state);
         return loss == SlotFit.Loss.VALUES || loss == SlotFit.Loss.IDENTITY && isExact;
     }
@@ -340,12 +363,25 @@ public abstract class TypedGame<S> implements Game
         }
         else
         {
-            type.readState(state, slots);
+            restoreFromSlots();
         }
 
         if (this instanceof AfterRestore game)
         {
             game.afterRestore();
+        }
+    }
+
+    private void restoreFromSlots()
+    {
+        constants().replaceIn(state, type.shape().state());
+        type.readState(state, slots);
+        if (isLevel7)
+        {
+            // Only the reader of objects makes a text the same object as its literal.
+            final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+            new ObjectWriter(writer.wrap(buffer, 0), this).writeState(state);
+            new ObjectReader(reader.wrap(buffer, 0, writer.end()), this).readInto(state);
         }
     }
 

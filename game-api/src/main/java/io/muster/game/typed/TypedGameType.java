@@ -19,6 +19,8 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
 
     private final GameShape shape;
     private volatile Constants constants;
+    private volatile Constants constantsOfLevel7;
+    private volatile UsedConstants used;
 
     protected TypedGameType(final String shapeText, final int rewindTicks)
     {
@@ -59,14 +61,33 @@ public abstract class TypedGameType<G extends TypedGame<S>, S> implements GameTy
     }
 
     /** Two threads may both create them, with the same result. */
-    final Constants constantsOf(final Class<?> game)
+    final Constants constantsOf(final Class<?> game, final boolean isLevel7)
     {
-        if (constants == null)
+        if (isLevel7 && constantsOfLevel7 == null)
         {
-            constants = new Constants(Stream.concat(Stream.of(game), constantHolders().stream()), configs());
+            constantsOfLevel7 = new Constants(Stream.empty(), configs(), findConstantsOf(game));
+        }
+        else if (!isLevel7 && constants == null)
+        {
+            constants = new Constants(holdersWith(game), configs(), null);
         }
 
-        return constants;
+        return isLevel7 ? constantsOfLevel7 : constants;
+    }
+
+    final UsedConstants findConstantsOf(final Class<?> game)
+    {
+        if (used == null)
+        {
+            used = new UsedConstants(game, holdersWith(game).toList());
+        }
+
+        return used;
+    }
+
+    private Stream<Class<?>> holdersWith(final Class<?> game)
+    {
+        return Stream.concat(Stream.of(game), constantHolders().stream());
     }
 
     protected abstract G newRules();

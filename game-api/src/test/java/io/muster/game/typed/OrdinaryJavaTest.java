@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -314,7 +314,7 @@ class OrdinaryJavaTest
     @Test
     void shouldNameAFieldThatNoSnapshotCanKeepAtTheFirstTick()
     {
-        vault.state().anything = new Random(1);
+        vault.state().anything = new WeakHashMap<>();
         vault.tick();
 
         assertTrue(Warnings.has("Dungeon.Vault.Secrets.anything"));

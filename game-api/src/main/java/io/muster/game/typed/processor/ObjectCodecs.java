@@ -152,14 +152,15 @@ final class ObjectCodecs
                 continue;
             }
 
-            final String value = "v." + field.getSimpleName();
+            final String value = "v." + field.getSimpleName() + (isRecord ? "()" : "");
             final boolean isHidden = source.format == 2 && field.getAnnotation(SeenBy.class) != null;
             final boolean isFinal = !isRecord && field.getModifiers().contains(Modifier.FINAL);
             final boolean isKept = isFinal || !isRecord && codec.shape().is(Shape.ENTITIES);
             text.append(String.join(" ", "", field.getSimpleName(), roleOf(field, codec, use),
                 (isHidden ? Shape.HIDDEN + " " : "") + codec.text()));
-            writes.add((isHidden ? "s[at + " + offset++ + "] = 1; " : "") +
-                codec.write(value + (isRecord ? "()" : ""), offset));
+            final String present = isSecret(field) && !field.asType().getKind().isPrimitive() ?
+                "if (" + value + " != null) " : "";
+            writes.add((isHidden ? "s[at + " + offset++ + "] = 1; " : "") + present + codec.write(value, offset));
             reads.add((isRecord || isFinal ? "" : value + " = ") + codec.read(isKept ? value : codec.zero(), offset));
             offset += codec.slots();
         }
@@ -195,9 +196,7 @@ final class ObjectCodecs
         }
         catch (final Mistake mistake)
         {
-            final SeenBy seenBy = field.getAnnotation(SeenBy.class);
-            if (seenBy == null || seenBy.value() != SeenBy.Audience.NOBODY || isInRecord && source.isRead(site) ||
-                !site.isInState())
+            if (!isSecret(field) || isInRecord && source.isRead(site) || !site.isInState())
             {
                 throw mistake;
             }
@@ -209,6 +208,13 @@ final class ObjectCodecs
 
             return null;
         }
+    }
+
+    /** True for a field that no player sees, so that null is no mistake. */
+    private static boolean isSecret(final VariableElement field)
+    {
+        final SeenBy seenBy = field.getAnnotation(SeenBy.class);
+        return seenBy != null && seenBy.value() == SeenBy.Audience.NOBODY;
     }
 
     static boolean isCreatable(final TypeElement type)

@@ -1,0 +1,80 @@
+package io.muster.game.typed;
+
+import io.muster.game.Rehearsal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class RestoreCheckTest
+{
+    private final TypedRehearsal<Cellar.Room> test = new TypedRehearsal<>(new CellarType(), 1);
+
+    @Test
+    void shouldLeaveASoundGameAsItIsAlsoIfItsTestChangesTheState()
+    {
+        final TypedRehearsal<Cellar.Room> unchecked = new TypedRehearsal<>(new CellarType(), 1);
+        test.rehearsal().checkRestores();
+
+        for (final TypedRehearsal<Cellar.Room> each : List.of(test, unchecked))
+        {
+            each.rehearsal().join(0, "ann");
+            each.rehearsal().join(1, "bob");
+            each.input(0, "bite", Map.of());
+            each.tick();
+            each.rehearsal().skipTicks(2);
+            each.tick();
+            each.state().rats.get(1).hp = 50;
+            each.tick();
+            each.rehearsal().disconnect(1);
+            each.rehearsal().leave(0);
+            each.tick();
+        }
+
+        assertEquals(1, test.state().rats.size());
+        assertEquals(1, test.rehearsal().outputsTo(1).size());
+        assertEquals(unchecked.rehearsal().outputs(), test.rehearsal().outputs());
+        assertArrayEquals(unchecked.rehearsal().snapshot(), test.rehearsal().snapshot());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+        "0 | state.rats.0.hp is 8, and 9 in the copy. These transient fields differ too: Cellar.traps",
+        "1 | state.rats.0.memory.1.traps is 1, and 0 in the copy",
+        "2 | the copy has another action 'event sent'. These transient fields differ too: Cellar.traps.",
+        "3 | the copy set the timer 1 for another tick",
+        "4 | state.rats.0.memory.0 is a lambda, and null in the copy. No snapshot keeps this value",
+        "5 | the copy failed with java.lang.ArithmeticException: / by zero at io.muster.game.typed.Cellar.trap(" })
+    void shouldNameTheFirstDifferenceWithItsTick(final int effect, final String sentence)
+    {
+        test.rehearsal().checkRestores();
+        test.rehearsal().join(0, "ann");
+        test.input(0, "trap", Map.of("effect", effect));
+        test.tick();
+        test.input(0, "trap", Map.of("effect", effect));
+
+        final String text = assertThrows(AssertionError.class, test::tick).getMessage();
+
+        assertTrue(text.contains("At tick " + (effect == 4 ? 1 : 2) + ", with a copy that was restored at tick 1, " +
+            sentence), text);
+    }
+
+    @Test
+    void shouldFindNothingInAPhysicsWorld()
+    {
+        final Rehearsal crates = new Rehearsal(new CratesType(), 2);
+        crates.ticks(45);
+        crates.checkRestores();
+
+        crates.ticks(15);
+
+        assertEquals(60, crates.currentTick());
+    }
+}
