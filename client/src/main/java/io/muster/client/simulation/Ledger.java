@@ -63,6 +63,7 @@ final class Ledger implements FrameListener
 
     private long userId;
     private long receivedNs;
+    private long receivedBytes;
     private long sentSeq;
     private long attempts;
     private long replies;
@@ -121,6 +122,7 @@ final class Ledger implements FrameListener
     {
         metrics.onFrame();
         metrics.load.onReceived(templateId, frame);
+        receivedBytes += frame.capacity();
         switch (templateId)
         {
             case WelcomeDecoder.TEMPLATE_ID -> on(welcome.wrapAndApplyHeader(frame, 0, header), nowNs);
@@ -169,6 +171,20 @@ final class Ledger implements FrameListener
     {
         counts.problems++;
         report(sentence);
+    }
+
+    void addScriptFailure(final String sentence)
+    {
+        counts.scriptsFailed++;
+        report(sentence);
+    }
+
+    /** Returns the bytes of the frames that were received since the last call. */
+    long takeReceivedBytes()
+    {
+        final long bytes = receivedBytes;
+        receivedBytes = 0;
+        return bytes;
     }
 
     /** Records an unexpected refusal. Without a grace time a user may end at any moment, as it does in a restore. */

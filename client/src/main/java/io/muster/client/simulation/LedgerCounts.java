@@ -30,6 +30,9 @@ final class LedgerCounts
     /** Errors that no correct server causes. */
     long problems;
 
+    /** Scripts of bots that have thrown, or have not ended. */
+    long scriptsFailed;
+
     void add(final LedgerCounts other)
     {
         commandsAcknowledged += other.commandsAcknowledged;
@@ -41,5 +44,6 @@ final class LedgerCounts
         inputsDuplicated += other.inputsDuplicated;
         checks += other.checks;
         problems += other.problems;
+        scriptsFailed += other.scriptsFailed;
     }
 }

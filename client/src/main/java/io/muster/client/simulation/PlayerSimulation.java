@@ -65,7 +65,7 @@ public final class PlayerSimulation implements AutoCloseable
     private final Random random;
     private final PlayerMetrics metrics = new PlayerMetrics();
     private final GameResults results = new GameResults();
-    private final List<SimulatedPlayer> players = new ArrayList<>();
+    private final List<ProfilePlayer> players = new ArrayList<>();
     private final List<RequestLoadPlayer> loadPlayers = new ArrayList<>();
     private final List<Ledger> ledgers = new ArrayList<>();
     private final List<ScriptedPlayer> scriptedPlayers = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class PlayerSimulation implements AutoCloseable
     public PlayerSimulation(final PlayerSimulationSettings settings)
     {
         require(settings.players >= 1 && settings.players <= PLAYERS_MAX, "players must be 1 to 100,000");
-        require(!settings.games.isEmpty(), "games must contain at least one game");
+        require(settings.bots != null || !settings.games.isEmpty(), "games must contain at least one game");
         require(settings.loginsPerSecond >= 1, "loginsPerSecond must be at least 1");
         require(settings.thinkMinNs >= 0 && settings.thinkMinNs <= settings.thinkMaxNs,
             "thinkMinNs must not be above thinkMaxNs");
@@ -139,17 +139,24 @@ public final class PlayerSimulation implements AutoCloseable
 
     private void addPlayer(final String name, final int index)
     {
-        final Ledger ledger = new Ledger(name, metrics, settings.graceNs, isTimed(index));
+        final Ledger ledger = new Ledger(name, metrics, settings.graceNs, settings.bots != null || isTimed(index));
         ledgers.add(ledger);
         if (!settings.scripts.isEmpty())
         {
             scriptedPlayers.add(new ScriptedPlayer(name, client, this, settings.scripts.get(index), ledger));
             connections.add(scriptedPlayers.get(index).player);
         }
+        else if (settings.bots != null)
+        {
+            final BotPlayer bot = new BotPlayer(name, index, settings.bots, client, this, ledger);
+            players.add(bot);
+            connections.add(bot.player);
+        }
         else
         {
-            players.add(new SimulatedPlayer(name, client, this, playOf(index, ledger.inputs), ledger));
-            connections.add(players.get(index).player);
+            final SimulatedPlayer next = new SimulatedPlayer(name, client, this, playOf(index, ledger.inputs), ledger);
+            players.add(next);
+            connections.add(next.player);
         }
     }
 
@@ -254,13 +261,15 @@ public final class PlayerSimulation implements AutoCloseable
     /** True while the players that have reached a node still wait for the first reply to a request for a seat. */
     public boolean isBeginning()
     {
-        return !hasFirstReply && players.stream().anyMatch(SimulatedPlayer::isEntering);
+        return !hasFirstReply && players.stream().anyMatch(ProfilePlayer::isEntering);
     }
 
-    /** True if, after {@link #stopPlaying}, all players have logged out or given up. */
+    /** True if, after {@link #stopPlaying}, all players have logged out or given up. Scripts may end earlier. */
     public boolean isDone()
     {
-        return isStopping && players.stream().allMatch(SimulatedPlayer::isDone) &&
+        final boolean mayEnd = isStopping ||
+            settings.bots != null && (settings.profile == LoadProfile.STEADY || settings.profile == LoadProfile.RAMP);
+        return mayEnd && players.stream().allMatch(ProfilePlayer::isDone) &&
             loadPlayers.stream().allMatch(RequestLoadPlayer::isDone) &&
             scriptedPlayers.stream().allMatch(ScriptedPlayer::isDone) && (community == null || community.isDone());
     }
@@ -284,10 +293,10 @@ public final class PlayerSimulation implements AutoCloseable
     /** Returns the result of the run so far. The verdict is final once {@link #isDone} is true. */
     public PlayerSimulationResult result()
     {
-        players.forEach(SimulatedPlayer::closeWaits);
+        players.forEach(ProfilePlayer::closeWaits);
         loadPlayers.forEach(RequestLoadPlayer::closeWaits);
         return new Verdict(settings, ledgers, results).result(
-            metrics, players.stream().map(SimulatedPlayer::coins).reduce(CoinCounts.NONE, CoinCounts::plus),
+            metrics, players.stream().map(ProfilePlayer::coins).reduce(CoinCounts.NONE, CoinCounts::plus),
             community == null ? null : community.counts);
     }
 
@@ -296,6 +305,7 @@ public final class PlayerSimulation implements AutoCloseable
     public void close()
     {
         endInterval();
+        players.forEach(ProfilePlayer::close);
         client.close();
     }
 
@@ -358,7 +368,7 @@ public final class PlayerSimulation implements AutoCloseable
         {
             storms++;
             metrics.load.count(LoadCount.STORMS);
-            players.forEach(SimulatedPlayer::reconnect);
+            players.forEach(ProfilePlayer::reconnect);
         }
         final int work = adjustPlayers(settings.profile.playersAt(progress, players.size()));
         while (replacements < settings.profile.replacementsAt(progress, players.size(), settings.durationNs))
@@ -387,7 +397,7 @@ public final class PlayerSimulation implements AutoCloseable
 
     private int play()
     {
-        final boolean isScheduled = settings.inputsPerSecond > 0 || !scriptedPlayers.isEmpty();
+        final boolean isScheduled = settings.inputsPerSecond > 0 || !scriptedPlayers.isEmpty() || settings.bots != null;
         if (nowNs - playedNs >= (isScheduled ? SCHEDULE_EVERY_NS : PLAY_EVERY_NS))
         {
             playedNs = nowNs;

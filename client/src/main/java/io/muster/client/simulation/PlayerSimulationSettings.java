@@ -1,6 +1,7 @@
 package io.muster.client.simulation;
 
 import io.muster.client.SessionNode;
+import io.muster.client.simulation.bot.BotRun;
 import io.muster.client.simulation.load.LoadInterval;
 import io.muster.client.simulation.load.LoadProfile;
 import io.muster.client.simulation.load.ScriptStep;
@@ -94,6 +95,9 @@ public final class PlayerSimulationSettings
 
     /** A script for each player, or none if they play by themselves. A player follows its script to the end. */
     public List<List<ScriptStep>> scripts = List.of();
+
+    /** The script of a studio that all players follow with guest accounts, instead of {@link #games}; or null. */
+    public BotRun bots;
 
     /** Receives the measurements of each second on the polling thread, and must not block; or null. */
     public Consumer<LoadInterval> intervals;

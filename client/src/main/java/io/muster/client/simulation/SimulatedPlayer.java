@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * Then it finishes its game, checks its state a last time and logs out. It checks its state after every acknowledgement
  * and every login, so that its {@link Ledger} can compare it.
  */
-final class SimulatedPlayer implements PlayerListener
+final class SimulatedPlayer implements ProfilePlayer, PlayerListener
 {
     private static final int LEAVES_EARLY_ONE_IN = 4;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -93,8 +93,8 @@ final class SimulatedPlayer implements PlayerListener
         social = simulation.socialOf(player, strategy.gameType(), ledger);
     }
 
-    /** Logs in; after a logout as a new user. */
-    void start()
+    @Override
+    public void start()
     {
         isStopping = false;
         lastEventSeq = 0;
@@ -115,15 +115,16 @@ final class SimulatedPlayer implements PlayerListener
         }
     }
 
-    /** Finishes the game, leaves it at the given time at the latest, and logs out. */
-    void stop(final long leaveAtNs)
+    @Override
+    public void stop(final long leaveAtNs)
     {
         isStopping = true;
         this.leaveAtNs = leaveAtNs;
         become(step == PlayerStep.IDLE ? PlayerStep.DONE : step);
     }
 
-    void poll(final long nowNs)
+    @Override
+    public void poll(final long nowNs)
     {
         switch (step)
         {
@@ -162,19 +163,21 @@ final class SimulatedPlayer implements PlayerListener
     }
 
     /** A ticket may wait for ever, so it does not count. */
-    boolean isEntering()
+    @Override
+    public boolean isEntering()
     {
         return step != PlayerStep.QUEUED && !hasParty() &&
             (player.state() == PlayerState.ENTERING || player.state() == PlayerState.ATTACHED);
     }
 
-    boolean isDone()
+    @Override
+    public boolean isDone()
     {
         return step == PlayerStep.DONE;
     }
 
-    /** Drops the connection, and resumes at once. */
-    void reconnect()
+    @Override
+    public void reconnect()
     {
         if (player.state() == PlayerState.ATTACHED && !isStopping)
         {
@@ -185,12 +188,14 @@ final class SimulatedPlayer implements PlayerListener
     }
 
     /** A game with unknown rules may grant any number of coins, so its players have nothing to compare. */
-    CoinCounts coins()
+    @Override
+    public CoinCounts coins()
     {
         return account == null || !strategy.isKnown() ? CoinCounts.NONE : account.counts();
     }
 
-    void closeWaits()
+    @Override
+    public void closeWaits()
     {
         timers.close(simulation.nowNs());
         if (social != null && isStopping)

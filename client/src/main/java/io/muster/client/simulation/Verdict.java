@@ -29,7 +29,8 @@ final class Verdict
     PlayerSimulationResult result(final PlayerMetrics metrics, final CoinCounts coins, final SocialCounts social)
     {
         checkActivity();
-        require(counts.inputsSent == 0 || metrics.hasRoundTrips(), "void: no input got a reply");
+        require(counts.inputsSent == 0 || metrics.hasRoundTrips() || settings.bots != null,
+            "void: no input got a reply");
         checkErrors();
         checkCoins(coins);
         if (social != null)
@@ -71,7 +72,7 @@ final class Verdict
             " are required");
         require(counts.checks >= settings.players,
             "void: the state was checked only " + counts.checks + " times");
-        require(counts.inputsSent > 0, "void: no input was sent");
+        require(counts.inputsSent > 0 || settings.bots != null, "void: no input was sent");
     }
 
     private void checkErrors()
@@ -83,6 +84,7 @@ final class Verdict
         report(counts.inputsDuplicated, "%d inputs were applied twice");
         report(results.disputed(), "the players of %d games received different results");
         report(counts.problems, "there were %d unexpected refusals or timeouts");
+        report(counts.scriptsFailed, "the script has failed for %d bots");
     }
 
     private void checkCoins(final CoinCounts coins)

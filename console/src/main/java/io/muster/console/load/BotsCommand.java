@@ -12,6 +12,7 @@ import io.muster.console.command.OptionRange;
 import io.muster.console.crash.CrashesCommand;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadSource;
+import io.muster.console.report.ScriptSummary;
 import io.muster.console.report.SocialSummary;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
@@ -50,6 +51,7 @@ import java.util.stream.Stream;
     },
     footer = {
         "  ./muster bots --players 50 --seconds 20 --json bots.json",
+        "  ./muster bots --script my-game/src/test/java/games/mygame/Adventurer.java --seconds 120",
         "  ./muster bots --games my-game/target/my-game.jar --players 4",
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
         "  ./muster bots --profile social --report social.html     guilds, parties, chat and scores",
@@ -61,6 +63,7 @@ public final class BotsCommand implements MusterCommand
 {
     private static final int PLAYERS_MAX = 100_000;
     private static final int FINISH_S = 30;
+    private static final int SCRIPT_FINISH_S = 120;
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     @Spec
@@ -79,6 +82,12 @@ public final class BotsCommand implements MusterCommand
 
     @Mixin
     private LoadOptions load;
+
+    @Option(
+        names = "--script",
+        paramLabel = "FILE",
+        description = "the source of a BotScript, which each player follows; see docs/operating/load-tests.md")
+    private Path script;
 
     @Option(
         names = "--game",
@@ -127,7 +136,14 @@ public final class BotsCommand implements MusterCommand
     {
         report.check(json);
         jars = JarList.rejoined(jars);
-        games = Stream.concat(games.stream(), jars.stream().flatMap((jar) -> JarGameNames.of(jar).stream())).toList();
+        if (script != null)
+        {
+            load.rejectBesideScript();
+        }
+        final List<String> ofJars = jars.stream().flatMap((jar) -> JarGameNames.of(jar).stream()).toList();
+        // Games that --game names within the jars are a selection.
+        games = !games.isEmpty() && ofJars.containsAll(games) ? games :
+            Stream.concat(games.stream(), ofJars.stream()).toList();
         jars.forEach((jar) -> GameJarsOption.warnOfMissingClasses(jar, spec.commandLine().getOut()));
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.players = players;
@@ -142,13 +158,22 @@ public final class BotsCommand implements MusterCommand
         settings.queues =
             !isMatched && !settings.isSocial ? List.of() : games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
         // Only for these games the players know when one is finished.
-        settings.gamesMin = settings.scripts.isEmpty() &&
+        settings.gamesMin = settings.scripts.isEmpty() && script == null &&
             settings.games.stream().anyMatch(PlayerSimulation.KNOWN_GAMES::contains) ? 1 : 0;
         settings.sessionNodes = sessionNodes(cluster);
-        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
+        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(script == null ? FINISH_S : SCRIPT_FINISH_S);
         settings.seed = System.nanoTime();
         final LocalCluster observed =
             options.data().isPresent() || options.isRemote() ? cluster : options.direct().processes();
+        try (BotScriptFile file = script == null ? null : new BotScriptFile(script))
+        {
+            settings.bots = file == null ? null : file.load(spec.commandLine().getOut());
+            return run(settings, observed);
+        }
+    }
+
+    private int run(final PlayerSimulationSettings settings, final LocalCluster observed)
+    {
         final long startMs = System.currentTimeMillis();
         final Verdict verdict = play(settings, observed);
         if (!verdict.isOk() && observed != null)
@@ -223,8 +248,10 @@ public final class BotsCommand implements MusterCommand
             report.start(recorder, settings, observed);
             final PlayerSimulationResult result = simulate(settings);
             final Verdict verdict = new Verdict(result, List.of());
+            verdict.setScript(settings.bots);
             json.write(verdict.json());
-            final String facts = (load.describe(settings) + " " + SocialSummary.textOf(result.social())).strip();
+            final String facts = (load.describe(settings) + " " + (settings.bots == null ?
+                SocialSummary.textOf(result.social()) : ScriptSummary.textOf(settings.bots))).strip();
             report.add(recorder.finish("bots", LoadSource.of(facts, verdict.text(), result)));
             return verdict;
         }

@@ -24,6 +24,8 @@ public final class LoadOptions
     private static final int SECONDS_MAX = 86_400;
     private static final List<String> DECIDED_BY_CAPTURE =
         List.of("--players", "--game", "--input", "--match", "--rate", "--profile");
+    private static final List<String> DECIDED_BY_SCRIPT =
+        List.of("--game", "--games", "--input", "--match", "--rate", "--from-capture");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -91,10 +93,24 @@ public final class LoadOptions
         scripts.applyTo(settings);
     }
 
+    /** Refuses the options that a script decides by itself. */
+    void rejectBesideScript()
+    {
+        DECIDED_BY_SCRIPT.forEach((option) -> reject(option, "cannot be combined with --script"));
+        if (profile == LoadProfile.SOCIAL)
+        {
+            reject("--profile", "social cannot be combined with --script");
+        }
+    }
+
     /** Returns sentences about the load, for a report. */
     public String describe(final PlayerSimulationSettings settings)
     {
         final String games = String.join(", ", settings.games);
+        if (settings.bots != null)
+        {
+            return "Profile " + profile + " with the script " + settings.bots.name() + ".";
+        }
         if (!captures.isEmpty())
         {
             return "A capture of " + games + " at " + Values.format(speed) + " times its speed.";

@@ -3,6 +3,7 @@ package io.muster.console.report;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.account.CoinCounts;
+import io.muster.client.simulation.bot.BotRun;
 import io.muster.client.simulation.match.TicketCounts;
 import io.muster.operations.local.LocalNode;
 
@@ -20,6 +21,7 @@ public final class Verdict
     private final PlayerSimulationResult result;
     private final List<String> failures = new ArrayList<>();
     private long controlGapMs;
+    private BotRun script;
 
     /** @param observed failures that the players cannot observe, one sentence each. */
     public Verdict(final PlayerSimulationResult result, final List<String> observed)
@@ -37,6 +39,12 @@ public final class Verdict
     public void setControlGapMs(final long gapMs)
     {
         controlGapMs = gapMs;
+    }
+
+    /** Reports the figures of a script instead of those that need the rules of the sample games. Null does nothing. */
+    public void setScript(final BotRun run)
+    {
+        script = run;
     }
 
     public boolean isOk()
@@ -79,6 +87,10 @@ public final class Verdict
         {
             SocialSummary.addTo(json, result.social());
         }
+        if (script != null)
+        {
+            ScriptSummary.addTo(json, script);
+        }
 
         return json.put("verdict", text());
     }
@@ -92,20 +104,23 @@ public final class Verdict
     public String summary(final LocalNode killed, final String promotion)
     {
         final String condition = killed == null ? "" : " after " + killed + ", the leader, was killed";
+        final String inputs = script != null ? String.format(Locale.ROOT, "Inputs: %,d.%n", result.inputsSent()) :
+            String.format(Locale.ROOT, "Inputs: %,d, lost: %d, applied twice: %d.%n",
+                result.inputsSent(), result.inputsLost(), result.inputsDuplicated());
+        final String play = script != null ? ScriptSummary.textOf(script) :
+            String.format(Locale.ROOT, "Longest gap in a running arena: %,d ms.%n", result.playGapMs());
         return String.format(Locale.ROOT,
             "%n%d players finished %,d games; in %d of them the players reported different results.%n" +
             "Acknowledged requests: %,d, lost: %d. Events delivered twice: %d.%n" +
-            "Inputs: %,d, lost: %d, applied twice: %d.%n" + tickets() + coins() +
+            inputs + tickets() + coins() +
             SocialSummary.textOf(result.social()) +
             "Time from an input to its output: %.1f ms (median), %.1f ms (p99).%n" +
             "Longest wait for a reply of the master" + condition + ": %,d ms.%n" + promotion +
-            "Longest gap in a running arena: %,d ms.%n" +
-            "Verdict: %s",
+            "%sVerdict: %s",
             result.players(), result.gamesFinished(), result.gamesDisputed(),
             result.commandsAcknowledged(), result.commandsAcknowledgedLost(), result.eventsDuplicated(),
-            result.inputsSent(), result.inputsLost(), result.inputsDuplicated(),
             result.inputP50Us() / US_PER_MS, result.inputP99Us() / US_PER_MS,
-            controlGapMs, result.playGapMs(),
+            controlGapMs, play,
             text());
     }
 

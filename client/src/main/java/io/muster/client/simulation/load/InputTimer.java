@@ -7,6 +7,7 @@ public final class InputTimer
 {
     /** More than a player may have without an acknowledgement. */
     private static final int INPUTS_STORED = 1_024;
+    private static final long IGNORED = Long.MIN_VALUE;
 
     private final LongLongConsumer roundTrips;
     private final long[] startsNs = new long[INPUTS_STORED];
@@ -40,6 +41,15 @@ public final class InputTimer
         }
     }
 
+    /** Leaves out the round trip of an input to which the game owes no reply. It may precede or follow its sending. */
+    public void ignore(final long seq)
+    {
+        if (seq > 0)
+        {
+            onDue(seq, IGNORED);
+        }
+    }
+
     /** Ends the round trip of an input. */
     public void onAcked(final long seq, final long nowNs)
     {
@@ -48,7 +58,7 @@ public final class InputTimer
 
     void record(final long startNs, final long endNs)
     {
-        if (roundTrips != null)
+        if (roundTrips != null && startNs != IGNORED)
         {
             roundTrips.accept(startNs, endNs);
         }
