@@ -9,6 +9,7 @@ import io.muster.game.AttributeSchema;
 import io.muster.game.BalanceChange;
 import io.muster.game.Change;
 import io.muster.game.Document;
+import io.muster.game.DocumentChange;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
 import io.muster.game.GameParameters;
@@ -95,6 +96,40 @@ class StoreReplayTest
 
         assertNull(replay(1, "x").onStoreStep(lines::add).run().difference());
         assertEquals("tick 1: balanceChanged of seat 1: gems by -2 to 500 (für dich)", lines.get(1));
+    }
+
+    @Test
+    void shouldReplayChangedDocumentsFromTheFirstCall()
+    {
+        try (LiveGame live = new LiveGame("1m", true))
+        {
+            live.join(0, account(7, 1, 10));
+            live.join(1, new Account(8));
+            live.changeBags(3);
+        }
+        final List<String> lines = new ArrayList<>();
+
+        assertNull(replay(1, "x").onStoreStep(lines::add).run().difference());
+        assertTrue(lines.contains("tick 1: documentChanged of seat 1: bag/b1 (version 11)"), lines::toString);
+        assertTrue(lines.contains("tick 3: documentChanged of seat 0: bag/b1 (deleted)"), lines::toString);
+    }
+
+    @Test
+    void shouldStartFromALaterStateWhileDocumentsChangeInEachTick()
+    {
+        try (LiveGame live = new LiveGame("1m", false))
+        {
+            live.join(0, account(7, 1, LARGE_BYTES));
+            live.join(1, new Account(8));
+            live.changeBags(2);
+            live.capture.setEnabled(true);
+            live.changeBags(30);
+        }
+
+        final InstanceReplay replay = replay(1, "x").run();
+
+        assertNull(replay.difference());
+        assertTrue(replay.firstTick() >= 10 && replay.rerun().states() > 10, "from tick " + replay.firstTick());
     }
 
     @Test
@@ -210,7 +245,13 @@ class StoreReplayTest
         @Override
         public List<DocumentCollection> collections()
         {
-            return List.of(DocumentCollection.of("saves", LARGE_BYTES));
+            return List.of(DocumentCollection.of("saves", LARGE_BYTES), DocumentCollection.of("bag", 64));
+        }
+
+        @Override
+        public List<String> readOnlyCollections()
+        {
+            return List.of("bag");
         }
 
         @Override
@@ -241,6 +282,9 @@ class StoreReplayTest
         @Override
         public void tick(final long tick)
         {
+            IntStream.range(0, 2).mapToObj(stage::account).filter(Objects::nonNull)
+                .flatMap((it) -> it.documents("bag").stream())
+                .forEach((it) -> sum = 31 * sum + it.version() + it.contents().capacity());
             IntStream.range(0, 2).mapToObj(stage::player).filter(Objects::nonNull).forEach((player) ->
             {
                 final long amount = type.bonus + player.account().balance("coins") +
@@ -305,6 +349,21 @@ class StoreReplayTest
             final Player player = new Player(seat + 1, "p" + seat).withAccount(account);
             assertTrue(runner.joinAttempt(seat, player));
             runner.join(seat, player);
+        }
+
+        /** In each tick one of two documents of both seats is stored, or in each third tick deleted. */
+        void changeBags(final int ticks)
+        {
+            for (int i = 0; i < ticks; i++)
+            {
+                final int tick = (int)runner.stage().tick() + 1;
+                final String name = "b" + tick % 2;
+                final DocumentChange change = new DocumentChange("bag", name,
+                    tick % 3 == 0 ? null : new Document("bag", name, 10 + tick, new UnsafeBuffer(new byte[tick])));
+                runner.queueDocument(0, change);
+                runner.queueDocument(1, change);
+                ticks(1);
+            }
         }
 
         void ticks(final int count)

@@ -684,6 +684,42 @@ abstract class StoreContract
     }
 
     @Test
+    void shouldChangeAReadOnlyCollectionDuringASeatAndMarkTheOutcomes()
+    {
+        final long hero = Keyword.of("hero");
+        final Change saveHero = Change.put(hero, "a", ANY_VERSION, new byte[1]);
+        write(put("a", ABSENT, "stick"));
+        assertEquals(List.of("a@1=stick"),
+            textsOf(store.read(owner, 1, Set.of(SAVES, hero, StoreLimits.SERVICES), null, Set.of(SAVES)).join()));
+
+        assertTrue(otherNode.commit(Commit.of(owner, put("a", 1, "sword"))).join().isWatched());
+        assertTrue(write(Change.delete(SAVES, "a", 2)).isWatched());
+        assertFalse(write(Change.put(Keyword.of("menu"), "a", ABSENT, new byte[1])).isWatched());
+        assertEquals(RefusalCode.DOCUMENT_IN_PLAY, store.commit(Commit.of(owner, saveHero)).join().code());
+        assertEquals(WriteResult.STORED, writeAsSeat(1, true, saveHero).result());
+
+        assertFalse(store.commit(Commit.of(owner, put("a", ABSENT, "axe"))).join().isWatched());
+        assertFalse(write(put("a", ANY_VERSION, "bow")).isWatched());
+    }
+
+    @Test
+    void shouldApplyAWriteOnlyIfARequiredDocumentHasItsVersion()
+    {
+        final Change pay = Change.add("coins", 1, "");
+        final LongFunction<Change> require = (it) -> new Change(ChangeKind.CHECK, SAVES, "a", it, 0, new byte[0]);
+        store.read(owner, 1, Set.of(SAVES, StoreLimits.SERVICES), null, Set.of(SAVES)).join();
+        assertEquals(WriteResult.STORED, writeAsSeat(1, false, require.apply(ABSENT), pay).result());
+        store.commit(Commit.of(owner, put("a", ABSENT, "sword"))).join();
+
+        assertEquals(WriteResult.CONFLICT, writeAsSeat(1, false, pay, require.apply(ABSENT)).result());
+        assertEquals(WriteResult.CONFLICT, writeAsSeat(1, false, pay, require.apply(2)).result());
+        assertEquals(0, writeAsSeat(1, false, require.apply(1), pay).version());
+
+        assertEquals(Map.of("coins", 2L), read().balances());
+        assertEquals(List.of("a@1=sword"), textsOf(store.read(owner, 0, Set.of(SAVES)).join()));
+    }
+
+    @Test
     void shouldFindAnOwnerFromTheTimeOfItsWorkUntilItIsDone()
     {
         Stream.of(store, otherNode).filter(DatabaseStore.class::isInstance)
